@@ -65,7 +65,7 @@ import Wire
         }
     }
 
-    @Test func anActionAboveAGapWaitsUntilItIsClosed() throws {
+    @Test func `an action that arrives early is delivered once the earlier ones arrive`() throws {
         #expect(
             deliveries([
                 presence(), try entry(10, slot: 0, version: 2), try entry(13, slot: 3, version: 5),
@@ -75,13 +75,13 @@ import Wire
         #expect(deliveries([try entry(12, slot: 2, version: 4)]).isEmpty, "not again")
     }
 
-    @Test func whatWasOverwrittenWhileItWaitedIsSkipped() throws {
+    @Test func `an action that is overwritten before its delivery is skipped`() throws {
         #expect(deliveries([presence(), try entry(11, slot: 0, version: 3)]).isEmpty)
         #expect(deliveries([try entry(12, slot: 0, version: 4)]).isEmpty)
         #expect(deliveries([try entry(10, slot: 1, version: 2)]) == [10, 12])
     }
 
-    @Test func aNewRunThatRepeatsItsWindowIsHeardOnlyForWhatIsNew() throws {
+    @Test func `when a restarted author resends its actions, only new ones are delivered`() throws {
         #expect(
             deliveries([
                 presence(), try entry(10, slot: 0, version: 2), try entry(11, slot: 1, version: 3),
@@ -94,7 +94,7 @@ import Wire
         #expect(deliveries(again) == [12])
     }
 
-    @Test func stampsThatDoNotRiseHurtTheirAuthorOnly() throws {
+    @Test func `an action whose stamp is not above its author's last one is skipped`() throws {
         #expect(
             deliveries([
                 presence(), try entry(10, slot: 0, version: 2), try entry(10, slot: 1, version: 3),
@@ -102,7 +102,7 @@ import Wire
             ]) == [10, 11])
     }
 
-    @Test func anActionIsAnsweredOnceItIsOnDiskAndSaidAfterwards() throws {
+    @Test func `an action is confirmed and multicast only after it is on disk`() throws {
         let effects = dispatch(.command(RequestID(1), .emit(type, [1, 2])))
         guard case .ownAction(let action)? = effects.records.first, effects.count == 1 else {
             Issue.record("\(effects)")
@@ -122,7 +122,7 @@ import Wire
         #expect(store.state.log.deliveredActions == [action])
     }
 
-    @Test func theOldestActionsMakeRoomForTheBytesOfTheNewest() throws {
+    @Test func `the oldest actions expire when new ones exceed the byte limit`() throws {
         let size = NewsroomLimits.actionPayloadBytes
         let room = NewsroomLimits.actionWindowBytes / (size + type.utf8.count)
         for number in 0..<room + 3 {
@@ -142,7 +142,7 @@ import Wire
                 == (3..<UInt8(room + 3)).map(\.self))
     }
 
-    @Test func anActionThatTheDiskRefusesIsSaidOnceItHasIt() throws {
+    @Test func `an action whose write failed is published once a retry succeeds`() throws {
         let effects = dispatch(.command(RequestID(1), .emit(type, [])))
         let version = store.state.log.version
         let refused = dispatch(try #require(effects.outcome(isWritten: false)))
@@ -156,7 +156,7 @@ import Wire
         #expect(store.state.log.version > version)
     }
 
-    @Test func aRestartSendsTheClaimsAndLeavesTheWindowToWhoeverLacksIt() throws {
+    @Test func `a restarted daemon keeps its stored actions, but does not multicast them`() throws {
         var boot = Boot(
             member: store.state.member, newsroom: store.state.membership.newsroom,
             facts: Founding.shared.facts(3))
@@ -181,7 +181,7 @@ import Wire
             store.state.log.deliveredActions == boot.ownActions, "for subscribers that come now")
     }
 
-    @Test func whatIsTooLongIsRefused() throws {
+    @Test func `an action whose payload or type is too long is refused`() throws {
         let long = Array(repeating: UInt8(1), count: NewsroomLimits.actionPayloadBytes + 1)
         #expect(
             dispatch(.command(RequestID(1), .emit(type, long)))

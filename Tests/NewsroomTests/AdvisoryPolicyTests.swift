@@ -38,11 +38,11 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         AdvisoryPolicy.deciding(contenders)?.claim.member
     }
 
-    @Test func nobodyDecidesWhatNobodyClaims() {
+    @Test func `an article without claims has no winner`() {
         #expect(AdvisoryPolicy.deciding([Contender]()) == nil)
     }
 
-    @Test func theHigherTermDecidesWhateverElseIsSaidForTheLower() throws {
+    @Test func `a claim of a higher term wins, even over an established one`() throws {
         let low = try contender(1, term: 1, at: 1, established: true)
         let high = try contender(2, term: 2, at: 9)
         #expect(decides([low, high]) == key(2))
@@ -50,7 +50,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(decides([low, high, released]) == key(3), "a tombstone's term is remembered")
     }
 
-    @Test func withinATermAnEstablishedClaimBeatsALowerStamp() throws {
+    @Test func `within a term, an established claim beats a lower stamp`() throws {
         let slept = try contender(1, term: 1, at: 1)
         let settled = try contender(2, term: 1, at: 9, established: true)
         #expect(decides([slept, settled]) == key(2))
@@ -58,7 +58,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(decides([slept, settled, earlier]) == key(3))
     }
 
-    @Test func withinATermTheLowerStampAndThenTheLowerMemberDecides() throws {
+    @Test func `within a term, the lower stamp wins, and then the lower member id`() throws {
         let first = try contender(2, term: 1, at: 3)
         let second = try contender(1, term: 1, at: 4)
         #expect(decides([second, first]) == key(2))
@@ -67,7 +67,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
     }
 
     @Test(arguments: 1...60)
-    func everyOrderOfUpToSixContendersDecidesAlike(seed: UInt64) throws {
+    func `up to six competing claims have the same winner in every order`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let ends: [UInt64] = [1, 2, 3, LamportStamp.max.value]
         let count = UInt8.random(in: 2...6, using: &random)
@@ -90,11 +90,11 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         AdvisoryPolicy.settle(mine.claim, among: [mine] + rivals)
     }
 
-    @Test func whoeverIsAloneKeeps() throws {
+    @Test func `a claim without a rival is kept`() throws {
         #expect(settle(try contender(1, term: 1, at: 5)) == .keep)
     }
 
-    @Test func whoeverNoLongerDecidesWithdrawsAndKnowsWhy() throws {
+    @Test func `a losing claim is withdrawn with the winner and the reason`() throws {
         let mine = try contender(1, term: 2, at: 5)
         let earlier = try contender(2, term: 2, at: 4)
         let settled = try contender(2, term: 2, at: 9, established: true)
@@ -106,7 +106,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(settle(mine, taker) == .withdraw(to: taker.claim, .takenOver))
     }
 
-    @Test func whoeverDecidesClaimsAgainAboveARivalsToken() throws {
+    @Test func `a winner claims again to get a token above its rival's`() throws {
         let mine = try contender(1, term: 2, at: 5)
         #expect(
             settle(mine, try contender(2, term: 2, at: 9)) == .claimAgain(naming: [mine.claim.id]))
@@ -122,7 +122,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(settle(taker, try contender(2, term: 1, at: 9)) == .keep)
     }
 
-    @Test func atTheEndOfTheNumbersNobodyClaimsAgainForEver() throws {
+    @Test func `a winner stops claiming again at the highest term and stamp`() throws {
         let end = LamportStamp.max.value
         let mine = try contender(1, term: end, at: end)
         #expect(settle(mine, try contender(2, term: end, at: end)) == .keep)
@@ -160,7 +160,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         Certificate(acks).establishes(claim, among: members)
     }
 
-    @Test func aMajorityWithTheClaimantEstablishes() throws {
+    @Test func `a claim is established by a majority that includes the claimant`() throws {
         let claim = try contender(1, term: 1, at: 5).claim
         #expect(establishes(claim, [1, 2, 3].map { ack($0, of: claim) }))
         #expect(!establishes(claim, [1, 2].map { ack($0, of: claim) }))
@@ -170,7 +170,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(!establishes(claim, [1, 8, 9].map { ack($0, of: claim) }), "foreign keys")
     }
 
-    @Test func acksOfAnotherRosterOrClaimDoNotCount() throws {
+    @Test func `acks for another roster or claim do not count towards a majority`() throws {
         let claim = try contender(1, term: 1, at: 5).claim
         let other = try contender(1, term: 2, at: 5).claim
         let mine = [ack(1, of: claim), ack(2, of: claim)]

@@ -149,7 +149,8 @@ import Wire
         pair.told[0].compactMap { if case .asked(let wish) = $0 { wish } else { nil } }
     }
 
-    @Test func theHolderIsToldOnceAndSilenceGives() throws {
+    @Test
+    func `an idle holder is notified of an ask once, and loses the lock at its timeout`() throws {
         let message = try Text("please", limit: NewsroomLimits.messageBytes)
         var pair = asked(message)
         guard case .asked? = pair.replies.last else {
@@ -176,7 +177,7 @@ import Wire
                 && pair.asker.state.locking.line(of: article).isEmpty)
     }
 
-    @Test func aQuestionIsOpenUntilItIsAnsweredAndItsTimeRunsOut() throws {
+    @Test func `an ask stays open and counts down until the holder answers`() throws {
         let message = try Text("please", limit: NewsroomLimits.messageBytes)
         var pair = asked(message)
         #expect(pair.asker.state.locking.allOpenAsks.isEmpty, "it is not the asker's to answer")
@@ -189,7 +190,7 @@ import Wire
         #expect(pair.holder.state.locking.allOpenAsks.isEmpty)
     }
 
-    @Test func whoIsAtWorkKeepsItAndTheAskerIsTold() {
+    @Test func `an active holder keeps the lock at an ask's timeout, and answers busy`() {
         var pair = asked()
         pair.pass(from: 3_200, until: 4_000)
         pair.ask(.claim(article, ClaimDetails(), offline: false), of: 0, at: 4_100)
@@ -201,7 +202,7 @@ import Wire
             "who only asked, and is told no, waits no more")
     }
 
-    @Test func theShortestQuestionTakesNothingFromWhoWorkedAMomentBefore() throws {
+    @Test func `a short ask gets the minimum timeout, and a recently active holder stays`() throws {
         var pair = asked(within: .seconds(1))
         let wish = try #require(pair.holder.state.locking.allOpenAsks.first)
         #expect(pair.holder.state.locking.timeLeft(for: wish) == NewsroomLimits.minimumAskTimeout)
@@ -212,7 +213,7 @@ import Wire
         #expect(words(pair) == [.busy])
     }
 
-    @Test func aSaveIsWork() {
+    @Test func `a save counts as activity, so an unanswered ask does not move the lock`() {
         var pair = asked()
         pair.pass(from: 3_200, until: 60_000)
         pair.dispatch(.checked(article), to: 0, at: 60_100)
@@ -222,7 +223,7 @@ import Wire
         #expect(words(pair) == [.busy])
     }
 
-    @Test func whatAProgramSavesByItselfIsNobodysWork() throws {
+    @Test func `an agent's save is not activity, so an unanswered ask moves the lock`() throws {
         let agent = try Text("linter", limit: NewsroomLimits.agentBytes)
         var pair = asked(claiming: ClaimDetails(metadata: ClaimMetadata(agent: agent)))
         pair.pass(from: 3_200, until: 60_000)
@@ -232,7 +233,9 @@ import Wire
     }
 
     @Test(arguments: [Answer.AnswerKind.declined, .later(.seconds(600))])
-    func anAnswerStandsAndNothingIsGivenByDefault(word: Answer.AnswerKind) {
+    func `a declined or postponed ask does not move the lock at its timeout`(
+        word: Answer.AnswerKind
+    ) {
         var pair = asked()
         pair.ask(.answer(article, to: nil, word, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 134_000)
@@ -246,7 +249,7 @@ import Wire
         #expect(isHolder(1, pair) == stays)
     }
 
-    @Test func aNoStandsThoughTheHolderRestartsBeforeTheAskerHeardIt() throws {
+    @Test func `a decline still reaches the asker if the holder restarts first`() throws {
         var pair = asked()
         pair.isCut = true
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
@@ -273,7 +276,7 @@ import Wire
                 && pair.asker.state.locking.waitQueue.waits.isEmpty)
     }
 
-    @Test func anAnswerIsToldOnceAndKeptUntilItIsSeen() throws {
+    @Test func `an answer is announced once, and stored until it is marked as seen`() throws {
         var pair = asked()
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 9_000)
@@ -294,7 +297,7 @@ import Wire
         #expect(pair.replies.last == .seen([]))
     }
 
-    @Test func whoWaitedBeforeItAskedStaysInLineWhenTheHolderDeclines() {
+    @Test func `an editor who waited before asking stays in line after a decline`() {
         var pair = asked()
         pair.ask(.unwait(article), of: 1, at: 3_010)
         pair.ask(.wait(article, ClaimDetails(), isLasting: false), of: 1, at: 3_020)
@@ -307,7 +310,7 @@ import Wire
         #expect(pair.holder.state.locking.openAsks(about: article).isEmpty)
     }
 
-    @Test func giveIsAnAnswerAndWrongUsesChangeNothing() throws {
+    @Test func `granting an ask moves the lock, and invalid asks and answers are refused`() throws {
         var pair = asked()
         pair.ask(.answer(article, to: nil, nil, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 3_600)

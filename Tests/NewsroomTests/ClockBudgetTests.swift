@@ -46,7 +46,7 @@ import Wire
             .datagram(.entries([base, entry]), from: endpoint), at: ClockBudgetTests.time(seconds))
     }
 
-    @Test func aClaimThatIsFarAheadComesInOnceTheClockHasFollowed() throws {
+    @Test func `a claim with a stamp far ahead is accepted once the clock catches up`() throws {
         let article = try ArticleID("a")
         let far = clock + 3 * advance
         hear(article, of: grace, version: 2, stamp: far, at: 0)
@@ -63,7 +63,8 @@ import Wire
         #expect(clock >= far)
     }
 
-    @Test func whoeverShoutsTheLastNumberGetsOneStepAMinute() throws {
+    @Test
+    func `a member that sends the highest stamp moves the clock one budget a minute`() throws {
         let article = try ArticleID("a")
         let start = clock
         for second in 0..<600 as Range<Int64> {
@@ -75,7 +76,7 @@ import Wire
         #expect(store.state.node.clockDrivers.first?.advance ?? 0 >= 10 * advance)
     }
 
-    @Test func aTermIsBoundAsAStampIs() throws {
+    @Test func `a term far ahead of the clock is rejected, and a nearer one advances it`() throws {
         let article = try ArticleID("a")
         hear(article, of: grace, version: 2, stamp: 10, term: .max, at: 0)
         #expect(store.state.locking.lock(of: article) == nil)
@@ -84,7 +85,7 @@ import Wire
         #expect(clock >= 500_000, "whoever claims next has a higher term and a later stamp")
     }
 
-    @Test func nobodySpendsTheBudgetOfAnother() throws {
+    @Test func `a member that uses up its clock budget does not reduce another's`() throws {
         let (first, second) = (try ArticleID("a"), try ArticleID("b"))
         hear(first, of: grace, version: 2, stamp: .max, at: 0)
         let stamp = clock + advance
@@ -92,7 +93,7 @@ import Wire
         #expect(store.state.locking.lock(of: second)?.claim.id.lamport.value == stamp)
     }
 
-    @Test func workNamesNobody() throws {
+    @Test func `a month of ordinary claims reports nobody for advancing the clock`() throws {
         for day in 1...30 as ClosedRange<Int64> {
             let article = try ArticleID("day-\(day)")
             hear(
@@ -103,7 +104,7 @@ import Wire
         #expect(store.state.node.clockDrivers.isEmpty)
     }
 
-    @Test func aBudgetComesBackExactlyHoweverOftenItIsLookedAt() {
+    @Test func `a token bucket refills at its exact rate however often it is read`() {
         let start = Moment(milliseconds: 0)
         var budget = TokenBucket(10, each: .seconds(1), at: start)
         budget.spend(10, at: start)

@@ -36,13 +36,14 @@ import Wire
         dispatch(try #require(effects.outcome(isWritten: isWritten)), at: milliseconds)
     }
 
-    @Test func nothingLeavesBeforeTheClocksCeilingIsOnDisk() throws {
+    @Test func `a starting daemon sends nothing until its clock's ceiling is on disk`() throws {
         #expect(started.dropLast() == [.surveyNetwork] && !started.records.isEmpty)
         let released = try told(started, isWritten: true, at: 5)
         #expect(released.contains { if case .multicast = $0 { true } else { false } })
     }
 
-    @Test func aClaimWhoseStampTheDiskRefusesIsNotBegun() throws {
+    @Test
+    func `a claim fails and is not retried if the clock's ceiling cannot be written`() throws {
         let request = RequestID(1)
         #expect(dispatch(.command(request, claim), at: 10).isEmpty, "it waits for its stamps")
         let refused = try told(started, isWritten: false, at: 20)
@@ -64,7 +65,8 @@ import Wire
                 == store.state.locking.lock(of: article).map { .answer(request, .held($0.claim)) })
     }
 
-    @Test func commandsThatWaitForStampsKeepTheirOrder() throws {
+    @Test
+    func `commands that wait for the clock's ceiling to be written keep their order`() throws {
         #expect(dispatch(.command(RequestID(1), claim), at: 10).isEmpty)
         #expect(dispatch(.command(RequestID(2), .release(article)), at: 10).isEmpty)
         let replies = try told(started, isWritten: true, at: 20).compactMap { effect in
@@ -74,7 +76,7 @@ import Wire
         #expect(store.state.locking.lock(of: article) == nil)
     }
 
-    @Test func aClaimThatTheDiskRefusedPermitsNoSaveUntilItIsWritten() throws {
+    @Test func `a claim whose write failed permits no save until it is on disk`() throws {
         _ = try told(started, isWritten: true, at: 5)
         store.connect(to: Founding.shared.identities[1].member, at: DurabilityTests.time(6))
         let claimed = dispatch(.command(RequestID(1), claim), at: 10)
@@ -105,7 +107,7 @@ import Wire
         .alive(WallTime(millisecondsSinceEpoch: second))
     }
 
-    @Test func whatComesWhileTheDiskIsBusyIsOneTransaction() {
+    @Test func `records that arrive during a write form one transaction`() {
         var queue = WriteQueue()
         #expect(queue.begin() == nil)
         queue.add(1, [alive(1)])
@@ -119,7 +121,7 @@ import Wire
         #expect(queue.pending.isEmpty)
     }
 
-    @Test func whatTheDiskRefusedGoesAlongWithTheNextInItsOrder() {
+    @Test func `the records of a failed write are retried in order with the next one`() {
         var queue = WriteQueue()
         let (first, second) = (Record.forgotten(LamportStamp(clamping: 1)), Record.ownDevices([]))
         queue.add(1, [first, alive(1), second])

@@ -34,7 +34,7 @@ import Wire
         set.mergeWithinQuotas(facts, for: FactBook.key(1), hash: FactBook.hash).added
     }
 
-    @Test func factsOfThrowAwayKeysTakeNobodysRoom() throws {
+    @Test func `a stranger's flood of facts is dropped, and members' facts still fit`() throws {
         var set = book.roster(book.facts)
         #expect(take(grants(0..<9_000, by: 150), into: &set).isEmpty)
         var longer = book
@@ -44,7 +44,7 @@ import Wire
         #expect(set.roster.orderedIDs == [1, 2, 5].map(FactBook.key))
     }
 
-    @Test func ofAnEditorsFloodAllNodesKeepTheSameFew() {
+    @Test func `all nodes keep the same facts of an editor who exceeds the quota`() {
         var first = book.roster(book.facts)
         var second = first
         for start in stride(from: 0, to: 600, by: 50) {
@@ -59,7 +59,7 @@ import Wire
         #expect(take(second.ordered, into: &first).isEmpty)
     }
 
-    @Test func anAdminsFloodCostsNobodyItsMembership() throws {
+    @Test func `an admin who exceeds the fact quota causes no member to be dropped`() throws {
         var set = book.roster(book.facts)
         var longer = book
         try longer.join(200, 5, by: 2, at: 70)
@@ -70,7 +70,7 @@ import Wire
         #expect(set.roster.orderedIDs == members)
     }
 
-    @Test func onlyTheNewestRotationOfAnAuthorIsKept() {
+    @Test func `only an author's newest key rotation is kept`() {
         var set = book.roster(book.facts)
         let rotations = (2...9).map { generation in
             let rotation = KeyRotation(
@@ -82,7 +82,7 @@ import Wire
         #expect(take(Array(rotations.dropLast()), into: &set).isEmpty)
     }
 
-    @Test func ofAnInvitesRedeemersOnlyAFewAreKeptBesideThoseAdmitted() throws {
+    @Test func `an invite keeps its admitted redemptions and a limited number of others`() throws {
         var longer = book
         longer.invite(40, by: 1)
         try longer.redeem(41, of: 40, by: 5, at: 9)

@@ -32,7 +32,7 @@ import Testing
         for voter in accepting { book.add(id + voter, by: voter, at: 61, .acceptance(acceptance)) }
     }
 
-    @Test func itsMembersAreAdmittedAndTheFirstVotersInAnyOrderOfFacts() throws {
+    @Test func `members of format 1 are admitted and vote, in any order of facts`() throws {
         let book = try book()
         #expect(book.roster(book.facts).roster.admitted == keys(1, 2, 3))
         #expect(voters(book).current?.configuration.voters == keys(1, 2, 3))
@@ -40,7 +40,8 @@ import Testing
         #expect(book.isOrderFree())
     }
 
-    @Test func theLowestStampHasAContestedInviteUnlessTheInviterAdmittedAnother() throws {
+    @Test
+    func `a contested invite goes to the lowest stamp, unless the inviter chose another`() throws {
         var book = try book()
         try book.redeem(90, of: 6, by: 9, at: 1)
         book.markFormat1(last: 1)
@@ -51,7 +52,7 @@ import Testing
         #expect(book.isOrderFree())
     }
 
-    @Test func aStrangerWithAnOldCodeDisplacesNobody() throws {
+    @Test func `a stranger who reuses a code of format 1 displaces no member`() throws {
         var book = try book()
         var known = book.roster(book.facts)
         try book.redeem(90, of: 6, by: 9, at: 1)
@@ -61,7 +62,7 @@ import Testing
         #expect(known.roster.orderedIDs == keys(1, 2, 3))
     }
 
-    @Test func anUnusedOldInviteIsNotOpen() throws {
+    @Test func `an unused invite of format 1 can no longer be redeemed`() throws {
         var book = try book()
         book.invite(80, by: 1)
         book.markFormat1(last: 1)
@@ -70,7 +71,7 @@ import Testing
         #expect(book.roster(book.facts).roster.usesLeft.isEmpty)
     }
 
-    @Test func aMajorityOfThemRatifiesAndNeitherTheFounderNorAMinorityDoes() throws {
+    @Test func `ratifying the voters takes a majority, not the founder or a minority`() throws {
         for (accepting, isDecided) in [([2, 3], true), ([1], false), ([2], false)]
             as [([UInt8], Bool)]
         {
@@ -81,7 +82,8 @@ import Testing
         }
     }
 
-    @Test func aMemberWhoIsHeardOfLateLeavesTheRatificationStanding() throws {
+    @Test
+    func `a member of format 1 that is discovered late leaves the ratification valid`() throws {
         var book = try book()
         decide(keys(1, 2, 3), by: [2, 3], in: &book)
         let before = voters(book).decided
@@ -90,14 +92,14 @@ import Testing
         #expect(voters(book).targetVoters == keys(1, 2, 3, 4))
     }
 
-    @Test func oneMemberCannotReplaceTheRatification() throws {
+    @Test func `a single member cannot replace the ratified voters`() throws {
         var book = try book()
         decide(keys(1, 2, 3), by: [2, 3], in: &book)
         decide(keys(2), by: [2], id: 100, in: &book)
         #expect(voters(book).current?.configuration.voters == keys(1, 2, 3))
     }
 
-    @Test func aNewcomerVotesOnlyAfterTheRatification() throws {
+    @Test func `a newcomer can become a voter only after the first voters are ratified`() throws {
         var book = try book()
         try book.join(40, 7, by: 1)
         #expect(voters(book).targetVoters == keys(1, 2, 3))
@@ -105,7 +107,8 @@ import Testing
         #expect(voters(book).targetVoters == keys(1, 2, 3, 7))
     }
 
-    @Test func oldCertificatesCountUpToTheRatificationsFloor() throws {
+    @Test
+    func `a certificate of format 1 is valid only for stamps up to the ratification`() throws {
         func isCertified(at stamp: UInt64, by signers: [UInt8], in book: FactBook) throws -> Bool {
             let claim = Claim(
                 article: try ArticleID("a"), id: FactBook.stamp(2, stamp), term: Term(clamping: 1))
@@ -128,7 +131,7 @@ import Testing
         #expect(try !isCertified(at: 51, by: [1, 2], in: book))
     }
 
-    @Test func anotherNewsroomKeepsNoFactsOfFormat1() throws {
+    @Test func `a newsroom that was founded in a later format drops facts of format 1`() throws {
         var book = try FactBook()
         try book.join(4, 2, by: 1)
         var known = book.roster(book.facts)

@@ -46,19 +46,19 @@ import Wire
         if messages.count == 1, case .hello = messages[0] { true } else { false }
     }
 
-    @Test func aStrangerThatDialsHearsNothingUntilItKnowsTheNewsroom() {
+    @Test func `a stranger that dials with the wrong newsroom tag gets only a refusal`() {
         #expect(linkUp(5, isDialled: false).isEmpty)
         #expect(greet(as: 5, tag: .zero) == [.refused(.otherNewsroom)])
     }
 
-    @Test func aStrangerWithoutAnInviteHearsNoNames() {
+    @Test func `a stranger without an invite is refused and receives no member's name`() {
         #expect(linkUp(5, isDialled: false).isEmpty)
         #expect(isGreeting(greet(as: 5)))
         let genesis = founding.facts(1)
         #expect(said(on: .message(link, .facts(genesis))) == [.refused(.notAMember)])
     }
 
-    @Test func aNewcomerWithAnInviteIsLetInAndToldAll() throws {
+    @Test func `a newcomer with an invite is admitted and receives the newsroom key`() throws {
         #expect(linkUp(5, isDialled: false).isEmpty)
         #expect(isGreeting(greet(as: 5)))
         let brought = founding.facts(6).suffix(3).prefix(2)
@@ -68,18 +68,18 @@ import Wire
         #expect(answers.contains(.newsroomKey(founding.newsroomKey)))
     }
 
-    @Test func whoeverIsDialledShowsFirstThatItKnowsTheNewsroom() {
+    @Test func `a dialled peer that answers with the wrong newsroom tag is refused`() {
         #expect(isGreeting(linkUp(5, isDialled: true)))
         #expect(greet(as: 5, tag: .zero) == [.refused(.otherNewsroom)])
     }
 
-    @Test func whoeverIsDialledAndKnowsTheNewsroomIsShownThatThisIsAMember() {
+    @Test func `a dialled peer with the right newsroom tag receives proof of membership`() {
         #expect(isGreeting(linkUp(5, isDialled: true)))
         #expect(
             greet(as: 5) == [.facts(store.state.facts.credential(of: store.state.member))])
     }
 
-    @Test func membersGreetAtOnce() {
+    @Test func `a known member that dials receives a hello at once`() {
         #expect(isGreeting(linkUp(1, isDialled: false)))
     }
 }

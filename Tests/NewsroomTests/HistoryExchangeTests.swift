@@ -77,7 +77,7 @@ import Wire
 
     // MARK: Asking
 
-    @Test func whatIsLackingIsAskedForAndKeptAndThenThePeerRests() throws {
+    @Test func `missing changes are fetched, and the peer is asked again in ten minutes`() throws {
         let asked = try begin()
         #expect(asked == JournalCursor(journal: 0, after: 0, since: days(ago: 90)))
         let marks = [HistoryMarks.Mark(place: 4, mark: 4), .init(place: 6, mark: 6)]
@@ -102,7 +102,7 @@ import Wire
         #expect(tick(after: .seconds(1)) == [.journal(.recall(members[1]))])
     }
 
-    @Test func onePeerAfterAnotherIsAskedTheOldestLinkFirst() throws {
+    @Test func `journals are compared with one peer at a time, oldest link first`() throws {
         links[LinkID(2)] = members[2]
         #expect(tick() == [.journal(.recall(members[2]))])
         #expect(tick(after: .seconds(60)).isEmpty, "until the journal has answered")
@@ -110,7 +110,7 @@ import Wire
         #expect(tick() == [.journal(.recall(members[1]))])
     }
 
-    @Test func aPeerThatDoesNotAnswerOrIsGoneIsLeft() throws {
+    @Test func `a comparison ends when the peer times out or disconnects`() throws {
         let asked = try begin()
         #expect(tick(after: .milliseconds(9_999)).isEmpty)
         #expect(conclusion(tick(after: .milliseconds(1)))?.cursor == asked)
@@ -122,7 +122,7 @@ import Wire
         #expect(conclusion(tick())?.requestCount == 0)
     }
 
-    @Test func whatWasRefusedIsAskedForTheNextTime() throws {
+    @Test func `a change that the journal rejected is requested in the next comparison`() throws {
         let asked = try begin()
         _ = hear(page([4, 6], isLast: false))
         _ = take(.lacking([6]))
@@ -137,7 +137,7 @@ import Wire
         #expect(outcome.cursor == asked && outcome.refused == 1 && outcome.isWhole)
     }
 
-    @Test func whatTheDiskRefusedIsAskedForTheNextTime() throws {
+    @Test func `a change whose write failed is requested in the next comparison`() throws {
         let asked = try begin()
         _ = hear(page([4]))
         _ = take(.lacking([4]))
@@ -146,7 +146,7 @@ import Wire
         #expect(conclusion(take(.failed))?.cursor == asked)
     }
 
-    @Test func anAnswerThatNoHonestPeerGivesEndsTheComparison() throws {
+    @Test func `an invalid answer ends the comparison as incomplete`() throws {
         for answer in [
             page([], isLast: false), .changes(journal: 9, []),
             .marks(
@@ -169,7 +169,7 @@ import Wire
 
     // MARK: Clocks
 
-    @Test func aJournalThatWasComparedUnderAClockFarAheadIsComparedAnew() throws {
+    @Test func `a comparison starts over after a clock that was years ahead is corrected`() throws {
         let right = wall
         wall = WallTime(millisecondsSinceEpoch: right.millisecondsSinceEpoch + 4_000 * day)
         _ = try begin()
@@ -182,14 +182,15 @@ import Wire
                 == JournalCursor(journal: 0, after: 0, since: days(ago: 90)))
     }
 
-    @Test func aClockThatIsPutRightByAnHourComparesNothingAnew() throws {
+    @Test func `a comparison keeps its position after the clock is corrected by an hour`() throws {
         let hourAhead = WallTime(
             millisecondsSinceEpoch: days(ago: 90).millisecondsSinceEpoch + 3_600_000)
         let cursor = JournalCursor(journal: 9, after: 70, since: hourAhead)
         #expect(try begin(at: cursor) == cursor)
     }
 
-    @Test func theJournalsDateSpeaksAgainstAClockAhead() throws {
+    @Test
+    func `with a clock far ahead, the retention period counts from the journal's date`() throws {
         let date = days(ago: 300)
         #expect(try begin(date: date).since == days(ago: 390))
         _ = hear(page([4, 5]))
@@ -209,7 +210,7 @@ import Wire
 
     // MARK: Answering
 
-    @Test func aPeerThatAsksWithoutEndHasATenthOfTheJournalsTime() {
+    @Test func `a peer that floods requests gets at most a tenth of the journal's time`() {
         links[LinkID(2)] = members[2]
         let greedy = HistoryMessage.changesRequest(journal: 1, places: [1])
         let modest = HistoryMessage.changesRequest(journal: 1, places: [2])

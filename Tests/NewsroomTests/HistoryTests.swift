@@ -72,7 +72,7 @@ private func end(
 }
 
 @Suite struct HistoryTests {
-    @Test func aReleaseBeforeTheNextClaimIsARelease() {
+    @Test func `a tenure that is released before the next claim ends as released`() {
         var pen = Pen()
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
         let second = pen.claim(1, stamp: 9, term: 2, naming: [first], since: 300)
@@ -84,7 +84,7 @@ private func end(
         #expect(pen.tenures().map(\.learned.millisecondsSinceEpoch) == [101, 301])
     }
 
-    @Test func aReleaseThatLeavesTheArticleToSomebodyIsAGiftAlsoWhenNobodyTookIt() {
+    @Test func `a release with an offer is recorded as a gift, even if nobody accepts it`() {
         var pen = Pen()
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
         let heir = pen.founding.identities[1].member
@@ -102,7 +102,7 @@ private func end(
         #expect(others.map(\.end?.way) == [.given, nil] && others[0].end?.heir == heir)
     }
 
-    @Test func aReleaseTellsWhatWasSavedAndALaterOneDoesNotRepeatIt() throws {
+    @Test func `a saved revision is shown only for the tenure that saved it`() throws {
         var pen = Pen()
         let saved = try Text("42", limit: 128)
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
@@ -116,7 +116,7 @@ private func end(
         #expect(pen.tenures().map(\.end?.revision) == [saved, nil])
     }
 
-    @Test func aClaimThatNamesAHolderTakesOverAndTheWithdrawalIsNoRelease() {
+    @Test func `a tenure that was taken over stays so after its holder withdraws`() {
         var pen = Pen()
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
         let second = pen.claim(1, stamp: 9, term: 2, naming: [first], since: 300)
@@ -129,7 +129,7 @@ private func end(
         #expect(pen.tenures().map(\.end) == [heard, nil])
     }
 
-    @Test func theOrderInWhichEntriesCameChangesNothingButWhenTheyWereLearnedOf() {
+    @Test func `tenures and their ends do not depend on the order of the entries`() {
         var pen = Pen()
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
         let second = pen.claim(1, stamp: 9, term: 2, naming: [first], since: 300)
@@ -152,7 +152,7 @@ private func end(
         }
     }
 
-    @Test func ofTwoWhoDidNotKnowOfEachOtherTheLoserHadItUntilItHeard() {
+    @Test func `the tenure of a tie's loser lasts until it learns of the winner`() {
         var pen = Pen()
         let winner = pen.claim(0, stamp: 5, term: 1, since: 100)
         let loser = pen.claim(1, stamp: 6, term: 1, since: 120)
@@ -170,7 +170,7 @@ private func end(
         #expect(tenures.filter { $0.covers(WallTime(millisecondsSinceEpoch: 99)) }.isEmpty)
     }
 
-    @Test func aCertifiedClaimIsNotLostToALowerStamp() {
+    @Test func `a certified claim's tenure continues despite a rival with a lower stamp`() {
         var pen = Pen()
         let early = pen.claim(0, stamp: 5, term: 1, since: 100)
         let settled = pen.claim(1, stamp: 6, term: 1, since: 90)
@@ -181,7 +181,7 @@ private func end(
         #expect(pen.tenures().map(\.end?.way) == [nil, .lost])
     }
 
-    @Test func aReleaseThatALaterRunRepeatsIsNotTakenForAWithdrawal() {
+    @Test func `a release that is resent after a restart is no evidence of a take-over`() {
         var late = Pen()
         let first = late.claim(0, stamp: 5, term: 1, since: 100)
         let second = late.claim(1, stamp: 9, term: 2, naming: [first], since: 300)
@@ -197,7 +197,7 @@ private func end(
         #expect(witness.tenures().map(\.end?.way) == [.takenOver, nil])
     }
 
-    @Test func underQuorumWhatWasNeverCertifiedIsNobodys() {
+    @Test func `under quorum, a claim that was never certified starts and ends no tenure`() {
         var pen = Pen(.quorum)
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
         let pending = pen.claim(1, stamp: 6, term: 2, since: 150)
@@ -214,7 +214,7 @@ private func end(
     }
 
     @Test(.timeLimit(.minutes(1)))
-    func anArticleThatWasClaimedTenThousandTimesTakesNoSquareOfThat() {
+    func `the history of ten thousand claims is computed within a minute`() {
         let members = Founding.shared.identities.map(\.member)
         let unsigned = SignedStatement(content: [], signature: [])
         let entries = (1...20_000 as ClosedRange<UInt64>).compactMap { number -> JournalEntry? in
@@ -240,7 +240,7 @@ private func end(
         #expect(tenures.allSatisfy { $0.end?.way == .released })
     }
 
-    @Test func whoReleasesAndClaimsAnewHasTwoTenures() {
+    @Test func `a member that releases and claims again has two tenures`() {
         var pen = Pen()
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
         let second = pen.claim(0, stamp: 9, term: 2, naming: [first], since: 300)

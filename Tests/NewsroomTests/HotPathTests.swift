@@ -80,7 +80,8 @@ private final class CountingSigner: Signing {
         return (store, signer, dispatch)
     }
 
-    @Test func aClaimMakesOneSignatureOneMulticastAndNoDiskWriteBeforeTheAnswerOrTheSend() throws {
+    @Test
+    func `a claim is signed once, then answered and multicast before the disk write`() throws {
         let (store, signer, dispatch) = startedNode()
         let article = try ArticleID("front-page")
         let before = signer.signatures
@@ -105,7 +106,7 @@ private final class CountingSigner: Signing {
             ])
     }
 
-    @Test func aReleaseIsAnsweredAndSentBeforeTheDiskKnows() throws {
+    @Test func `a release is answered and multicast before the disk write`() throws {
         let (store, signer, dispatch) = startedNode()
         let article = try ArticleID("front-page")
         _ = dispatch(.command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
@@ -126,7 +127,7 @@ private final class CountingSigner: Signing {
         #expect(store.state.locking.lock(of: article) == nil)
     }
 
-    @Test func aReceiverAcknowledgesOnlyAfterItsPromiseIsOnDiskAndSignsNothing() throws {
+    @Test func `a receiver sends an unsigned ack only after its promise is on disk`() throws {
         let (_, signer, dispatch) = startedNode()
         let before = signer.signatures
         let founding = Founding.shared

@@ -77,15 +77,15 @@ import Wire
         return Array(answer.dropFirst())
     }
 
-    @Test func whoHoldsAnInviteIsShownItAndWhyItsAuthorIsAnAdmin() {
+    @Test func `a newcomer with a code receives the invite and proof of its author's role`() {
         #expect(welcome(knowing: [invite()]) == [.facts([founding.facts(1)[0], invite()])])
     }
 
-    @Test func whoHoldsNoneHearsNoNames() {
+    @Test func `a newcomer with an unknown code is refused and receives no member's name`() {
         #expect(welcome(knowing: []) == [.refused(.inviteUnknown)])
     }
 
-    @Test func anInviteThatIsOverIsNotShown() {
+    @Test func `a newcomer with a withdrawn or expired invite gets only a refusal`() {
         let withdrawal = Signer(identity: founding.identities[0], newsroom: founding.newsroom)
             .sign(.withdrawal(invite().id), lamport: LamportStamp(clamping: 60))
         #expect(welcome(knowing: [invite(), withdrawal]) == [.refused(.inviteWithdrawn)])
@@ -126,7 +126,7 @@ import Wire
         said(by: store, on: .message(link, .facts(facts)))
     }
 
-    @Test func aNewcomerRedeemsTheInviteThatItHolds() throws {
+    @Test func `a newcomer redeems its invite, and has joined once it receives the key`() throws {
         let store = try greeted()
         let answer = show([founding.facts(1)[0], invite()], to: store)
         guard case .facts(let credential)? = answer.first else { throw CancellationError() }
@@ -137,13 +137,13 @@ import Wire
         #expect(store.state.peers.joinProgress == .joined)
     }
 
-    @Test func anInviteOfWhoIsNoAdminIsNotRedeemed() throws {
+    @Test func `a newcomer does not redeem an invite whose author is not an admin`() throws {
         let store = try greeted()
         #expect(show(founding.facts(2) + [invite(by: 1)], to: store).isEmpty)
         #expect(store.state.peers.joinProgress == .searching)
     }
 
-    @Test func whereTheOwnClockSaysThatTheInviteIsOverItIsNotRedeemed() throws {
+    @Test func `a newcomer does not redeem an invite that has expired by its own clock`() throws {
         let store = try greeted()
         let late = invite(expires: .milliseconds(999))
         #expect(show([founding.facts(1)[0], late], to: store) == [.refused(.inviteExpired)])
@@ -155,7 +155,8 @@ import Wire
         #expect(store.state.peers.joinProgress == .refused(.inviteExpired, rejection))
     }
 
-    @Test func whoHidesARemovalThatTheInviteRestsOnIsNotBelieved() throws {
+    @Test
+    func `a newcomer rejects the key until it has the removals that its invite lists`() throws {
         let store = try greeted()
         let removal = removal(of: 1)
         let invite = invite(removals: [removal.id])

@@ -67,7 +67,7 @@ import Wire
             dispatch(.datagram(.entries(entries), from: endpoint), at: time))
     }
 
-    @Test func anotherMembersClaimAndReleaseAreJournaledOnceWithWhatWasSigned() throws {
+    @Test func `a colleague's claim and release are each journaled once, as signed`() throws {
         let claimed = heard(.held, version: 1, at: 5)
         #expect(claimed.count == 1)
         #expect(claimed.first?.claim.isHeld == true && claimed.first?.isCertified == false)
@@ -82,7 +82,7 @@ import Wire
         #expect(journaled(dispatch(.tick, at: 200)).isEmpty)
     }
 
-    @Test func ownClaimsAndReleasesAreJournaledToo() {
+    @Test func `a member's own claim and release are each journaled once`() {
         let claimed = dispatch(
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
         #expect(journaled(claimed).map(\.claim.isHeld) == [true])
@@ -93,7 +93,7 @@ import Wire
         #expect(journaled(released).map(\.claim.isHeld) == [false])
     }
 
-    @Test func whoeverIsForgottenMayNotStand() throws {
+    @Test func `a claim counts as ended if its author is no member or no longer lists it`() throws {
         let claim = try #require(heard(.held, version: 1, at: 5).first).claim
         #expect(store.state.locking.mayStillBeHeld(claim))
         _ = heard(.released, version: 3, at: 6)
@@ -124,7 +124,7 @@ import Wire
         _ = dispatch(.message(link, .hello(hello)))
     }
 
-    @Test func theJournalAnswersAMemberAndNobodyBeforeItsGreeting() {
+    @Test func `a history request is answered only on a link that completed its handshake`() {
         let question = HistoryMessage.changesRequest(journal: 1, places: [2])
         linkUp()
         #expect(dispatch(.message(link, .history(question))).isEmpty)
@@ -140,7 +140,7 @@ import Wire
                 == [.send(.history(answer), to: [link])])
     }
 
-    @Test func aMemberIsAskedOnceItsLinkHasSettled() {
+    @Test func `journals are compared only after a link has been up for a while`() {
         let recall = Effect.journal(.recall(founding.identities[1].member))
         linkUp()
         greet()

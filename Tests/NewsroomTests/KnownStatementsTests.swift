@@ -52,7 +52,8 @@ import Wire
             && dispatch(.message(link, message)).isEmpty
     }
 
-    @Test func aStatementIsNewsOnceAndAnAckOnlyOfAClaimThatWaitsForIt() throws {
+    @Test
+    func `an entry, ack or fact is verified once, and an ack of an unknown claim never`() throws {
         let claim = Claim(
             article: try ArticleID("front-page"),
             id: StampID(
@@ -93,7 +94,7 @@ import Wire
         #expect(store.state.knows(.beacon(beacons[0])))
     }
 
-    @Test func anOwnEntryIsAlwaysLookedAtForItMayBeACopys() throws {
+    @Test func `a member's own entry is always verified, as it may come from a clone`() throws {
         let article = try ArticleID("front-page")
         _ = dispatch(.command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
         let own = try #require(store.state.log.replica.entry(store.state.member, .claim(article)))

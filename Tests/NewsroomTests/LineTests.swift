@@ -121,7 +121,7 @@ import Wire
 
     // MARK: Tests
 
-    @Test func theLineIsTheSameInEveryOrderOfArrival() throws {
+    @Test func `the line is the same in whatever order its entries arrive`() throws {
         let entries = [
             wish(1, stamp: 30), wish(2, stamp: 20), wish(3, stamp: 20),
             wish(4, stamp: 5), entry(4, .withdrawnWish, .wish(article), version: 3, stamp: 40),
@@ -148,7 +148,7 @@ import Wire
         }
     }
 
-    @Test func aReleaseNamesTheFirstInLineAndAGiftWhomTheHolderNames() {
+    @Test func `a release reserves the article for the first in line, but allows a take-over`() {
         hear((1..<LineTests.members).map(presence), at: 10)
         ask(.claim(article, ClaimDetails(), offline: false), at: 20)
         hear(wish(1, stamp: 30), wish(2, stamp: 25), at: 30)
@@ -171,7 +171,7 @@ import Wire
         }
     }
 
-    @Test func anArticleIsKeptForOneAfterTheOtherAndThenForNobody() {
+    @Test func `an unclaimed gift is reserved for each member in line, and then is free`() {
         heldByAnother(at: 10)
         hear(wish(2, stamp: 20), wish(3, stamp: 30), at: 20)
         let offer = Offer(to: member(4), wish: nil)
@@ -195,7 +195,7 @@ import Wire
         }
     }
 
-    @Test func anOfferThatMeetsAWithdrawnWishIsTheNextOnes() {
+    @Test func `an offer to a member who has left the line passes to the next`() {
         heldByAnother(at: 10)
         hear(wish(2, stamp: 20), wish(3, stamp: 30), at: 20)
         hear(entry(2, .withdrawnWish, .wish(article), version: 3, stamp: 35), at: 30)
@@ -206,7 +206,7 @@ import Wire
         #expect(store.state.locking.heir(of: article) == member(3))
     }
 
-    @Test func anOfferThatMeetsAWishNotHeardOfYetStands() {
+    @Test func `an offer reserves the article even if the recipient's wait has not arrived`() {
         heldByAnother(at: 10)
         let offer = Offer(to: member(2), wish: LamportStamp(clamping: 20))
         hear(
@@ -218,7 +218,7 @@ import Wire
                 == .kept(for: member(2)))
     }
 
-    @Test func whoWaitsTakesItsTurnWithoutBeingAskedAndLeavesTheLine() throws {
+    @Test func `a waiting member claims automatically in its turn, and leaves the line`() throws {
         store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
         let details = ClaimDetails(
@@ -248,7 +248,7 @@ import Wire
                 && store.state.locking.line(of: article).isEmpty)
     }
 
-    @Test func whoHasItsTurnWithoutAGiftIsToldSoAndWhoClaimsUnaskedIsNot() throws {
+    @Test func `a lock from the line is announced as given, and a direct claim is not`() throws {
         store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
         ask(.wait(article, ClaimDetails(), isLasting: false), at: 20)
@@ -262,7 +262,7 @@ import Wire
         #expect(announcements(again) == [.claimed(next)])
     }
 
-    @Test func whatIsGivenIsTakenUnaskedAndWhatNobodyTakesIsTakenBack() throws {
+    @Test func `a gift is claimed automatically, and an unclaimed gift is withdrawn`() throws {
         store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
         let offer = Offer(to: member(0), wish: nil)
@@ -291,7 +291,7 @@ import Wire
         #expect(store.state.locking.heir(of: article) == nil)
     }
 
-    @Test func theCapIsAnsweredAndNothingIsSaid() throws {
+    @Test func `a wait over the limit is refused, and nothing is sent`() throws {
         for number in 0..<NewsroomLimits.waitEntries {
             let other = try ArticleID("story-\(number)")
             hear(

@@ -55,7 +55,9 @@ import Wire
     }
 
     @Test(arguments: [(Int64(1), true), (6, true), (8, false), (30, false)])
-    func whatWasClaimedBeyondTheHorizonIsDroppedAtTheStartAndTold(days: Int64, isKept: Bool) {
+    func `a daemon that was off for over a week drops its claims with a notice`(
+        days: Int64, isKept: Bool
+    ) {
         let effects = start(after: days * LosingTests.day)
         #expect((store.state.locking.lock(of: claim.article) != nil) == isKept)
         let expected = Notice(
@@ -65,12 +67,14 @@ import Wire
         #expect(store.state.locking.unseenNotices == (isKept ? [] : [expected]))
     }
 
-    @Test func whatWasReleasedBeforeIsNoLoss() {
+    @Test func `a released claim causes no notice after a long absence`() {
         #expect(losses(start(after: 30 * LosingTests.day, released: true)).isEmpty)
     }
 
     @Test(arguments: [(Int64(1), true), (6, true), (8, false), (30, false)])
-    func whatWasClaimedBeforeALongSleepIsDroppedAndTold(days: Int64, isKept: Bool) {
+    func `a daemon that slept for over a week drops its claims with a notice`(
+        days: Int64, isKept: Bool
+    ) {
         _ = start(after: 0)
         let effects = dispatch(.tick, at: days * LosingTests.day)
         #expect((store.state.locking.lock(of: claim.article) != nil) == isKept)
@@ -81,7 +85,7 @@ import Wire
         #expect(!released, "the notice says it all")
     }
 
-    @Test func whatWasDroppedAndClaimedAgainInOneBreathIsToldAsBoth() {
+    @Test func `claiming an article whose lock just expired announces the loss and the claim`() {
         _ = start(after: 0)
         let effects = dispatch(
             .command(RequestID(1), .claim(claim.article, ClaimDetails(), offline: false)),
@@ -94,7 +98,7 @@ import Wire
         #expect(claimed != [claim.id])
     }
 
-    @Test func aNoticeIsShownUntilItIsSeenAndThatIsAnsweredOnceItIsOnDisk() throws {
+    @Test func `marking a notice as seen is confirmed only after it is on disk`() throws {
         _ = start(after: 8 * LosingTests.day)
         let other = StampID(lamport: LamportStamp(clamping: 9), member: claim.member)
         let asked = store.dispatch(
@@ -109,7 +113,7 @@ import Wire
         #expect(again == [.answer(RequestID(2), .seen([]))])
     }
 
-    @Test func whoeverSeesANoticeHearsThatTheDiskDoesNotKnow() throws {
+    @Test func `marking a notice as seen reports a failed write, and still hides it`() throws {
         _ = start(after: 8 * LosingTests.day)
         let asked = store.dispatch(
             TimedAction(at: LosingTests.time(10), .command(RequestID(1), .see([claim.id]))))
@@ -122,7 +126,7 @@ import Wire
         #expect(store.state.locking.unseenNotices.isEmpty, "a restart may show it again")
     }
 
-    @Test func aLossIsShownToWhoeverBeginsToWatchOnceItWasTold() throws {
+    @Test func `a lost lock is listed as unseen only after it has been announced`() throws {
         _ = start(after: 0)
         let effects = store.dispatch(TimedAction(at: LosingTests.time(8 * LosingTests.day), .tick))
         #expect(store.state.locking.unseenNotices.isEmpty, "or it would be told twice")
@@ -134,7 +138,7 @@ import Wire
         #expect(store.state.locking.unseenNotices.map(\.claim) == [claim.id])
     }
 
-    @Test func commandsOfPeopleTellThatSomebodyIsAtWork() {
+    @Test func `a claim or release counts as activity, and opening a session does not`() {
         _ = start(after: 0)
         dispatch(.command(RequestID(1), .openSession(SessionID(high: 1, low: 1))), at: 200)
         #expect(store.state.locking.sessionTable.lastActivity == Moment(milliseconds: 0))

@@ -25,12 +25,12 @@ import Wire
         store.settle(.started(boot), at: StandingTests.time(0))
     }
 
-    @Test func aNodeJoinsUntilItHasTheNewsroomsKey() {
+    @Test func `a node without the newsroom key is still joining`() {
         start(key: nil)
         #expect(store.state.membershipState == .joining)
     }
 
-    @Test func aMemberThatHearsNobodyIsCutOff() {
+    @Test func `a member that hears no colleague is cut off`() {
         start(key: founding.newsroomKey)
         #expect(store.state.membershipState == .cutOff, "it has not heard anybody yet")
         store.connect(to: founding.identities[0].member, at: StandingTests.time(0))
@@ -41,7 +41,7 @@ import Wire
         #expect(store.state.membershipState == .cutOff)
     }
 
-    @Test func aStoppingNodeStartsNothingAndStillAnswers() throws {
+    @Test func `a stopping node starts no new work, but still answers commands`() throws {
         start(key: founding.newsroomKey)
         store.settle(.stopping, at: StandingTests.time(10))
         #expect(store.state.membershipState == .stopping)
@@ -55,7 +55,7 @@ import Wire
             ])
     }
 
-    @Test func aRemovedNodeClaimsNothing() throws {
+    @Test func `a removed node's claim is forbidden`() throws {
         let removal = Removal(member: founding.identities[1].member, remains: [])
         let admin = Signer(identity: founding.identities[0], newsroom: founding.newsroom)
         start(

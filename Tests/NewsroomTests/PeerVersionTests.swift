@@ -41,7 +41,9 @@ import Wire
     }
 
     @Test(arguments: ["0.3.1", nil])
-    func aPresenceSaysWhichVersionAMemberRuns(version: String?) throws {
+    func `a presence entry gives the member's version, or implies the first release`(
+        version: String?
+    ) throws {
         let link = greet(1)
         #expect(store.state.log.software(of: member(1)) == nil)
         let presence = Presence(
@@ -52,7 +54,7 @@ import Wire
         #expect(!store.state.peers.isTooOld(member(1)))
     }
 
-    @Test func aMemberThatGreetsInFormat1IsTooOldUntilItIsUpgraded() {
+    @Test func `a member with a hello of format 1 is listed as too old until it upgrades`() {
         let format1ID = founding.facts(1)[0].id.digest
         let link = greet(1, tag: format1ID)
         greet(2, tag: .zero)
@@ -64,7 +66,9 @@ import Wire
     }
 
     @Test(arguments: [true, false], [true, nil])
-    func onlyANewsroomOfFormat1RefusesANewcomerThatCannotReadIt(isUpgraded: Bool, reads: Bool?) {
+    func `a newcomer that cannot read format 1 is refused only by an upgraded newsroom`(
+        isUpgraded: Bool, reads: Bool?
+    ) {
         let facts = founding.facts(2)
         let signer = Signer(identity: founding.identities[0], newsroom: founding.newsroom)
         let old = signer.sign(facts[1].body, lamport: .zero, format1ID: facts[0].id.digest)
@@ -83,7 +87,8 @@ import Wire
         #expect(store.state.peers.outdatedNewcomer == (isRefused ? endpoint : nil))
     }
 
-    @Test func anUnknownEntryIsCountedAndRelayedAndTheClaimBesideItCounts() throws {
+    @Test
+    func `an unknown kind of entry is counted and relayed, and blocks no later claim`() throws {
         let (source, other) = (greet(1), greet(2))
         let article = try ArticleID("a")
         let claim = Claim(

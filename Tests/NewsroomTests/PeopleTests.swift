@@ -25,7 +25,7 @@ import Testing
         return (People(book.roster(book.facts)), keys)
     }
 
-    @Test func whoeverHasAnothersNamesIsShownWithTheBeginningOfTheKey() throws {
+    @Test func `members with identical names are shown with a key prefix`() throws {
         let (people, _) = try people()
         let shown = (UInt8(1)...4).map { people.editor(FactBook.key($0)) }
         #expect(shown == ["e (010101010101)", "e (020202020202)", "e (030303030303)", "f"])
@@ -33,19 +33,19 @@ import Testing
     }
 
     @Test(arguments: ["\u{435}", "e\u{200B}", " e", "\u{2060}e\u{FE0F}", "e\u{3164}"])
-    func whoeverLooksLikeAnotherIsShownWithTheBeginningOfTheKey(_ name: String) throws {
+    func `members with look-alike names are shown with a key prefix`(_ name: String) throws {
         let (people, _) = try people([(name, "other"), ("f", "d"), ("f", "other")])
         let shown = (UInt8(1)...4).map { people.editor(FactBook.key($0)) }
         #expect(shown == ["e (010101010101)", "\(name) (020202020202)", "f", "f"])
     }
 
-    @Test func aNameThatNobodySeesIsShownWithTheBeginningOfTheKey() throws {
+    @Test func `an invisible name is shown with a key prefix`() throws {
         let (people, _) = try people([("\u{3164}", "d")])
         #expect(people.editor(FactBook.key(2)) == "\u{3164} (020202020202)")
         #expect(people.editor(FactBook.key(1)) == "e")
     }
 
-    @Test func aWordMeansThoseOfThatNameAndAKeysBeginningOne() throws {
+    @Test func `a name matches all members who have it, and a key prefix matches one`() throws {
         let (people, keys) = try people()
         func meant(_ word: String) -> [MemberID] { (try? people.everybody(called: word)) ?? [] }
         #expect(meant("e") == (UInt8(1)...3).map { FactBook.key($0) })
@@ -59,7 +59,8 @@ import Testing
         }
     }
 
-    @Test func aWordMeansOneMemberOrItIsSaidWhyNot() throws {
+    @Test
+    func `looking up one member fails with choices if the name is unknown or ambiguous`() throws {
         let (people, _) = try people()
         let founder = FactBook.key(1)
         #expect(try people.member(called: "f", by: founder) == FactBook.key(4))

@@ -85,7 +85,7 @@ import Wire
         }.first
     }
 
-    @Test func anAckFollowsFromThePromiseOnDiskAndFromNothingElse() throws {
+    @Test func `an ack is sent only after its promise is on disk`() throws {
         let claim = claim(by: 1, term: 1, at: 9)
         let heard = hear(words(claim, by: 1), at: 10)
         #expect(heard.records == [.promise(article, claim.term, claim.id)])
@@ -96,7 +96,8 @@ import Wire
         #expect(acks(hear(words(claim, by: 1, version: 4), at: 40)) == [claim.id])
     }
 
-    @Test func aPromiseThatTheDiskMayHaveBindsAndItsAckWaitsForTheDisk() throws {
+    @Test
+    func `a promise whose write failed blocks rivals, and its ack waits for the retry`() throws {
         let claim = claim(by: 1, term: 1, at: 9)
         let heard = hear(words(claim, by: 1), at: 10)
         #expect(acks(try told(heard, isWritten: false, at: 20)).isEmpty)
@@ -111,7 +112,7 @@ import Wire
 
     /// A certificate states the number of voters once, so with such an ack only the claimant would
     /// see a majority.
-    @Test func anAckThatMiscountsTheVotersIsPartOfNoCertificate() throws {
+    @Test func `an ack with the wrong number of voters is left out of the certificate`() throws {
         let command = Command.claim(article, ClaimDetails(), offline: true)
         store.settle(.command(RequestID(1), command), at: Self.time(10))
         let claim = try #require(store.state.locking.pending(of: article).first).claim
@@ -131,7 +132,7 @@ import Wire
         #expect(acks?.map(\.rosterSize) == [4, 4, 4])
     }
 
-    @Test func aSyncOfManyClaimsIsOneWriteAndOneMessageOfAcks() throws {
+    @Test func `a sync of a thousand claims causes one write and one message of acks`() throws {
         let signer = Signer(identity: founding.identities[1], newsroom: founding.newsroom)
         let count = 1_000
         var entries: [NewsroomEntry] = []
@@ -160,7 +161,8 @@ import Wire
         #expect(messages.count == 1)
     }
 
-    @Test func aRefusalSaysWhatStandsInTheWayAndHowFarTermsAndClockAre() throws {
+    @Test
+    func `a refusal to acknowledge carries the blocking claim, its term and the clock`() throws {
         let first = claim(by: 1, term: 3, at: 90)
         try told(hear(words(first, by: 1), at: 10), at: 20)
         let late = hear(words(claim(by: 2, term: 2, at: 50), by: 2), at: 30)
@@ -171,7 +173,7 @@ import Wire
         #expect(refused.entries.map(\.member) == [first.member])
     }
 
-    @Test func aRestartedMemberKeepsItsWordThoughItKnowsNoClaimYet() {
+    @Test func `a restarted member keeps a stored promise without knowing its claim`() {
         let promised = claim(by: 1, term: 3, at: 9_000_000)
         start(promises: [promised.term: promised.id])
         let rival = hear(words(claim(by: 2, term: 4, at: 9_000_001), by: 2), at: 10)
@@ -187,7 +189,7 @@ import Wire
         #expect(mine.map { $0.claim.term > promised.term } ?? false)
     }
 
-    @Test func aStandingPromiseOutlivesAnyNumberOfLaterTerms() throws {
+    @Test func `a promise to a claim that has not ended is kept despite many later terms`() throws {
         let first = claim(by: 1, term: 1, at: 5)
         _ = hear(words(first, by: 1), at: 10)
         for number in 2...60 as ClosedRange<UInt64> {
@@ -208,7 +210,7 @@ import Wire
         #expect(obstacles.claims.contains(first.id))
     }
 
-    @Test func whatAMemberSaysOfItsClaimsIsOnItsDiskFirst() throws {
+    @Test func `a member sends its claim only after it is on disk`() throws {
         greet()
         let staked = dispatch(
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: false)), at: 10)
@@ -219,7 +221,7 @@ import Wire
         #expect(ownVersions(askedAt: 40) == [Version(2)])
     }
 
-    @Test func whatTheDiskRefusesIsNotSaidAndWhoeverAsksLaterGetsIt() throws {
+    @Test func `a claim whose write failed is withheld from peers until a retry succeeds`() throws {
         greet()
         let staked = dispatch(
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: false)), at: 10)
@@ -229,7 +231,7 @@ import Wire
         #expect(!ownVersions(askedAt: 1_200).isEmpty)
     }
 
-    @Test func anAckWaitsForWhatItsGiverEndedItself() throws {
+    @Test func `a voter sends no ack until its own claims are on disk`() throws {
         let staked = dispatch(
             .command(RequestID(1), .claim(try ArticleID("sport"), ClaimDetails(), offline: false)),
             at: 10)

@@ -26,14 +26,14 @@ private func contender(
 }
 
 @Suite struct QuorumDecidingTests {
-    @Test func pendingClaimsNeverCount() throws {
+    @Test func `a pending claim never has the lock, whatever its term`() throws {
         let pending = try contender(1, term: 9, at: 9)
         #expect(QuorumPolicy.deciding([pending]) == nil)
         let certified = try contender(2, term: 1, at: 1, certified: true)
         #expect(QuorumPolicy.deciding([pending, certified]) == certified)
     }
 
-    @Test func theCertifiedClaimOfTheHighestTermDecidesHeldOrReleased() throws {
+    @Test func `the certified claim of the highest term wins, whether held or released`() throws {
         let older = try contender(1, term: 1, at: 1, certified: true)
         let newer = try contender(2, term: 2, at: 2, released: true, certified: true)
         #expect(QuorumPolicy.deciding([older, newer]) == newer)
@@ -56,13 +56,14 @@ private func contender(
         return settlement
     }
 
-    @Test func ofTwoCertificatesOfOneTermTheLaterOnesHolderIsTold() throws {
+    @Test func `of two certified claims of one term, the later one withdraws as a tie`() throws {
         let mine = try contender(1, term: 2, at: 5, certified: true)
         let twin = try contender(2, term: 2, at: 4, released: true, certified: true)
         #expect(settle(mine, twin) == .withdraw(to: twin.claim, .tie))
     }
 
-    @Test func aCertifiedHolderYieldsToNothingButACertifiedClaimOfAHigherTerm() throws {
+    @Test
+    func `a certified holder loses to a higher term only if that claim is certified`() throws {
         let mine = try contender(1, term: 2, at: 5, certified: true)
         #expect(settle(mine) == .keep)
         #expect(settle(mine, try contender(2, term: 3, at: 9)) == .keep)
@@ -76,7 +77,7 @@ private func contender(
         #expect(settle(mine, ended) == .withdraw(to: ended.claim, .away))
     }
 
-    @Test func aPendingClaimWithdrawsForAHolderThatItDoesNotName() throws {
+    @Test func `a pending claim withdraws for a holder that it does not supersede`() throws {
         let holder = try contender(2, term: 1, at: 3, certified: true)
         let mine = try contender(1, term: 2, at: 5)
         #expect(settle(mine, holder) == .withdraw(to: holder.claim, .outvoted))
@@ -86,7 +87,8 @@ private func contender(
         #expect(settle(mine, ended) == .keep)
     }
 
-    @Test func aPendingClaimWithdrawsForAnyCertifiedOneOfItsTermOrAbove() throws {
+    @Test
+    func `a pending claim withdraws for a certified one of the same or a higher term`() throws {
         for other in [2, 3] as [UInt64] {
             for released in [false, true] {
                 let winner = try contender(
@@ -97,7 +99,7 @@ private func contender(
         }
     }
 
-    @Test func ofTwoPendingClaimsTheHigherTermAndThenTheLowerIdGoesOn() throws {
+    @Test func `of two pending claims, the higher term continues, and then the lower id`() throws {
         let mine = try contender(1, term: 2, at: 5)
         let above = try contender(2, term: 3, at: 9)
         #expect(settle(mine, above) == .withdraw(to: above.claim, .outvoted))
@@ -117,8 +119,7 @@ private func contender(
         #expect(settle(last, try contender(2, term: end, at: 6)) == .keep, "not for ever")
     }
 
-    /// Of any two pending claims, exactly one continues.
-    @Test func twoPendingClaimsNeverBothWithdrawNorBothKeep() throws {
+    @Test func `of any two pending claims, exactly one withdraws`() throws {
         for (one, other) in pairs(of: [1, 2, 3]) {
             for (early, late) in pairs(of: [4, 5]) {
                 let first = try contender(1, term: one, at: early)
@@ -153,13 +154,13 @@ private func contender(
         .refuse(Obstacles(claims: claims, isOutranked: outranked))
     }
 
-    @Test func aFirstClaimAndOnePromisedBeforeAreAcknowledged() throws {
+    @Test func `an unopposed claim is acknowledged, also when it is repeated`() throws {
         let claim = try contender(1, term: 2, at: 5)
         #expect(judge(claim) == .acknowledge)
         #expect(judge(claim, promises: [term(2): id(1, 5)]) == .acknowledge)
     }
 
-    @Test func noSecondClaimOfATermNorOneBelowAPromisedTermIsAcknowledged() throws {
+    @Test func `a claim is refused if its term or a higher one is promised to another`() throws {
         let claim = try contender(1, term: 2, at: 5)
         let ended = try contender(2, term: 2, at: 3, released: true)
         #expect(judge(claim, promises: [term(2): id(2, 3)], ended) == refused([], outranked: true))
@@ -168,14 +169,14 @@ private func contender(
             judge(claim, promises: [term(2): id(2, 3)]) == refused([id(2, 3)], outranked: true))
     }
 
-    @Test func tokensMustRiseAboveEveryPromisedStamp() throws {
+    @Test func `a claim is refused unless its token is above every promised one`() throws {
         let claim = try contender(3, term: 2, at: 5, names: [id(2, 5), id(2, 6), id(2, 4)])
         #expect(judge(claim, promises: [term(1): id(2, 5)]) == refused([], outranked: true))
         #expect(judge(claim, promises: [term(1): id(2, 6)]) == refused([], outranked: true))
         #expect(judge(claim, promises: [term(1): id(2, 4)]) == .acknowledge)
     }
 
-    @Test func aHolderThatTheClaimDoesNotNameStandsInTheWay() throws {
+    @Test func `a claim is refused if it does not supersede the current holder`() throws {
         let holder = try contender(2, term: 1, at: 3, certified: true)
         #expect(
             judge(try contender(1, term: 2, at: 5), holder)
@@ -187,7 +188,7 @@ private func contender(
         #expect(judge(try contender(1, term: 2, at: 5), pending) == .acknowledge, "not promised")
     }
 
-    @Test func nothingIsAcknowledgedBelowACertifiedTerm() throws {
+    @Test func `a claim is refused if another one is already certified in its term`() throws {
         for released in [false, true] {
             let decider = try contender(2, term: 2, at: 3, released: released, certified: true)
             let claim = try contender(1, term: 2, at: 5, names: [id(2, 3)])
@@ -195,7 +196,7 @@ private func contender(
         }
     }
 
-    @Test func aPromisedClaimStandsInTheWayUntilItsOwnerEndsItOrItIsNamed() throws {
+    @Test func `a promised claim blocks others until it ends or they supersede it`() throws {
         let promises = [term(1): id(2, 3)]
         let claim = try contender(1, term: 2, at: 5)
         let open = refused([id(2, 3)], outranked: false)
@@ -211,7 +212,8 @@ private func contender(
             judge(try contender(2, term: 2, at: 5), promises: promises) == .acknowledge, "its own")
     }
 
-    @Test func anOlderClaimOfItsOwnerDoesNotEndAPromisedOneUnlessAllIsHeard() throws {
+    @Test
+    func `a promised claim that is missing blocks others until its author is synced`() throws {
         let promises = [term(2): id(2, 4)]
         let claim = try contender(1, term: 3, at: 9)
         let older = try contender(2, term: 1, at: 2, released: true)
@@ -224,7 +226,7 @@ private func contender(
         #expect(judge(claim, promises: promises, same, heard: 99) == open)
     }
 
-    @Test func whatIsOpenUnderAConfigurationBindsWhoeverVotesThere() throws {
+    @Test func `new voters respect the open claims and the floor of the previous voters`() throws {
         let open = OpenClaim(article: try ArticleID("a"), claim: id(2, 4))
         let others = OpenClaim(article: try ArticleID("b"), claim: id(3, 4))
         let configuration = Configuration(
@@ -242,9 +244,8 @@ private func contender(
         }
     }
 
-    /// A member that acknowledged a claim refuses every other claim of the same or a lower term.
     /// This guarantees at most one certificate per term.
-    @Test func whoPromisedAClaimAcknowledgesNoOtherOfItsTermNorAnyBelow() throws {
+    @Test func `after a promise, no other claim of that or a lower term is acknowledged`() throws {
         for promisedTerm in 1...3 as ClosedRange<UInt64> {
             for otherTerm in 1...promisedTerm {
                 for stamp in 1...4 as ClosedRange<UInt64> {

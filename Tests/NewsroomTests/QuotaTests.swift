@@ -61,7 +61,8 @@ import Wire
         store.state.locking.lockTable.contests.values.count { $0.contenders[other.member] != nil }
     }
 
-    @Test func aFloodOfRunsIsTakenInByAndByAndNobodyElseIsHeldUp() throws {
+    @Test
+    func `one member's flood of entries is throttled without delaying other members`() throws {
         for number in 1...6 as ClosedRange<UInt64> {
             hear(try run(number * 10, of: grace, claims: 8_000), at: Int64(number) * 10)
         }
@@ -75,7 +76,7 @@ import Wire
         #expect(known(of: grace) == 8_000, "its budget has come back")
     }
 
-    @Test func whoeverInventsArticlesIsPromisedSoMany() throws {
+    @Test func `promises are limited per claimant, and deleting them frees the quota`() throws {
         var table = LockTable()
         func claim(_ number: Int, of other: Wire.Identity) throws -> Claim {
             Claim(

@@ -49,7 +49,8 @@ extension FactBook {
 }
 
 @Suite struct RemovalLawTests {
-    @Test func everyOrderOfARemovalItsVictimAndItsGuestsGivesTheSameRoster() throws {
+    @Test
+    func `removing an admin also removes its unlisted invitee, in any order of facts`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 2, at: 5)
@@ -58,7 +59,7 @@ extension FactBook {
         #expect(book.isOrderFree())
     }
 
-    @Test func everyOrderOfMutualRemovalsLeavesTheSeniorAdmin() throws {
+    @Test func `if two admins remove each other, the senior stays, in any order of facts`() throws {
         var book = try FactBook()
         book.invite(10, by: 1, role: .admin, uses: 2)
         try book.redeem(11, of: 10, by: 2, at: 5)
@@ -75,7 +76,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2))
     }
 
-    @Test func aCircleOfRemovalsAmongEqualsIsCutAtTheMostSenior() throws {
+    @Test func `if three admins remove each other in a circle, the most senior stays`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         try book.join(12, 3, by: 1, at: 2, role: .admin)
@@ -86,7 +87,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2, 4))
     }
 
-    @Test func anyAdminRemovesEditorsAndNoEditorRemoves() throws {
+    @Test func `an admin can remove an editor, and an editor cannot remove a colleague`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 1)
@@ -98,7 +99,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2, 4))
     }
 
-    @Test func nothingTheRemovedSayAfterwardsCountsWhateverItsStamp() throws {
+    @Test func `a removed admin's later facts are ignored, even if they are backdated`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 10, role: .admin)
         try book.join(12, 3, by: 2, at: 20)
@@ -116,7 +117,7 @@ extension FactBook {
         #expect(book.roster == settled)
     }
 
-    @Test func aRemovedKeyNeverComesBack() throws {
+    @Test func `a removed key cannot rejoin by any invite or promotion`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         book.remove(20, 2, by: 1, at: 30)
@@ -126,7 +127,7 @@ extension FactBook {
         #expect(book.members == book.keys(1))
     }
 
-    @Test func theCodeOfARemovedKeyAdmitsNobodyElse() throws {
+    @Test func `an invite that a removed member used admits nobody else`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 10)
         try book.join(12, 3, by: 1, role: .admin)
@@ -135,7 +136,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 3))
     }
 
-    @Test func anAdminsCodeThatARemovedKeyUsedAdmitsNobodyElseEither() throws {
+    @Test func `an admin invite that a removed member used admits nobody else`() throws {
         var book = try FactBook()
         try book.join(10, 3, by: 1, at: 3, role: .admin)
         try book.join(12, 2, by: 1, at: 5, role: .admin)
@@ -150,7 +151,7 @@ extension FactBook {
         #expect(book.roster.members[FactBook.key(7)]?.role == .admin)
     }
 
-    @Test func aRemovalByAStrangerGivesNobodyAUse() throws {
+    @Test func `an unauthorized removal does not change who used an invite`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 10)
         try book.redeem(12, of: 10, by: 5, at: 40)
@@ -159,7 +160,12 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2))
     }
 
-    @Test(arguments: 1...80) func noFactOfARemovedOrForeignKeyChangesAnything(seed: UInt64) throws {
+    @Test(
+        arguments:
+            1...80) func `no fact signed by a removed member or a stranger changes the roster`(
+            seed: UInt64
+        ) throws
+    {
         var random = SplitMix64(seed: seed)
         var book = try FactBook()
         func pick(_ range: ClosedRange<UInt8>) -> UInt8 { UInt8.random(in: range, using: &random) }
@@ -199,7 +205,7 @@ extension FactBook {
         #expect(ids.contains(1) && Set(after.removed.keys).isDisjoint(with: after.orderedIDs))
     }
 
-    @Test func anEditorLeavesByItsOwnWordAndAnAdminDoesNot() throws {
+    @Test func `an editor can remove herself, and an admin cannot`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 2)
@@ -213,7 +219,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2, 3))
     }
 
-    @Test func everybodyIsCalledAsItSaidLastAndNobodyNamesAnother() throws {
+    @Test func `a member's latest rename applies, unless it follows the member's removal`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         func names(_ name: String) throws -> Names {
@@ -232,7 +238,7 @@ extension FactBook {
             book.roster.removed[FactBook.key(2)]?.member?.names == (try names("Grace Hopper")))
     }
 
-    @Test func aRemovedAdminsOwnRemovalsStandIfTheyAreListed() throws {
+    @Test func `a removed admin's removals stay valid only if its own removal lists them`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 1)
@@ -243,7 +249,8 @@ extension FactBook {
         #expect(book.members == book.keys(1, 4))
     }
 
-    @Test func ofAChainOfRemovedAdminsOnlyWhatIsListedAllTheWayRemains() throws {
+    @Test
+    func `an invitee of a chain of removed admins stays only if each removal allows it`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 2, role: .admin)
@@ -260,7 +267,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 3, 4, 5))
     }
 
-    @Test func ofTwoRemovalsOfOneKeyBothMustListWhatRemains() throws {
+    @Test func `an invitee of an admin who is removed twice stays only if both list it`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         try book.join(12, 3, by: 1, at: 2, role: .admin)
@@ -271,7 +278,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2, 4))
     }
 
-    @Test func aGrantMakesAnAdminOneStepBelowItsGranter() throws {
+    @Test func `a promoted admin ranks one step below the admin who promoted it`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 2)
@@ -288,7 +295,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2, 3, 4))
     }
 
-    @Test func theRecoveryKeysGranteeIsSeniorToTheFounder() throws {
+    @Test func `an admin appointed by the recovery key is senior to the founder`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         book.grant(14, 2, by: 99)
@@ -299,7 +306,7 @@ extension FactBook {
         #expect(book.isOrderFree())
     }
 
-    @Test func theRecoveryKeyAdmitsNobodyWithoutARedemptionAndRemovesNobody() throws {
+    @Test func `the recovery key cannot add a stranger or remove a member`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         book.grant(14, 7, by: 99)
@@ -307,7 +314,8 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2))
     }
 
-    @Test func theKeyIsTheHighestGenerationOfAnAdminThenTheLowestFact() throws {
+    @Test
+    func `the admin's key rotation with the highest generation wins, then the lowest id`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 1)
@@ -320,7 +328,7 @@ extension FactBook {
         #expect(book.roster(book.facts).needsRotation)
     }
 
-    @Test func aRotationIsDueUntilOneKnowsAllRemovals() throws {
+    @Test func `a key rotation is due until one covers all removals`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         #expect(!book.roster(book.facts).needsRotation)

@@ -110,7 +110,7 @@ struct FactBook {
 }
 
 @Suite struct RosterLawTests {
-    @Test func everyOrderOfFactsGivesTheSameRoster() throws {
+    @Test func `a contested invite gives the same roster in every order of facts`() throws {
         var book = try FactBook()
         book.invite(10, by: 1)
         try book.redeem(11, of: 10, by: 3, at: 7)
@@ -120,7 +120,8 @@ struct FactBook {
         #expect(book.orders.count == 120 && book.isOrderFree())
     }
 
-    @Test func everyOrderOfAnAdminsInviteItsUserAndAGuestGivesTheSameRoster() throws {
+    @Test
+    func `an invite by an invited admin gives the same roster in any order of facts`() throws {
         var book = try FactBook()
         book.invite(10, by: 1, role: .admin)
         try book.redeem(11, of: 10, by: 2, at: 5)
@@ -133,7 +134,7 @@ struct FactBook {
         #expect(book.isOrderFree())
     }
 
-    @Test func whoRedeemsOneUseIsProvisionalUntilAnAdminHasChosen() throws {
+    @Test func `rivals for a single-use invite are provisional until an admin admits one`() throws {
         var book = try FactBook()
         book.invite(10, by: 1)
         try book.redeem(11, of: 10, by: 5, at: 4)
@@ -152,7 +153,7 @@ struct FactBook {
     }
 
     @Test(arguments: 1...40)
-    func nobodyWhoWasAdmittedIsEvictedByALaterRedemption(seed: UInt64) throws {
+    func `a backdated redemption never displaces an admitted member`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         var book = try FactBook()
         book.invite(10, by: 1, uses: 2)
@@ -169,7 +170,8 @@ struct FactBook {
         #expect(book.members == members, "seed \(seed)")
     }
 
-    @Test func ofTwoAdmissionsOfOneUseTheInvitersStandsAndElseTheSeniorAdmins() throws {
+    @Test
+    func `of two admissions for one use, the inviter's wins, then the senior admin's`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         try book.join(12, 3, by: 1, at: 2, role: .admin)
@@ -185,7 +187,8 @@ struct FactBook {
         #expect(book.isOrderFree())
     }
 
-    @Test func whoWasAdmittedUnheardPushesNobodyOutAndCallsForANewKey() throws {
+    @Test
+    func `a rival that brings its own admission displaces nobody, and forces a new key`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         book.invite(20, by: 1, at: 3)
@@ -200,7 +203,8 @@ struct FactBook {
         #expect(held.exclusionReason(of: FactBook.key(6)) == .inviteUsed && held.needsRotation)
     }
 
-    @Test func aProvisionalAdminDecidesNothingAboutOthers() throws {
+    @Test
+    func `a provisional admin's invites and removals count only once it is admitted`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         book.invite(20, by: 1, at: 0, role: .admin)
@@ -213,7 +217,7 @@ struct FactBook {
         #expect(book.members == [1, 7, 8].map(FactBook.key))
     }
 
-    @Test func whomAnAdminLetInIsNoSeniorOfIt() throws {
+    @Test func `an admin cannot remove the admin who admitted it`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 9, role: .admin)
         book.invite(20, by: 1, at: 0, role: .admin)
@@ -225,7 +229,7 @@ struct FactBook {
         #expect(book.members == [1, 2].map(FactBook.key))
     }
 
-    @Test func anInviteThatWasTakenBackLetsNobodyInButWhoWasAdmitted() throws {
+    @Test func `a withdrawn invite keeps its admitted members, and admits no more`() throws {
         var book = try FactBook()
         book.invite(10, by: 1, uses: 3)
         try book.redeem(11, of: 10, by: 5, at: 4)
@@ -237,7 +241,7 @@ struct FactBook {
         #expect(book.isOrderFree())
     }
 
-    @Test func whoRedeemsTwiceUsesUpOneUseOnly() throws {
+    @Test func `a member that redeems an invite twice takes only one of its uses`() throws {
         var book = try FactBook()
         book.invite(10, by: 1, uses: 2)
         try book.redeem(11, of: 10, by: 5, at: 1)
@@ -246,7 +250,7 @@ struct FactBook {
         #expect(book.members == [1, 5, 6].map(FactBook.key))
     }
 
-    @Test func anInviteByWhoIsNoAdminCountsForNothing() throws {
+    @Test func `an invite by an editor or a stranger admits nobody`() throws {
         var book = try FactBook()
         book.invite(10, by: 1)
         try book.redeem(11, of: 10, by: 2, at: 5)
@@ -257,7 +261,7 @@ struct FactBook {
         #expect(book.members == [1, 2].map(FactBook.key))
     }
 
-    @Test func aRedemptionAfterTheExpiryOrWithAnotherKeyCountsForNothing() throws {
+    @Test func `a redemption after the expiry or with the wrong key admits nobody`() throws {
         var book = try FactBook()
         book.invite(10, by: 1, uses: 3)
         try book.redeem(11, of: 10, by: 2, at: 5, wall: 1_001)
@@ -266,7 +270,7 @@ struct FactBook {
         #expect(book.members == [1, 3].map(FactBook.key))
     }
 
-    @Test func whoIsInvitedAgainStaysWhoItIs() throws {
+    @Test func `a member that redeems another invite keeps its role and seniority`() throws {
         var book = try FactBook()
         book.invite(10, by: 1)
         try book.redeem(11, of: 10, by: 2, at: 5)

@@ -82,7 +82,7 @@ import Wire
         }
     }
 
-    @Test func itsClaimsGoTenSecondsAfterItsLastConnectionClosed() {
+    @Test func `a session's claims are released ten seconds after its last connection closes`() {
         #expect(ask(.openSession(tab), at: 10) == .session([]))
         #expect(ask(.openSession(tab), at: 20) == .session([]))
         claim(in: tab, at: 30)
@@ -104,7 +104,7 @@ import Wire
                 && store.state.locking.sessionTable.claimOwners.isEmpty)
     }
 
-    @Test func whoComesBackInTimeKeepsItsClaims() {
+    @Test func `a session that reconnects within the grace period keeps its claims`() {
         _ = ask(.openSession(tab), at: 10)
         claim(in: tab, at: 20)
         dispatch(.sessionClosed(tab), at: 100)
@@ -114,7 +114,7 @@ import Wire
         #expect(isHeld)
     }
 
-    @Test func itEndsByItsOwnWordAtOnce() {
+    @Test func `ending a session releases its claims at once`() {
         _ = ask(.openSession(tab), at: 10)
         claim(in: tab, at: 20)
         #expect(ask(.endSession(tab), at: 30) == .session([article]))
@@ -122,7 +122,7 @@ import Wire
         #expect(ask(.endSession(tab), at: 40) == .noSession)
     }
 
-    @Test func aClaimWithoutASessionOutlivesAll() {
+    @Test func `a claim without a session stays when a session closes`() {
         claim(in: nil, at: 10)
         _ = ask(.openSession(tab), at: 20)
         dispatch(.sessionClosed(tab), at: 30)
@@ -130,7 +130,7 @@ import Wire
         #expect(isHeld)
     }
 
-    @Test func onlyOpenSessionsClaim() {
+    @Test func `a claim in an unknown or disconnected session is refused`() {
         #expect(reply(claim(in: tab, at: 10)) == .noSession)
         _ = ask(.openSession(tab), at: 20)
         claim(in: tab, at: 30)
@@ -139,7 +139,7 @@ import Wire
         #expect(isHeld)
     }
 
-    @Test func aRestartedDaemonGivesTheSessionsOfItsClaimsTheSameTime() throws {
+    @Test func `after a restart, a session has the usual grace period to reconnect`() throws {
         _ = ask(.openSession(tab), at: 10)
         let written = records(claim(in: tab, at: 20))
         #expect(written.contains(.claimOwners(article, ofTab)))
@@ -160,13 +160,13 @@ import Wire
         }
     }
 
-    @Test func aClaimIsWrittenWithItsSession() {
+    @Test func `a claim is stored together with its session`() {
         _ = ask(.openSession(tab), at: 10)
         let claimed = claim(in: tab, at: 20)
         #expect(claimed.records.contains(.claimOwners(article, ofTab)))
     }
 
-    @Test func noMoreAreOpenedThanAllowed() {
+    @Test func `a new session over the limit is refused, and an existing one can reconnect`() {
         let cap = NewsroomLimits.sessions
         for number in 0..<cap {
             _ = ask(.openSession(SessionID(high: 9, low: UInt64(number))), at: 10)
@@ -178,7 +178,7 @@ import Wire
     @Test(arguments: [
         "", "5e", String(repeating: "5E", count: 16), String(repeating: "+1", count: 16),
     ])
-    func anIdHasThirtyTwoLowerCaseDigits(wrong: String) throws {
+    func `a session id must be 32 lowercase hexadecimal digits`(wrong: String) throws {
         #expect(SessionID(wrong) == nil)
         let id = SessionID(high: 0x5e, low: .max)
         #expect(SessionID(id.description) == id)

@@ -71,7 +71,7 @@ import Wire
 
     private var isHeld: Bool { store.state.locking.lock(of: article) != nil }
 
-    @Test func itGoesOnInTheNewerSessionAndBackInTheOlderOne() {
+    @Test func `an article moves to the newer session, and back when that session ends`() {
         claim(in: outer, at: 20)
         let token = store.state.locking.lock(of: article)?.claim.id
         #expect(told(claim(in: inner, at: 30)) == [.moved(article, of: outer, to: .elsewhere)])
@@ -83,7 +83,7 @@ import Wire
         #expect(!isHeld)
     }
 
-    @Test func theOlderSessionEndsUnnoticed() {
+    @Test func `ending the older session keeps the lock and notifies nobody`() {
         claim(in: outer, at: 20)
         claim(in: inner, at: 30)
         #expect(told(ask(.endSession(outer), at: 40)).isEmpty)
@@ -95,7 +95,7 @@ import Wire
         #expect(!isHeld)
     }
 
-    @Test func whoeverClaimsItAgainIsTheNewest() {
+    @Test func `an article moves back to an older session that claims it again`() {
         claim(in: outer, at: 20)
         claim(in: inner, at: 30)
         #expect(told(claim(in: inner, at: 40)).isEmpty, "it has it already")
@@ -105,7 +105,7 @@ import Wire
     }
 
     @Test(arguments: [true, false])
-    func whatWasClaimedWithoutASessionStays(isFirst: Bool) {
+    func `an article that was also claimed without a session outlasts the session`(isFirst: Bool) {
         if isFirst { claim(in: nil, at: 20) }
         claim(in: inner, at: 30)
         if !isFirst { claim(in: nil, at: 40) }
@@ -116,7 +116,7 @@ import Wire
         #expect(!isHeld)
     }
 
-    @Test func whoeverHasItOpenIsToldBeforeItIsReleasedByHand() {
+    @Test func `a release by hand first notifies every session that has the article open`() {
         claim(in: outer, at: 20)
         claim(in: inner, at: 30)
         let released = told(ask(.release(article), at: 40))
@@ -127,7 +127,7 @@ import Wire
         #expect(released.count == 3 && !isHeld)
     }
 
-    @Test func aRestartedDaemonWaitsForAllOfThem() throws {
+    @Test func `after a restart, the lock stays if the older of its sessions reconnects`() throws {
         claim(in: outer, at: 20)
         claim(in: inner, at: 30)
         let kept = try #require(store.state.locking.lock(of: article)?.claim)
@@ -144,7 +144,8 @@ import Wire
         #expect(!next.isHeld)
     }
 
-    @Test func whoeverWaitsForWhatItHasByNowHasIt() throws {
+    @Test
+    func `a session that waits for its own machine's article shares the lock at once`() throws {
         claim(in: outer, at: 20)
         let details = ClaimDetails(session: inner)
         let held = reply(ask(.wait(article, details, isLasting: false), at: 30))

@@ -12,7 +12,7 @@ import Testing
         OpenClaim(article: try ArticleID(article), claim: FactBook.stamp(member, 50))
     }
 
-    @Test func theFounderAloneHasOthersVote() throws {
+    @Test func `the founder, as the only voter, can make the other members voters`() throws {
         var assembly = try Assembly(members: 3, voting: 1)
         #expect(assembly.voters(1) == keys(1...1))
         #expect(assembly.word(of: 1) == nil)
@@ -26,7 +26,7 @@ import Testing
         #expect(assembly.chain(1).decided.count == 2)
     }
 
-    @Test func whatWasPromisedIsHandedOn() throws {
+    @Test func `open promises carry over to the next configuration of voters`() throws {
         var assembly = try Assembly(members: 5, voting: 3)
         assembly.promise(try claim("a", 2), by: 2)
         assembly.promise(try claim("b", 3), by: 3)
@@ -38,7 +38,7 @@ import Testing
         #expect(next.floor.value > 100)
     }
 
-    @Test func aMinorityDecidesNothingAndTheOthersGoOnWithoutIt() throws {
+    @Test func `a minority cannot change the voters, and a majority can without it`() throws {
         var assembly = try Assembly(members: 5, voting: 5)
         let out = assembly.fact(
             .removal(Removal(member: FactBook.key(5), remains: [])), by: 1)
@@ -55,7 +55,7 @@ import Testing
         #expect(assembly.chain(1) == assembly.chain(4))
     }
 
-    @Test func aProposalThatLeavesAPromiseOutOrChoosesTheVotersIsNotAccepted() throws {
+    @Test func `a proposal that omits a promise or has wrong voters or floor is rejected`() throws {
         var sound = try Assembly(members: 4, voting: 3)
         sound.promise(try claim("a", 2), by: 2)
         sound.begin(1)
@@ -94,7 +94,7 @@ import Testing
         }
     }
 
-    @Test func whatNoHonestVoterWouldAcceptIsNotProposedAgain() throws {
+    @Test func `an invalid proposal that a voter claims to have accepted is not repeated`() throws {
         var assembly = try Assembly(members: 4, voting: 3)
         let current = try #require(assembly.chain(1).current).id
         assembly.begin(1)
@@ -114,7 +114,7 @@ import Testing
     /// Voter 2 knows the decision. Voter 1 does not, and begins a new ballot with voter 3, which
     /// has received nothing.
     @Test(arguments: [false, true])
-    func whatMayBeDecidedIsProposedAgain(isForgetful: Bool) throws {
+    func `a new ballot repeats a proposal that may already be decided`(isForgetful: Bool) throws {
         var assembly = try Assembly(members: 4, voting: 3)
         assembly.isForgetful = isForgetful
         assembly.begin(1)
@@ -131,7 +131,7 @@ import Testing
         #expect((assembly.chain(3).current?.id == decided) == !isForgetful)
     }
 
-    @Test func theRecoveryKeyDecidesAlone() throws {
+    @Test func `the recovery key can replace the voters without a ballot`() throws {
         var assembly = try Assembly(members: 3, voting: 3)
         let current = try #require(assembly.chain(1).current)
         let next = Configuration(previous: current.id, voters: keys(2...3))
@@ -142,7 +142,7 @@ import Testing
         #expect(assembly.voters(2) == keys(2...3))
     }
 
-    @Test func aFormerFoundersKeyDoesNotChangeWhoVotes() throws {
+    @Test func `the founder's key cannot rewrite decided changes of the voters`() throws {
         var assembly = try Assembly(members: 4, voting: 3)
         assembly.begin(2)
         assembly.confer([1, 2, 3])
@@ -163,7 +163,7 @@ import Testing
 }
 
 @Suite struct VoterChainLawTests {
-    @Test func anyOrderOfTheFactsGivesOneChain() throws {
+    @Test func `every order of the facts gives the same chain of voters`() throws {
         var assembly = try Assembly(members: 3, voting: 1)
         let before = assembly.sets[1]
         assembly.begin(1)
@@ -187,7 +187,8 @@ import Testing
     }
 
     /// Facts about voters do not cause the roster to be evaluated again.
-    @Test func anInviteThatNamesAVotersWordAsARemovalRestsOnNothing() throws {
+    @Test
+    func `a ballot fact that an invite lists as a removal does not affect the roster`() throws {
         var assembly = try Assembly(members: 2, voting: 2)
         assembly.begin(2)
         let seal = try #require(assembly.log.last)
@@ -258,7 +259,7 @@ import Testing
         return duel
     }
 
-    @Test func duellingBallotsDecideOneThingAndComeToRest() throws {
+    @Test func `competing ballots never decide two configurations, and finally settle`() throws {
         var changes = 0
         for seed in UInt64(1)...24 {
             let duel = try duel(seed: seed)

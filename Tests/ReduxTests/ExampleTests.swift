@@ -3,7 +3,7 @@ import Redux
 import Testing
 
 @Suite struct ExampleTests {
-    @Test func theExampleOfTheDocumentationDoesWhatItSays() {
+    @Test func `the documentation's example notifies its subscribers in the expected order`() {
         // Start of the example.
         struct Basket: Equatable, Sendable {
             var items: [String] = []
@@ -51,7 +51,7 @@ import Testing
             ])
     }
 
-    @Test func theDocumentationShowsThisVeryExample() throws {
+    @Test func `the documentation contains exactly the example that is tested here`() throws {
         let file = URL(fileURLWithPath: #filePath)
         let here = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
         let begin = try #require(here.firstIndex(of: "        // Start of the example."))

@@ -27,7 +27,7 @@ import Testing
     private let ada = Name(description: "Ada")
     private let grace = Name(description: "Grace")
 
-    @Test func aValueIsOneLineWithoutWhatIsNotThere() {
+    @Test func `a value is printed on one line, without its nil fields`() {
         let desk = Desk(
             locks: [ada: .held(by: grace, since: Seconds(value: 5))], here: [grace, ada])
         #expect(
@@ -38,7 +38,7 @@ import Testing
         #expect(Inspection(of: Lock.broken(ada)).line == "broken(Ada)")
     }
 
-    @Test func changesAreToldDownToTheSmallestPart() {
+    @Test func `a comparison lists each changed field with its path and both values`() {
         var desk = Desk(locks: [
             ada: .held(by: ada, since: Seconds(value: 5)),
             grace: .held(by: ada, since: Seconds(value: 5)),
@@ -63,13 +63,13 @@ import Testing
                 "locks[Linus]: broken(Ada) -> nothing"))
     }
 
-    @Test func longValuesAreCut() throws {
+    @Test func `a long value is truncated in the description of a change`() throws {
         let change = try #require(
             Inspection.changes(from: "a", to: String(repeating: "b", count: 500)).first)
         #expect(change.description.count < 100 && change.description.hasSuffix("b..."))
     }
 
-    @Test func devToolsGetTheLastActionsAndTheirStates() throws {
+    @Test func `a DevTools export has the last 50 actions and their states`() throws {
         var export = DevToolsExport(Desk(), at: 1_000)
         export.add(Lock.broken(ada), leadingTo: Desk(editor: ada), at: 2_000)
         let few = try JSONDecoder().decode(Lifted.self, from: JSONEncoder().encode(export))

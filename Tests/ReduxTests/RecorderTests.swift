@@ -35,7 +35,7 @@ import Testing
         try RecordedRun(lines, in: format) { try JSONDecoder().decode(Line.self, from: $0) }
     }
 
-    @Test func aRecordedRunReplaysToTheSameState() throws {
+    @Test func `replaying a recording gives the same state`() throws {
         let steps = try read(record()).steps
         #expect(steps.map(\.given) == [[], ["a word"], [], []])
         var state = 0
@@ -43,7 +43,7 @@ import Testing
         #expect(state == 9)
     }
 
-    @Test func aRecordOfAnotherVersionSaysSo() throws {
+    @Test func `a recording of another version is refused with both version numbers`() throws {
         var lines = record()
         let other = RecordFormat(name: "count", version: 3)
         lines[0] = try JSONEncoder().encode(Line.run(other, of: "a test"))
@@ -52,7 +52,7 @@ import Testing
         #expect(said.contains("version 3") && said.contains("version 2"))
     }
 
-    @Test func whatIsNoRecordOrADamagedOneIsRefused() {
+    @Test func `an empty, incomplete or damaged recording is refused`() {
         var lines = record()
         #expect(throws: RecordError.noRecord) { try read([]) }
         #expect(throws: RecordError.noRecord) { try read(Array(lines.prefix(1))) }

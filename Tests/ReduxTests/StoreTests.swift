@@ -2,7 +2,7 @@ import Redux
 import Testing
 
 @Suite struct StoreTests {
-    @Test func eachActionIsReducedAndItsEffectsCarriedOutBeforeTheNext() {
+    @Test func `an action's effects are performed before the next action is reduced`() {
         let store = Store(0, reducer: Counter())
         var done: [String] = []
         store.dispatch(.add(1)) { action, effects in
@@ -22,20 +22,20 @@ import Testing
         #expect(store.state == 0)
     }
 
-    @Test func queueingBetweenTwoDispatchesStopsTheProgram() async {
+    @Test func `enqueueing an action outside a dispatch traps`() async {
         await #expect(processExitsWith: .failure) {
             Store(5, reducer: Counter()).enqueue(.reset)
         }
     }
 
-    @Test func aDispatchWithinADispatchStopsTheProgram() async {
+    @Test func `dispatching inside a dispatch traps`() async {
         await #expect(processExitsWith: .failure) {
             let store = Store(0, reducer: Counter())
             store.dispatch(.add(1)) { _, _ in store.dispatch(.reset) { _, _ in } }
         }
     }
 
-    @Test func middlewareWrapsFromTheFirstInwards() {
+    @Test func `the first middleware wraps the later ones and the reducer`() {
         var seen: [String] = []
         func tracing(_ name: String) -> Middleware<Int, Counter.Step, String> {
             { state, action, next in
@@ -52,13 +52,13 @@ import Testing
         #expect(seen == ["outer before 0", "inner before 0", "inner after 1", "outer after 1"])
     }
 
-    @Test func middlewareMayDropAnAction() {
+    @Test func `an action that middleware drops changes no state and has no effects`() {
         let store = Store(5, reducer: Counter(), middleware: [{ _, _, _ in [] }])
         store.dispatch(.reset) { _, effects in #expect(effects.isEmpty) }
         #expect(store.state == 5)
     }
 
-    @Test func aSubscriberHearsWhatAnActionChangedOnceItsEffectsAreCarriedOut() {
+    @Test func `a subscriber is notified only of changes, after the action's effects`() {
         let store = Store(0, reducer: Counter())
         var heard: [String] = []
         let subscription = store.subscribe(to: { $0 > 2 }) { heard.append("more than 2: \($0)") }
@@ -76,7 +76,7 @@ import Testing
         #expect(heard.last == "3" && heard.count == 11)
     }
 
-    @Test func whatASubscriberQueuesIsTheNextAction() {
+    @Test func `an action that a subscriber enqueues is reduced next`() {
         let store = Store(0, reducer: Counter())
         store.subscribe(to: { $0 > 2 }) { if $0 { store.enqueue(.reset) } }
         var states: [Int] = []

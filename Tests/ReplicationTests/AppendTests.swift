@@ -3,7 +3,7 @@ import Testing
 
 /// A node's own writes are validated, because an invalid one would make peers discard its entries.
 @Suite struct AppendTests {
-    @Test func ownWritesFollowEachOtherAndANewRunBeginsAnew() {
+    @Test func `consecutive versions are appended, and a new instance starts at version 1`() {
         var replica = NoteReplica()
         #expect(replica.append(note(member(1), 1, "presence", base: 1)) == ["presence"])
         #expect(replica.append(note(member(1), 2, "a")) == ["a"])
@@ -11,7 +11,7 @@ import Testing
         #expect(replica.append(note(member(1), run: 2, 1, "presence", base: 1)).contains("a"))
     }
 
-    @Test func aVersionUsedTwiceTraps() async {
+    @Test func `appending the same version twice traps`() async {
         await #expect(processExitsWith: .failure) {
             var replica = NoteReplica()
             _ = replica.append(note(member(1), 1, "presence", base: 1))
@@ -19,7 +19,7 @@ import Testing
         }
     }
 
-    @Test func aFloorThatFallsTraps() async {
+    @Test func `appending an entry that lowers the garbage collection floor traps`() async {
         await #expect(processExitsWith: .failure) {
             var replica = NoteReplica()
             _ = replica.append(note(member(1), 1, "presence", base: 1))

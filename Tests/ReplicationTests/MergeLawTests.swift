@@ -85,7 +85,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 
     @Test(arguments: 0..<40)
-    func everyOrderOfSixEntriesGivesTheSameReplica(seed: UInt64) {
+    func `every order of six entries gives the same replica`(seed: UInt64) {
         let entries = history(seed: seed, count: 6)
         let expected = merged(entries).orderedEntries
         for order in permutations(entries) {
@@ -94,7 +94,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 
     @Test(arguments: 0..<200)
-    func mergingIsIdempotentAndItsGroupingDoesNotMatter(seed: UInt64) {
+    func `merging gives equal replicas despite duplicates, reordering or batching`(seed: UInt64) {
         var random = SplitMix64(seed: seed &+ 1_000)
         let entries = history(seed: seed, count: 40)
         let expected = merged(entries)
@@ -111,7 +111,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 
     @Test(arguments: 0..<100)
-    func aDeltaBringsAnEmptyNodeToTheSameDigest(seed: UInt64) {
+    func `one round of deltas gives an empty replica the same entries and digest`(seed: UInt64) {
         let full = merged(history(seed: seed, count: 30))
         var empty = NoteReplica()
         for delta in full.deltas(for: empty.digest) { _ = empty.merge(delta) }
@@ -121,7 +121,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(!empty.lacks(full.digest))
     }
 
-    @Test func aReplyEndsAtItsBytesAndTheNextGoesOn() {
+    @Test func `a reply stops at the byte limit, and the next one continues from there`() {
         let long = String(repeating: "x", count: ReplicationLimits.bytesPerReply / 4)
         var (full, empty) = (NoteReplica(), NoteReplica())
         for author in UInt8(1)...2 {
@@ -141,7 +141,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 
     @Test(arguments: 0..<100)
-    func marksAreEqualExactlyWhereDigestsAre(seed: UInt64) {
+    func `two replicas have equal checksums exactly when their digests are equal`(seed: UInt64) {
         let entries = history(seed: seed, count: 20)
         var replicas = (0...entries.count).map { merged(entries.prefix($0)) }
         replicas += (0...entries.count).map { merged(entries.suffix($0).reversed()) }
@@ -167,7 +167,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     ]
 
     @Test(arguments: 1...6)
-    func whateverAMemberSignsTheOrderDoesNotMatter(count: Int) {
+    func `conflicting entries of one version give the same replica in every order`(count: Int) {
         let orders = permutations(Array(entries.prefix(count)))
         let replicas = orders.map { order in
             var replica = NoteReplica()
@@ -178,7 +178,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replicas.allSatisfy { $0.digest == replicas[0].digest })
     }
 
-    @Test func whoeverIsAsFarAndHoldsSomethingElseIsShownAll() {
+    @Test func `replicas with equal versions but different entries detect it and converge`() {
         var (left, right) = (NoteReplica(), NoteReplica())
         for entry in [entries[0], entries[1], entries[3]] { _ = left.merge(entry) }
         for entry in [entries[0], entries[2], entries[4]] { _ = right.merge(entry) }
@@ -195,7 +195,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 
     /// An honest member's entries never conflict, even after replacement or garbage collection.
     @Test(arguments: 0..<60)
-    func anHonestMemberNeverContradictsItself(seed: UInt64) {
+    func `an honest member's entries never count as conflicting`(seed: UInt64) {
         var random = SplitMix64(seed: seed &+ 77)
         let entries = history(seed: seed, count: 30)
         var replica = NoteReplica()
@@ -211,7 +211,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 @Suite struct CensusTests {
     /// This holds even if a relay omits entries or substitutes older ones.
     @Test(arguments: 0..<60)
-    func noSelectionOfARunPassesForAllOfIt(seed: UInt64) {
+    func `a digest never covers a version below which a current entry is missing`(seed: UInt64) {
         let entries = history(seed: seed, count: 9, members: 1)
         var all = NoteReplica()
         for entry in entries { _ = all.merge(entry) }
@@ -230,7 +230,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         }
     }
 
-    @Test func whatCountsIsWholeThoughMostVersionsNeverCame() {
+    @Test func `a replica with all current entries is complete without the replaced ones`() {
         let entries = history(seed: 3, count: 60, members: 1)
         var all = NoteReplica()
         for entry in entries { _ = all.merge(entry) }
@@ -245,7 +245,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 }
 
 @Suite struct NamespaceTests {
-    @Test func aNewInstanceReplacesTheOldOneOnlyOnceItsFirstBatchIsWhole() {
+    @Test func `a new instance replaces the old one only once its first batch is complete`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), run: 1, 1, "presence", base: 1))
         _ = replica.merge(note(member(1), run: 1, 2, "a", "old"))
@@ -257,7 +257,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replica.entry(member(1), "a")?.payload.text == "kept")
     }
 
-    @Test func anOlderInstanceComesTooLate() {
+    @Test func `an entry of an older instance is ignored`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), run: 2, 1, "presence", base: 1))
         #expect(replica.merge(note(member(1), run: 1, 9, "a")).isEmpty)
@@ -265,7 +265,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
             replica.knows(note(member(1), run: 1, 9, "a")))
     }
 
-    @Test func aRelaysWordOpensNoRunAndRaisesNoVersion() {
+    @Test func `a delta without entries starts no instance and raises no version`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))
         let known = replica
@@ -279,7 +279,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replica.merge(note(member(1), run: 2, 1, "presence", base: 1)) == ["presence"])
     }
 
-    @Test func anEntryThatOvertakesAnotherCountsButLeavesAGapInTheDigest() {
+    @Test func `an entry that arrives early applies, but the digest stops at the gap`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))
         #expect(replica.merge(note(member(1), 3, "b")) == ["b"])
@@ -288,7 +288,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replica.digest.members[member(1)]?.version == Version(3))
     }
 
-    @Test func theFloorDropsWhatLiesBelowItAndNothingElse() {
+    @Test func `raising the floor deletes the entries up to it, and keeps later ones`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))
         _ = replica.merge(note(member(1), 2, "dead"))
@@ -299,7 +299,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replica.merge(note(member(1), 2, "dead")).isEmpty)
     }
 
-    @Test func aFloodOfKeysOrGapsStopsAtTheCap() {
+    @Test func `a member's keys and out-of-order versions are kept only up to their limits`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))
         for index in 2..<UInt64(ReplicationLimits.entriesPerMember + 50) {
@@ -315,7 +315,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
                 == Version(3 + 2 * UInt64(ReplicationLimits.versionsAhead - 1)))
     }
 
-    @Test func theLargestVersionTrapsNothing() {
+    @Test func `merging the largest possible version does not overflow`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), .max, "presence", base: .max, floor: .max))
         _ = replica.merge(
@@ -327,13 +327,13 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 }
 
 @Suite struct LamportClockTests {
-    @Test func stampsRiseAboveAllThatWasSeen() {
+    @Test func `the next stamp is above every stamp that was received`() {
         var clock = LamportClock(restartingFrom: LamportStamp(clamping: 10))
         clock.merge(LamportStamp(clamping: 100))
         #expect(clock.tick() == LamportStamp(clamping: 101))
     }
 
-    @Test func aClockSaturatesInsteadOfTrapping() {
+    @Test func `the clock stays at its maximum instead of overflowing`() {
         var clock = LamportClock(restartingFrom: .max)
         #expect(clock.tick() == .max)
         #expect(LamportStamp(clamping: .max) == .max)
@@ -342,7 +342,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(clock.reserve() == nil)
     }
 
-    @Test func aRestartBeginsAboveEveryStampThatWasUsed() {
+    @Test func `a restarted clock begins above every stamp that was used`() {
         var clock = LamportClock(restartingFrom: .zero)
         #expect(
             !({
@@ -360,7 +360,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(next.tick() > clock.now)
     }
 
-    @Test func theCeilingIsRaisedLongBeforeItIsReached() {
+    @Test func `the stored ceiling is raised early, so only the first stamp waits for disk`() {
         var clock = LamportClock(restartingFrom: .zero)
         var waits = 0
         for _ in 0..<20_000 {

@@ -38,7 +38,9 @@ import Testing
     private var entry: Command { .wait(article, ClaimDetails(), isLasting: true) }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func itTellsEachPlaceOnceAndEndsWithTheArticle(policy: LockPolicy) throws {
+    func `a request reports each place in line once, and ends with the lock`(policy: LockPolicy)
+        throws
+    {
         let cluster = newsroom(policy)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -58,7 +60,8 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whoeverLeavesTheLineOrRunsOutOfPatienceIsToldWhoHasIt() throws {
+    @Test
+    func `a request ends when it leaves the line, or names the holder at its timeout`() throws {
         let cluster = newsroom(.advisory)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -77,7 +80,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aClaimThatWaitsForAcksIsFollowedAndNotMadeAgain() throws {
+    @Test func `a request follows a pending claim instead of claiming again`() throws {
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
@@ -101,7 +104,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aClaimThatGaveWayGetsInLine() throws {
+    @Test func `a request whose pending claim loses joins the line`() throws {
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
         var request = Acquisition(of: article, entering: entry, in: cluster[0].state.locking)
@@ -125,7 +128,9 @@ import Testing
 
     /// The daemon has just started, and knows no other member's claims.
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func aProgramThatComesBackFirstKeepsItsPlace(policy: LockPolicy) throws {
+    func `a request that resumes before a restarted daemon syncs keeps its place`(
+        policy: LockPolicy
+    ) throws {
         let cluster = newsroom(policy)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -145,8 +150,7 @@ import Testing
         cluster.settle()
     }
 
-    /// The holder has left in the meantime, so the article is free.
-    @Test func aProgramThatComesBackGetsWhatIsFreeByThen() throws {
+    @Test func `a request that resumes after a crash gets an article released meanwhile`() throws {
         let cluster = newsroom(.advisory)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -164,7 +168,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func theHoldersNoEndsItAndItsLaterDoesNot() throws {
+    @Test func `declining ends a request, and postponing keeps it open`() throws {
         for (word, isOver) in [(Answer.AnswerKind.declined, true), (.later(.seconds(60)), false)] {
             let cluster = newsroom(.advisory)
             cluster.leaveNoticesUnseen()

@@ -28,7 +28,7 @@ import Testing
         return reply
     }
 
-    @Test func whatASessionViewsIsSeenUntilItCloses() {
+    @Test func `colleagues see which articles a session views until it closes`() {
         #expect(report(true, [article], in: tab) == .noSession)
         cluster[0].ask(.openSession(tab))
         #expect(report(true, [article], in: tab) == .noted)
@@ -40,7 +40,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whatIsTooMuchForABeaconIsLeftOut() throws {
+    @Test func `viewed articles that do not fit into a beacon are left out`() throws {
         cluster[0].ask(.openSession(tab))
         let many = try (0..<20).map { try ArticleID(String(repeating: "x", count: 200) + "\($0)") }
         #expect(report(true, many, in: tab) == .noted)
@@ -49,7 +49,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func peopleGrowIdleAndAreAtWorkAgainWithTheNextThingTheyDo() {
+    @Test func `an inactive editor is shown as idle until her next command`() {
         cluster[0].claim(article)
         cluster.run(.seconds(60))
         #expect(seen(of: 0) == Activity(isIdle: false, ago: .seconds(0), viewing: []))
@@ -65,7 +65,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aProgramThatSaysThatNobodyIsThereIsBelievedUnlessAnotherKnowsOfSomebody() {
+    @Test func `a session's idle report applies unless another session reports activity`() {
         let other = SessionID(high: 2, low: 2)
         cluster[0].ask(.openSession(tab))
         cluster[0].ask(.openSession(other))
@@ -80,7 +80,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whatAProgramSaidLongAgoKeepsNobodyAtWork() {
+    @Test func `an old report of activity does not override a new idle report`() {
         let old = SessionID(high: 2, low: 2)
         cluster[0].ask(.openSession(tab))
         cluster[0].ask(.openSession(old))
@@ -97,7 +97,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func nothingIsKnownOfWhoIsGone() {
+    @Test func `no activity is shown for a member that is gone`() {
         cluster.crash(0)
         cluster.run(.seconds(8))
         #expect(seen(of: 0) == nil)
@@ -106,7 +106,7 @@ import Testing
         #expect(seen(of: 0) != nil)
     }
 
-    @Test func whoeverClaimsNextKnowsWhatWasSavedLast() throws {
+    @Test func `each new claim carries the last saved revision and its author`() throws {
         let (first, second) = (try Text("41", limit: 128), try Text("42", limit: 128))
         cluster[0].claim(article)
         cluster.run(.seconds(1))

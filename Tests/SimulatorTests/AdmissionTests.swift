@@ -22,7 +22,7 @@ import Testing
         return cluster
     }
 
-    @Test func theInvitersDaemonAdmitsANewcomerAtOnce() throws {
+    @Test func `a newcomer is admitted at once while the inviter's daemon runs`() throws {
         let cluster = rivals()
         cluster.start(3)
         cluster.run(.seconds(3))
@@ -31,7 +31,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aNewcomerWorksBeforeAnyAdminHeardOfIt() throws {
+    @Test func `a newcomer can claim before any admin has admitted it`() throws {
         let cluster = rivals()
         cluster.crash(0)
         cluster.start(3)
@@ -47,7 +47,7 @@ import Testing
         #expect(cluster[0].lock(article)?.claim.member == cluster[3].member)
     }
 
-    @Test func whoUsesACodeAgainElsewhereEvictsNobodyAndIsOutAtTheMeeting() throws {
+    @Test func `a machine that reuses a code in a partition is excluded when it heals`() throws {
         let cluster = rivals()
         cluster.partition([0, 1, 3], [2, 4])
         cluster.start(3)
@@ -77,7 +77,7 @@ import Testing
                 != cluster[0].state.membership.keyring.newsroomKey)
     }
 
-    @Test func whoComesWithAUsedCodeIsRefusedAndAllConcernedAreTold() throws {
+    @Test func `a used code is refused, and the inviter and both its users are notified`() throws {
         let cluster = rivals()
         cluster.start(3)
         cluster.run(.seconds(3))
@@ -91,7 +91,7 @@ import Testing
         }
     }
 
-    @Test func anInviteThatWasTakenBackLetsNobodyIn() throws {
+    @Test func `only an admin can withdraw an invite, which then admits nobody`() throws {
         let cluster = rivals()
         for invite in cluster[0].state.roster.usesLeft.keys {
             #expect(cluster[1].ask(.withdraw(invite)) == .forbidden)

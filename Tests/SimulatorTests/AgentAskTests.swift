@@ -26,7 +26,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `a person's ask is granted after the yield deadline`(policy: LockPolicy) {
+    func `a person's ask for an agent's article is granted after the yield deadline`(
+        policy: LockPolicy
+    ) {
         let cluster = heldByAgent(policy)
         cluster[2].ask(for: article, in: cluster[2].openAgent(2))
         cluster.run(.seconds(1))
@@ -48,7 +50,7 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `an agent's ask has the ordinary time to answer`(policy: LockPolicy) {
+    func `an agent that another agent asks has the ordinary time to answer`(policy: LockPolicy) {
         let cluster = heldByAgent(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(2))
         cluster.run(.seconds(20))
@@ -78,7 +80,9 @@ import Testing
     }
 
     @Test(arguments: policies, [false, true])
-    func `an agent cannot ask from its editor's place`(policy: LockPolicy, isExclusive: Bool) {
+    func `an agent cannot ask for an article that its editor is waiting for`(
+        policy: LockPolicy, isExclusive: Bool
+    ) {
         let cluster = heldByIdlePerson(policy)
         cluster[1].wait(for: article)
         let agent = cluster[1].openAgent(isExclusive: isExclusive)

@@ -14,7 +14,7 @@ import Testing
         node.announcements.count { if case .unverified = $0 { true } else { false } }
     }
 
-    @Test func theFirstEditorInTheMorningMaySaveAfterFiveSeconds() {
+    @Test func `the first editor in the morning may save after five seconds`() {
         let cluster = Cluster.office(3)
         cluster.goHome(0, 1, 2)
         cluster.start(0)
@@ -28,7 +28,7 @@ import Testing
         #expect(cluster[0].state.locking.presence.allSatisfy { $0.heard != nil })
     }
 
-    @Test func anArrivingColleagueDoesNotInterruptHer() {
+    @Test func `an editor who works alone keeps a verified lock when a colleague arrives`() {
         let cluster = Cluster.office(3)
         cluster.goHome(0, 1, 2)
         cluster.arrive(0)
@@ -38,7 +38,7 @@ import Testing
         #expect(interruptions(of: cluster[0]) == 0)
     }
 
-    @Test func anotherRouterWithTheSameAddressesIsNotTheOffice() {
+    @Test func `a machine behind another router with the office's addresses is cut off`() {
         let cluster = Cluster.office(3)
         cluster.goHome(0, 1, 2)
         cluster.carryAway(0)
@@ -48,7 +48,7 @@ import Testing
         #expect(cluster[0].doubt(article) == .cutOff(.hearsNobody))
     }
 
-    @Test func underQuorumNobodyIsAlone() {
+    @Test func `under quorum, the last editor in the office is cut off and may not save`() {
         let cluster = Cluster.office(3, founded: .quorum)
         cluster[0].claim(article)
         cluster.goHome(1, 2)
@@ -58,14 +58,15 @@ import Testing
         #expect(cluster.log.surveys == 0)
     }
 
-    @Test func theGatewayIsNotProbedWhileColleaguesAreHeard() {
+    @Test func `the router is not probed while colleagues are heard`() {
         let cluster = Cluster.office(3)
         let before = cluster.log.surveys
         cluster.run(.seconds(120))
         #expect(cluster.log.surveys == before)
     }
 
-    @Test func oneOfTwoWorksOnWhenTheOtherFallsSilentButTakesNothingOfHers() throws {
+    @Test
+    func `if her only colleague goes silent, an editor may save but not claim his lock`() throws {
         let (cluster, hers) = (Cluster.office(2), try ArticleID("sports"))
         cluster[0].claim(article)
         cluster[1].claim(hers)
@@ -81,7 +82,8 @@ import Testing
         #expect(cluster[0].maySave(hers))
     }
 
-    @Test func aHolidayAndALogoutLeaveTheThirdAloneEvenWithoutARouter() {
+    @Test
+    func `with one colleague absent and one logged out, an editor is alone without a router`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster.goHome(2, 0)
@@ -94,7 +96,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func twoLidsAtOnceAreLunchIfAnnouncedAndElseAPartition(isAnnounced: Bool) throws {
+    func `two colleagues who sleep at once look like a partition unless they announce it`(
+        isAnnounced: Bool
+    ) throws {
         let (cluster, hers) = (Cluster.office(3), try ArticleID("sports"))
         cluster[0].claim(article)
         cluster[1].claim(hers)
@@ -108,7 +112,7 @@ import Testing
         #expect(cluster[0].maySave(article) && cluster[1].maySave(hers))
     }
 
-    @Test func aSleepThatNeverComesEndsByItself() {
+    @Test func `a daemon permits saves again if an announced sleep never happens`() {
         let cluster = Cluster.office(2)
         cluster[0].claim(article)
         cluster[0].dispatch(.sleeping)
@@ -118,7 +122,7 @@ import Testing
         #expect(cluster[1].lock(article)?.condition == .held)
     }
 
-    @Test func aDaemonWithoutACableNeverPermitsASave() {
+    @Test func `a daemon that starts away from the office keeps its lock unverified`() {
         let cluster = Cluster.office(2)
         cluster.goHome(0)
         cluster[1].claim(article)
@@ -133,7 +137,9 @@ import Testing
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum], [3, 12])
-    func aHolderThatNobodyHearsIsUnverifiedWithinTheMargin(founded: TestNewsroom, count: Int) {
+    func `the lock of a holder that nobody hears is unverified within eight seconds`(
+        founded: TestNewsroom, count: Int
+    ) {
         let cluster = Cluster.office(count, founded: founded)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -147,7 +153,7 @@ import Testing
         #expect(cluster[0].maySave(article))
     }
 
-    @Test func beaconsThatEchoNothingOfThisNodeShowThatItIsNotAlone() {
+    @Test func `a node that hears a colleague but is not heard is cut off, not alone`() {
         let cluster = Cluster.office(2)
         cluster.goHome(0, 1)
         cluster.cut([(0, 1)])
@@ -155,7 +161,8 @@ import Testing
         #expect(cluster[0].state.peers.connectivity == .cutOff(.unheard))
     }
 
-    @Test func aLockFromBeforeLeavingColleaguesNeedsAPersonsClaim() throws {
+    @Test
+    func `an editor who left before colleagues must claim again to save while alone`() throws {
         let cluster = Cluster.office(2)
         let session = SessionID(high: 1, low: 1)
         cluster[0].claim(article)
@@ -177,7 +184,8 @@ import Testing
         #expect(cluster[0].maySave(article), "nobody was there when she left this time")
     }
 
-    @Test func theLastOneToLeaveFindsHerLockAndTheOrphansOfTheEvening() throws {
+    @Test
+    func `the last editor to leave may save next morning, and others' locks are orphaned`() throws {
         let (cluster, hers) = (Cluster.office(2), try ArticleID("sports"))
         cluster[0].claim(article)
         cluster[1].claim(hers)
@@ -189,7 +197,7 @@ import Testing
         #expect(cluster[0].lock(hers)?.condition == .orphaned)
     }
 
-    @Test func lastKnownLocksAreNotAnnouncedAgainAndEndAtTheHorizon() {
+    @Test func `colleagues' stored locks are restored silently, and dropped after a week`() {
         let cluster = Cluster.office(2)
         cluster[1].claim(article)
         cluster.goHome(0, 1)
@@ -203,7 +211,8 @@ import Testing
         #expect(cluster[0].lock(article) == nil)
     }
 
-    @Test func aColleaguesFinishedEveningDoesNotEndTheMorningsLock() throws {
+    @Test
+    func `a lock claimed alone survives news of a colleague's earlier released claims`() throws {
         let cluster = Cluster.office(3)
         cluster.goHome(0)
         for revision in ["1", "2"] { try cluster[1].save(revision, of: article) }
@@ -215,7 +224,7 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
     }
 
-    @Test func aClaimGetsAboveAStoresTokenWithinTheClocksBudget() throws {
+    @Test func `a claim can ask for a token above a given one, within the clock's budget`() throws {
         let cluster = Cluster.office(2)
         cluster[0].claim(article)
         var details = ClaimDetails()
@@ -233,7 +242,7 @@ import Testing
     }
 
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
-    func aWorkingWeekBreaksNoRule(seed: UInt64) {
+    func `a simulated working week violates no invariant`(seed: UInt64) {
         var options = Options(seed: seed)
         options.isWorkingWeek = true
         let outcome = Run.play(options)

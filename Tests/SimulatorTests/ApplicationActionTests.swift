@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test func everyMemberIsToldEveryActionOnceInItsAuthorsOrder() throws {
+    @Test func `every member receives every action once, in its author's order`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         for number in 0..<20 {
@@ -49,7 +49,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whatFitsNoDatagramIsToldAtOnceAsWell() {
+    @Test func `an action that is too large for a datagram still arrives at once`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster[0].emit(type, Array(repeating: 7, count: 4_096))
@@ -57,7 +57,7 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.actions.count == 1 })
     }
 
-    @Test func lostAndOvertakingMulticastChangesNothing() throws {
+    @Test func `actions arrive once and in order despite lost or reordered multicast`() throws {
         for isMulticastOn in [true, false] {
             let cluster = Cluster(4, seed: 3)
             cluster.rates.isMulticastOn = isMulticastOn
@@ -77,7 +77,7 @@ import Testing
         }
     }
 
-    @Test func whoWasAwayIsToldWhatItMissed() throws {
+    @Test func `a member that was off receives the actions that it missed, once`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         emit(0..<3, cluster, by: 0)
@@ -95,7 +95,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func anAuthorsRestartRepeatsNothingAndForgetsNothing() throws {
+    @Test func `an author's restart neither repeats nor loses an action`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         emit(0..<4, cluster, by: 0)
@@ -114,7 +114,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func anActionIsOnDiskBeforeAnybodyHearsOfIt() throws {
+    @Test func `an action is on its author's disk before anybody receives it`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         cluster.setDiskDelay(.milliseconds(500))
@@ -137,7 +137,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aMemberThatJoinsLaterStartsWithTheWindow() throws {
+    @Test func `a newcomer receives the recent actions from before it joined`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         emit(0..<5, cluster, by: 1)
@@ -148,7 +148,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func bothSidesOfAPartitionAreToldAllOnceItHealed() throws {
+    @Test func `both sides of a partition receive all actions after it heals`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2, 3])
@@ -168,7 +168,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func ofMoreThanAWindowWhoWasAwayIsToldTheNewest() throws {
+    @Test func `a member that missed more actions than are retained receives the newest`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         emit(0..<10, cluster, by: 0)
@@ -195,7 +195,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func actionsOlderThanADayAreDroppedByTheirAuthor() throws {
+    @Test func `an author deletes its actions after a day`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         emit(0..<3, cluster, by: 0)
@@ -219,7 +219,8 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aWholeWindowThatGrewOldIsDroppedLittleByLittleAndFilledAnew() throws {
+    @Test
+    func `after a full window of actions expires, a newcomer receives only new ones`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         let count = NewsroomLimits.actionWindow + 50
@@ -243,7 +244,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func theWindowSurvivesTheCollectionOfTombstones() throws {
+    @Test func `recent actions survive the collection of tombstones`() throws {
         let cluster = Cluster(2, knowing: 1)
         let articles = try ["a", "b"].map { try ArticleID($0) }
         cluster.run(.seconds(2))

@@ -5,7 +5,8 @@ import Testing
 @testable import Simulator
 
 @Suite struct BeaconFeedTests {
-    @Test func whomMulticastDoesNotReachIsTakenForGoneByNobody() throws {
+    @Test
+    func `a member whose beacons arrive only through a relay is never marked as gone`() throws {
         let cluster = Cluster(6)
         cluster.run(.seconds(3))
         // Nobody receives node 2's datagrams, and only node 3 can connect to it.
@@ -28,7 +29,7 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 6 })
     }
 
-    @Test func aNewsroomWithoutMulticastFromTheStartSeesItself() throws {
+    @Test func `members that start without multicast see each other and a new claim`() throws {
         let cluster = Cluster(8)
         cluster.rates.isMulticastOn = false
         cluster.run(.seconds(5))
@@ -42,7 +43,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func whatALinkBringsFirstIsPassedOnUnlessMulticastIsAboutToBringIt(multicast: Bool) throws {
+    func `an entry that arrives over a link is relayed only if multicast does not work`(
+        multicast: Bool
+    ) throws {
         let cluster = Cluster(4)
         cluster.rates.isMulticastOn = multicast
         cluster.run(.seconds(20))
@@ -56,7 +59,7 @@ import Testing
         #expect(cluster.takeTraffic().messages.isEmpty == multicast)
     }
 
-    @Test func aRestartedMemberIsProvenByAnEchoWhereNoLinkReachesIt() throws {
+    @Test func `a restarted member is seen as here by its beacons, even without a link`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         // Connections between nodes 0 and 3 are blocked by a firewall.
@@ -75,7 +78,7 @@ import Testing
             })
     }
 
-    @Test func aRecordedRunRaisesNobodyWhoseEchoesAreOld() throws {
+    @Test func `replayed beacons do not make a crashed member appear to be here`() throws {
         let cluster = Cluster(4)
         cluster.simulation.sample.isOn = true
         cluster.run(.seconds(10))

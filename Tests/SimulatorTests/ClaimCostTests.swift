@@ -7,7 +7,7 @@ import Testing
 @Suite struct ClaimCostTests {
     /// Only three of the thousand members run. Each does the same work, and the test stays short.
     @Test(arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
-    func aClaimCostsEachOtherMemberTwoVerificationsHoweverManyThereAre(
+    func `a claim costs each colleague two verifications in a newsroom of any size`(
         members: Int, running: Int
     ) throws {
         let cost = try ScaleRun(nodes: members, running: running).measureClaim()
@@ -22,7 +22,9 @@ import Testing
 
     /// With so few members, each has a link to the claimant. With more, some acks are relayed.
     @Test(arguments: [3, 8])
-    func underQuorumLinksCarryOnlyTheAcks(members: Int) throws {
+    func `under quorum, a claim sends at most one frame per colleague over links`(members: Int)
+        throws
+    {
         let cost = try ScaleRun(nodes: members, policy: .quorum).measureClaim()
         #expect(cost.signatures == members + 1, "the claim, the others' acks, the certified claim")
         #expect(cost.verifications == 2 + members / 2 + 1, "\(cost)")

@@ -32,7 +32,9 @@ import Wire
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func oneGreetingDoesNotEndTheNumbers(_ founded: TestNewsroom) throws {
+    func `a hello with the highest stamp does not stop tokens from rising`(_ founded: TestNewsroom)
+        throws
+    {
         let cluster = Cluster(4, founded: founded)
         cluster.run(.seconds(3))
         cluster[0].claim(article)
@@ -58,7 +60,7 @@ import Wire
     }
 
     /// A laptop returns to a newsroom whose clock was driven ahead in the meantime.
-    @Test func whatIsHonestlyAheadComesInMinutes() throws {
+    @Test func `a machine whose logical clock is far behind catches up within minutes`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster.partition([0], [1, 2, 3])
@@ -76,7 +78,7 @@ import Wire
     }
 
     /// A founder worked alone for years; the first colleague joins.
-    @Test func aNewcomerTakesTheNewsroomsClockAtOnce() throws {
+    @Test func `a newcomer adopts the newsroom's logical clock at once`() throws {
         let cluster = Cluster(2, knowing: 1, isStarted: false)
         let ceiling = LamportStamp(clamping: 1 << 32)
         cluster.simulation.hosts[0].disk.apply([.ceiling(ceiling)])
@@ -92,7 +94,8 @@ import Wire
 
     /// Peers reject the claims of a machine whose clock is too far ahead, and that machine reports
     /// it.
-    @Test func whoeverIsFarAheadDoubtsItself() throws {
+    @Test
+    func `a machine whose logical clock is far ahead reports its lock as unverified`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.stop(0)

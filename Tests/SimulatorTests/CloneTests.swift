@@ -39,7 +39,7 @@ import Testing
     @Test(
         arguments: [LockPolicy.advisory, .quorum],
         [(true, 1), (true, 2), (true, 3), (false, 4), (false, 5)] as [(Bool, UInt64)])
-    func aCloneHarmsNobodyElseAndEverybodyKnows(
+    func `all members detect a clone, and its locks become unverified but do not move`(
         policy: LockPolicy, road: (multicast: Bool, seed: UInt64)
     ) throws {
         let founded = policy == .quorum ? TestNewsroom.quorum : .advisory
@@ -69,7 +69,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func itEndsOnceOneOfTheTwoIsGone(isOriginalKept: Bool) throws {
+    func `a cloned member works normally again once one of its machines stops`(isOriginalKept: Bool)
+        throws
+    {
         let (cluster, twin) = cluster(.advisory, seed: 7, multicast: true)
         cluster.run(.seconds(10))
         let kept = isOriginalKept ? 0 : twin
@@ -96,7 +98,7 @@ import Testing
         }
     }
 
-    @Test func aRestoredDiskAndAQuickRestartAreNoClones() throws {
+    @Test func `a restored disk or a quick restart is not mistaken for a clone`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         let copy = cluster[0].disk

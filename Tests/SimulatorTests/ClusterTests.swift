@@ -11,7 +11,7 @@ import Testing
         article = try ArticleID("politics/budget")
     }
 
-    @Test func threeNodesSeeEachOtherAndEachOthersClaims() throws {
+    @Test func `three nodes see each other, and agree on an established claim`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         for node in cluster.nodes {
@@ -34,7 +34,7 @@ import Testing
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
     }
 
-    @Test func whatSomeoneHoldsIsRefusedUntilItIsReleased() throws {
+    @Test func `a colleague's claim is refused until the holder releases the article`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -61,7 +61,7 @@ import Testing
         #expect(claim.term == Term(clamping: 2))
     }
 
-    @Test func claimingWhatIHoldChangesNothing() throws {
+    @Test func `a holder that claims again keeps its token and writes no entry`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         let first = cluster[0].claim(article)
@@ -76,7 +76,7 @@ import Testing
         #expect(cluster[0].state.log.version == version)
     }
 
-    @Test func takingOverTellsTheLoserOnceAndNobodyElse() throws {
+    @Test func `a take-over gives one loss notice, to the previous holder only`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -89,7 +89,7 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[1].member })
     }
 
-    @Test func twoClaimsInAPartitionLeaveOneHolderAfterItHealed() throws {
+    @Test func `claims on both sides of a partition leave one holder after it heals`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         cluster.partition([0], [1])
@@ -120,7 +120,7 @@ import Testing
         return cluster
     }
 
-    @Test func aCrashedHoldersLockIsOrphanedAndClaimable() throws {
+    @Test func `a crashed holder's lock can be claimed once it is orphaned`() throws {
         let cluster = crashedHolder()
         cluster.run(.seconds(1))
         #expect(
@@ -149,7 +149,7 @@ import Testing
         #expect(cluster[2].losses.count == 1, "told once, even across a restart")
     }
 
-    @Test func watchersHearThatAHolderIsBackOnlyWhenItIs() throws {
+    @Test func `an orphaned lock is announced as restored only when its holder returns`() throws {
         let cluster = crashedHolder()
         cluster.run(.seconds(17))
         cluster.partition([0], [1, 2])
@@ -169,7 +169,7 @@ import Testing
         #expect(told { if case .restored = $0 { true } else { false } } == 1)
     }
 
-    @Test func aHolderThatIsBackWithinTheGraceTimeHoldsItsLockAgain() throws {
+    @Test func `a holder that restarts within the grace period keeps its lock`() throws {
         let cluster = crashedHolder()
         cluster.run(.seconds(5))
         cluster.start(2)
@@ -187,7 +187,8 @@ import Testing
         #expect(!freed, "no flicker while the new instance came in")
     }
 
-    @Test func whoeverIsCutOffSaysSoAndTheOthersCallItGone() throws {
+    @Test
+    func `an isolated node reports that it is cut off, and the others mark it as gone`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[2].claim(article)
@@ -205,7 +206,7 @@ import Testing
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
     }
 
-    @Test func afterALongCutAllIsEqualWithinFiveSeconds() throws {
+    @Test func `all nodes converge within five seconds after a long partition`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2])
@@ -217,7 +218,9 @@ import Testing
         #expect(cluster[2].lock(article)?.claim.member == cluster[0].member)
     }
 
-    @Test func whoWasGoneBeforeACutIsJudgedAnewAfterIt() throws {
+    @Test
+    func `a reconnected node does not orphan the lock of a member that returned meanwhile`() throws
+    {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster.crash(2)
@@ -239,7 +242,7 @@ import Testing
         }
     }
 
-    @Test func withoutMulticastClaimsStillReachEveryoneInTwoSeconds() throws {
+    @Test func `without multicast, a claim still reaches every member in two seconds`() throws {
         let cluster = Cluster(8)
         cluster.rates.isMulticastOn = false
         cluster.run(.seconds(5))
@@ -251,7 +254,7 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 8 })
     }
 
-    @Test func aRecordedRunReplaysToTheSameState() throws {
+    @Test func `replaying a node's recording gives the same state`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -261,7 +264,8 @@ import Testing
         for node in cluster.nodes { try node.expectReplay() }
     }
 
-    @Test func aRunWithJoinsARemovalAndANewKeyReplaysWithoutAnyPrivateKey() throws {
+    @Test
+    func `a recording with joins, a removal and a new key replays without private keys`() throws {
         let cluster = Cluster(5, founded: .quorum, knowing: 3)
         cluster.run(.seconds(2))
         cluster.start(3)
@@ -286,7 +290,8 @@ import Testing
         for node in cluster.nodes.prefix(3) { try node.expectReplay() }
     }
 
-    @Test func noAckLeavesBeforeItsPromiseIsOnDisk() throws {
+    @Test
+    func `no ack is sent before its promise is on disk, even to a reconnecting holder`() throws {
         let cluster = Cluster(2)
         cluster.rates.isMulticastOn = false
         cluster.run(.seconds(2))
@@ -304,7 +309,7 @@ import Testing
         #expect(cluster[0].lock(article)?.isEstablished == true)
     }
 
-    @Test func whatWaitsForTheClocksCeilingIsNotOvertaken() throws {
+    @Test func `a release does not overtake a claim that waits for a slow disk`() throws {
         let cluster = Cluster(1, isStarted: false)
         // The first ceiling is still being written to a slow disk.
         cluster.setDiskDelay(.milliseconds(600))
@@ -319,7 +324,7 @@ import Testing
         #expect(cluster[0].lock(article) == nil, "a released lock rose again")
     }
 
-    @Test func aSlowDiskHoldsNothingBackOnceTheCeilingIsWritten() throws {
+    @Test func `a slow disk delays no claim once the clock's ceiling is written`() throws {
         let cluster = Cluster(3)
         cluster.setDiskDelay(.milliseconds(600))
         for index in 0..<3 { cluster.crash(index) }
@@ -330,7 +335,7 @@ import Testing
         #expect(cluster[1].lock(article)?.claim.member == cluster[0].member)
     }
 
-    @Test func aMemberWhoseOldDiskWasPutBackIsHereAgain() throws {
+    @Test func `a member that is restored from an old disk reconnects and can claim`() throws {
         let cluster = Cluster(3)
         let copy = cluster[2].disk
         cluster.run(.seconds(2))
@@ -348,7 +353,8 @@ import Testing
         }
     }
 
-    @Test func whatFollowsALossIsToldAfterIt() throws {
+    @Test
+    func `on a slow disk, a loss is still announced before the take-over that follows`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         cluster[0].claim(article)

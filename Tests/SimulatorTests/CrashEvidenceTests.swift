@@ -36,7 +36,9 @@ import Testing
     }
 
     @Test(arguments: [2, 3], [(true, true), (true, false), (false, true), (false, false)])
-    func `a kill switch is not taken for crashes`(count: Int, setting: (Bool, Bool)) {
+    func `a VPN's kill switch is not mistaken for the colleagues' crashes`(
+        count: Int, setting: (Bool, Bool)
+    ) {
         let (alone, resets) = setting
         let cluster = office(count, alone: alone)
         cluster.simulation.reject(cluster[0].host, at: .local, resets: resets)
@@ -46,7 +48,7 @@ import Testing
         #expect(cluster[0].state.peers.connectivity == .connected)
     }
 
-    @Test func `two colleagues that seem to crash together do not count`() {
+    @Test func `two colleagues that seem to crash together are treated as a partition`() {
         let cluster = office(3)
         cluster.simulation.reject(cluster[0].host, at: .remote, resets: true)
         expectCutOff(cluster)
@@ -66,7 +68,7 @@ import Testing
         #expect(cluster[0].state.peers.connectivity == .alone)
     }
 
-    @Test func `crashes more than ten seconds apart both count`() {
+    @Test func `two crashes more than ten seconds apart leave the last editor alone`() {
         let cluster = office(3, hasRouters: false)
         cluster.crash(2)
         cluster.run(.seconds(11))
@@ -75,7 +77,7 @@ import Testing
         #expect(cluster[0].state.peers.connectivity == .alone)
     }
 
-    @Test func `with alone = false only a goodbye accounts for the last colleague`() {
+    @Test func `with alone = false, an editor is alone only after the last colleague's goodbye`() {
         let crashed = office(2, alone: false)
         crashed.crash(1)
         expectCutOff(crashed)

@@ -14,19 +14,19 @@ import Testing
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum], [3, 4] as [UInt64])
-    func aSeedPlayedTwiceIsTheSameRun(policy: LockPolicy, seed: UInt64) {
+    func `the same seed gives the same trace twice`(policy: LockPolicy, seed: UInt64) {
         let first = Run.play(options(seed, policy))
         let second = Run.play(options(seed, policy))
         #expect(first.traceHash == second.traceHash)
         #expect(first.actions == second.actions && first.actions > 100)
     }
 
-    @Test func otherSeedsAreOtherRuns() {
+    @Test func `different seeds give different traces`() {
         let hashes = (1...4).map { Run.play(options($0)).traceHash }
         #expect(Set(hashes).count == 4)
     }
 
-    @Test func tracingChangesNothing() {
+    @Test func `printing the trace does not change a run`() {
         var lines = 0
         let silent = Run.play(options(5))
         let spoken = Run.play(options(5)) { _ in lines += 1 }
@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func allHoldsWithRealSignaturesToo(policy: LockPolicy) {
+    func `a run with real signatures violates no invariant either`(policy: LockPolicy) {
         var options = options(6, policy)
         options.signatures = .ed25519
         let real = Run.play(options)
@@ -44,7 +44,7 @@ import Testing
         #expect(real.traceHash != standIn.traceHash, "the signatures are part of the trace")
     }
 
-    @Test func twoProcessesPlayASeedAlike() throws {
+    @Test func `the same seed gives the same trace in separate processes`() throws {
         let seed: UInt64 = 7
         let here = String(Run.play(Options(seed: seed, faults: .disk)).traceHash, radix: 16)
         for _ in 0..<2 {

@@ -24,7 +24,7 @@ import Testing
         if case .held? = cluster[1].claim(article) { true } else { false }
     }
 
-    @Test func onlyTheWordOfBothMakesTwoMachinesOneEditors() {
+    @Test func `a lock moves between two devices only after each has linked the other`() {
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         #expect(!isClaimed)
@@ -41,7 +41,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whatWasSaidOutlivesARestartAndIsOverOnceOneTakesItBack() {
+    @Test func `devices stay linked across a restart, until one of them unlinks`() {
         _ = vouch(1, for: 0)
         _ = vouch(0, for: 1)
         cluster.crash(0)
@@ -57,7 +57,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aLongRunsTombstonesTakeItsWordNotAlong() {
+    @Test func `devices stay linked after the collection of tombstones`() {
         _ = vouch(1, for: 0)
         _ = vouch(0, for: 1)
         cluster[0].claim(article)
@@ -69,7 +69,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func aProgramThereAsksAsOthersDo() throws {
+    @Test func `an agent on a linked device cannot claim its editor's article`() throws {
         _ = vouch(1, for: 0)
         _ = vouch(0, for: 1)
         cluster[0].claim(article)
@@ -85,7 +85,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func nobodyVouchesForItselfOrAStrangerAndNotForTooMany() {
+    @Test func `a device cannot link itself, a stranger or more devices than the limit`() {
         let cluster = Cluster(NewsroomLimits.devices + 2)
         cluster.run(.seconds(2))
         let own = cluster[0].member
@@ -102,7 +102,7 @@ import Testing
         #expect(cluster[1].state.locking.linkedDevices(by: own).count == NewsroomLimits.devices)
     }
 
-    @Test func underQuorumItGoesOnOnceAMajorityHasSeenIt() {
+    @Test func `under quorum, a claim also moves a lock between linked devices`() {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(2))
         cluster[0].ask(.vouch(cluster[1].member, isOwn: true))

@@ -59,7 +59,7 @@ import Wire
     }
 
     @Test(arguments: 1...12 as ClosedRange<UInt64>)
-    func whateverIsWrittenBothStartADaemonAlike(seed: UInt64) throws {
+    func `the simulated disk and the database agree after random writes`(seed: UInt64) throws {
         let pair = try Pair(seed: seed)
         for step in 1...120 {
             let records = pair.draw.transaction()
@@ -71,7 +71,8 @@ import Wire
         try pair.remove()
     }
 
-    @Test func bothForgetAddressesBeyondTheCapOldestContactFirst() throws {
+    @Test
+    func `the simulated disk and the database evict the least recently used address`() throws {
         let pair = try Pair(seed: 1)
         let member = pair.draw.founded.identities[1].member
         func address(_ number: Int) -> Endpoint { Endpoint(host: "h\(number)", port: 1) }
@@ -84,7 +85,7 @@ import Wire
         try pair.remove()
     }
 
-    @Test func bothForgetNoticesBeyondTheCapAndTellNoneTwice() throws {
+    @Test func `the simulated disk and the database keep the same notices over the limit`() throws {
         let pair = try Pair(seed: 2)
         let notices = (1...NewsroomLimits.notices + 9).map {
             pair.draw.notice(stamp: UInt64($0), at: Int64($0 / 4))
@@ -100,7 +101,7 @@ import Wire
         try pair.remove()
     }
 
-    @Test func bothKeepTheWindowOfActions() throws {
+    @Test func `the simulated disk and the database keep the same recent actions`() throws {
         let pair = try Pair(seed: 3)
         let count = UInt64(NewsroomLimits.actionWindow) + 20
         #expect(pair.write((10...count).map { .ownAction(pair.draw.action(stamp: $0)) }))
@@ -111,7 +112,7 @@ import Wire
         try pair.remove()
     }
 
-    @Test func seenNoticesAreRememberedForTheSameTime() {
+    @Test func `the simulated disk and the database retain seen notices equally long`() {
         #expect(Disk.seenNotices == StorageLimits.seenNoticeRetention)
     }
 }

@@ -13,7 +13,7 @@ import Testing
         return count
     }
 
-    @Test func theFutureHappensInTheOrderOfTimeAndThenOfPlanning() {
+    @Test func `events run in order of time, and then in the order they were scheduled`() {
         var queue = EventQueue()
         var happened: [String] = []
         let plans: [(Int64, String)] = [(5, "c"), (1, "a"), (5, "d"), (3, "b"), (5, "e")]
@@ -24,7 +24,7 @@ import Testing
         #expect(happened == ["a", "b", "c", "d", "e"])
     }
 
-    @Test func whatIsAfterTheEndStays() {
+    @Test func `an event after the requested time stays in the queue`() {
         var queue = EventQueue()
         for at in [1, 2, 3] as [Int64] { queue.schedule(.task {}, at: Instant(microseconds: at)) }
         #expect(drain(&queue, until: 2) == 2)
@@ -32,7 +32,7 @@ import Testing
         #expect(drain(&queue, until: 3) == 1)
     }
 
-    @Test func manyPlansComeOutSortedAndInOrderWithinOneTime() {
+    @Test func `500 random events run sorted by time, with ties in scheduling order`() {
         var queue = EventQueue()
         var random = SplitMix64(seed: 9)
         var expected: [(Int64, Int)] = []

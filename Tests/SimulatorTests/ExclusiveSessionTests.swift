@@ -54,7 +54,9 @@ import Testing
     // MARK: Claims
 
     @Test(arguments: policies, [false, true])
-    func `no other program joins its claim`(policy: LockPolicy, isRestarted: Bool) throws {
+    func `no other program can share an exclusive session's claim`(
+        policy: LockPolicy, isRestarted: Bool
+    ) throws {
         let (cluster, agent) = held(policy)
         if isRestarted { restart(cluster) }
         let node = cluster[0]
@@ -79,7 +81,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `it does not join a person's claim, even a pending one`(policy: LockPolicy) {
+    func `an exclusive session cannot share a person's claim, even a pending one`(
+        policy: LockPolicy
+    ) {
         let cluster = Cluster.office(under: policy)
         let agent = cluster[0].openAgent()
         cluster[0].claim(article)
@@ -93,7 +97,7 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `a lasting wait does not make its claim outlive it`(policy: LockPolicy) {
+    func `a claim from a lasting wait stays bound to its exclusive session`(policy: LockPolicy) {
         let (cluster, agent) = awaited(policy)
         let wait = Command.wait(article, ClaimDetails(session: agent), isLasting: true)
         cluster[0].ask(wait)
@@ -153,7 +157,9 @@ import Testing
     // MARK: The line
 
     @Test(arguments: policies, [false, true])
-    func `no other agent shares its place in line`(policy: LockPolicy, isRestarted: Bool) {
+    func `no other agent can share an exclusive session's place in line`(
+        policy: LockPolicy, isRestarted: Bool
+    ) {
         let (cluster, agent) = awaited(policy)
         if isRestarted { restart(cluster) }
         for other in [cluster[0].openAgent(2), cluster[0].openAgent(3, isExclusive: false)] {
@@ -202,7 +208,7 @@ import Testing
     // MARK: Releases
 
     @Test(arguments: policies)
-    func `its release ends its own claim or wait`(policy: LockPolicy) {
+    func `an exclusive session's release ends its own claim or wait`(policy: LockPolicy) {
         let (cluster, agent) = awaited(policy)
         #expect(cluster[0].ask(.release(article, session: agent)) == .leftLine)
         cluster[1].release(article)
@@ -217,7 +223,9 @@ import Testing
     }
 
     @Test(arguments: policies, [false, true])
-    func `its release leaves a person's wait and claim`(policy: LockPolicy, hasEnded: Bool) {
+    func `an exclusive session cannot release a person's wait or claim`(
+        policy: LockPolicy, hasEnded: Bool
+    ) {
         let (cluster, agent) = awaited(policy)
         cluster[0].wait(for: article)
         if hasEnded { cluster[0].ask(.endSession(agent)) }

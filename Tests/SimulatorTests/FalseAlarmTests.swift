@@ -10,7 +10,7 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    @Test func anAskMayTimeOutJustBeforeConvergenceIsChecked() {
+    @Test func `an ask that times out just before the convergence check is no violation`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster[0].claim(article)
@@ -27,7 +27,7 @@ import Testing
         #expect(cluster.violation == nil)
     }
 
-    @Test func aCopyThatBelievesItselfRemovedReturnsOnceTheOtherIsGone() {
+    @Test func `a clone whose removal was overruled rejoins once the other copy stops`() {
         let cluster = Cluster(4, founded: .withAdmins)
         cluster.run(.seconds(3))
         let twin = cluster.clone(3, as: cluster[3].disk)
@@ -49,7 +49,7 @@ import Testing
         #expect(cluster.violation == nil)
     }
 
-    @Test func linksResumeWhenANewMachineEndsAPartition() {
+    @Test func `links resume when adding a machine to the simulation ends a partition`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.rates.isMulticastOn = false

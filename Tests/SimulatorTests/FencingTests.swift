@@ -34,7 +34,7 @@ import Testing
         StampID(lamport: claim.lamport.advanced(by: 1_000), member: claim.member)
     }
 
-    @Test func onlyTheHoldersTokenIsCurrentAndOnAllNodes() throws {
+    @Test func `every node accepts the holder's token as current, and no other`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         #expect(word(cluster[0]) == "free")
@@ -52,7 +52,8 @@ import Testing
         #expect(word(cluster[2], later(than: second)) == "unverified", "it is from the future")
     }
 
-    @Test func whoeverHearsOthersAgainVouchesForNothingBeforeItKnowsWhatTheyDid() throws {
+    @Test
+    func `a holder that lost its lock in a partition may never save while reconnecting`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -70,7 +71,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func oneTokenOfTwoClaimsPermitsOnlyTheClaimThatTheSideKnows() throws {
+    @Test func `with equal tokens in a partition, each side accepts only its own claim`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2, 3])
@@ -97,7 +98,7 @@ import Testing
         #expect(cluster.nodes.allSatisfy { word($0, grace) == "stale" })
     }
 
-    @Test func aTokenAloneGetsTheVerdictOfItsClaim() throws {
+    @Test func `a check by token alone gives the same verdict as a check by claim id`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -117,7 +118,7 @@ import Testing
                 == .unverified(taken, .unheardClaim))
     }
 
-    @Test func aTokenOfTwoKnownClaimsNeedsTheClaim() throws {
+    @Test func `a token that two known claims share is refused as ambiguous`() throws {
         let cluster = Cluster(5, founded: .quorum)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2, 3, 4])
@@ -141,7 +142,7 @@ import Testing
         }
     }
 
-    @Test func whatWasMadeFromAnOlderRevisionIsNotSaved() throws {
+    @Test func `a check reports a copy of an older revision as stale`() throws {
         let (older, last) = (try Text("41", limit: 8), try Text("42", limit: 8))
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
@@ -158,7 +159,7 @@ import Testing
         #expect([last, nil].map(verdict) == [.current(lock), .current(lock)])
     }
 
-    @Test func whoeverCannotTellSaysWhy() throws {
+    @Test func `a check that cannot verify a lock gives the reason`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -183,7 +184,7 @@ import Testing
         #expect(doubt() == .cutOff(.hearsNobody))
     }
 
-    @Test func aRestartedHolderIsUnverifiedUntilItHasHeardTheOthers() throws {
+    @Test func `a restarted holder's lock is unverified until it hears its colleagues`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -198,7 +199,7 @@ import Testing
         #expect(word(cluster[0]) == "current")
     }
 
-    @Test func aHolderThatWokeUpIsUnverifiedAtItsFirstTick() throws {
+    @Test func `a holder's lock is unverified at the first tick after waking`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -211,7 +212,8 @@ import Testing
         #expect(word(cluster[0]) == "unverified")
     }
 
-    @Test func aPendingClaimsTokenIsPendingAndTheHolderOfAMinorityUnverified() throws {
+    @Test
+    func `in a minority, a new claim checks as pending and a held lock as unverified`() throws {
         let cluster = Cluster(5, founded: .quorum)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -239,7 +241,8 @@ import Testing
         #expect(cluster.nodes.map { word($0, old) }.allSatisfy { $0 == "stale" })
     }
 
-    @Test func watchersAreToldOnceThatOwnLocksAreUnverifiedAndOnceThatTheyAreNot() throws {
+    @Test
+    func `a partition announces the holder's lock once as unverified, then as verified`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster[0].claim(article)
@@ -260,10 +263,9 @@ import Testing
             !cluster[1].announcements.contains { if case .unverified = $0 { true } else { false } })
     }
 
-    /// The margin that the documentation states: a holder is unverified 11 s or more before
-    /// anyone's ordinary claim could take its lock.
+    /// The documentation states this margin.
     @Test(arguments: [LockPolicy.advisory, .quorum], 1...6 as ClosedRange<UInt64>)
-    func aHolderIsUnverifiedElevenSecondsBeforeItsLockIsOrphaned(
+    func `a cut-off holder's lock is unverified 11 seconds before it is orphaned`(
         policy: LockPolicy, seed: UInt64
     ) throws {
         let founded = policy == .quorum ? TestNewsroom.quorum : .advisory

@@ -17,7 +17,7 @@ import Wire
     }
 
     /// Signing twice with one nonce reveals the key, but an attacker may not care.
-    @Test func signaturesThatBeginAlikeAreToldApart() {
+    @Test func `signatures with the same first half have different checksums`() {
         let marks = [1, 2].map { (last: UInt8) -> UInt64 in
             let signature = [UInt8](repeating: 7, count: 32) + [UInt8](repeating: last, count: 32)
             let statement = SignedStatement(content: [last], signature: signature)
@@ -44,7 +44,9 @@ import Wire
 
     /// - Parameter isApart: whether the two halves are partitioned at first.
     @Test(arguments: [true, false])
-    func whoeverSaysTwoThingsAsOneIsNamedAndAllHoldTheSame(isApart: Bool) {
+    func `a member that signs two entries of one version is reported, and all converge`(
+        isApart: Bool
+    ) {
         let cluster = Cluster(5)
         cluster.run(.seconds(3))
         let liar = cluster[4]

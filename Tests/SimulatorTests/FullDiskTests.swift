@@ -19,7 +19,7 @@ import Wire
 
     private func makeRoom() { cluster.rates.diskRefusals = 0 }
 
-    @Test func whatFailedOnAFullDiskIsNotDoneOnceThereIsRoom() {
+    @Test func `a claim that failed on a full disk is not retried when space returns`() {
         fillDisks()
         cluster.crash(0)
         cluster.start(0)
@@ -39,7 +39,7 @@ import Wire
     }
 
     @Test(arguments: ["remove", "grant", "invite", "rekey", "rename"])
-    func aChangeOfTheRosterFailsOnAFullDiskAndChangesNothing(kind: String) throws {
+    func `a change of the roster fails on a full disk, and leaves no trace`(kind: String) throws {
         let other = cluster[2].member
         let terms = JoinCode(newsroom: cluster[0].newsroom, secret: InviteSecret())
             .invite(by: cluster[0].member, until: WallTime(millisecondsSinceEpoch: .max / 2))
@@ -66,7 +66,7 @@ import Wire
         #expect(cluster[0].state.facts == after && after != before)
     }
 
-    @Test func changesThatAreAskedForTogetherAreMadeInOrder() {
+    @Test func `changes of the roster that are requested together are applied in order`() {
         cluster.setDiskDelay(.milliseconds(100))
         let other = cluster[2].member
         for command in [Command.remove(other), .grant(other), .grant(cluster[1].member)] {
@@ -77,7 +77,7 @@ import Wire
         #expect(cluster[0].replies == [.adopted, .forbidden, .adopted])
     }
 
-    @Test func aNewcomerIsAdmittedOnlyOnceTheAdminsDiskHasRoom() {
+    @Test func `a newcomer stays provisional while the admin's disk is full`() {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         cluster.partition([0], [1, 2])
@@ -92,7 +92,7 @@ import Wire
         #expect(cluster.nodes.allSatisfy { $0.state.roster.admitted.contains(newcomer) })
     }
 
-    @Test func aClaimThatACrashLostIsTold() {
+    @Test func `an editor is notified of an unwritten claim that a crash lost`() {
         fillDisks()
         guard case .held(let claim)? = cluster[0].claim(article) else {
             Issue.record("a claim waits for no disk")
@@ -110,7 +110,7 @@ import Wire
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
     }
 
-    @Test func nobodyGoesPastTheLineWhenACrashLosesTheLock() {
+    @Test func `a lock that a crash lost goes to the first in line`() {
         let disk = cluster[0].disk
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -127,7 +127,7 @@ import Wire
 
     /// Once peers advance the clock past its ceiling, a node needs a disk write before it can send
     /// anything.
-    @Test func whoCanSayNothingMoreVouchesForNothing() {
+    @Test func `a holder that a full disk keeps from sending reports its lock as unverified`() {
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         cluster.partition([0], [1, 2])
@@ -151,7 +151,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func aReleaseThatACrashUndidIsDoneAgainAndTold() {
+    @Test func `an unwritten release is repeated after a crash, with a notice`() {
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         fillDisks()

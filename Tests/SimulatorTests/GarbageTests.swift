@@ -7,7 +7,7 @@ import Testing
 /// No bytes crash a node, on any transport (invariant I11).
 @Suite struct GarbageTests {
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func garbageChangesNothingAndTrapsNothing(seed: UInt64) throws {
+    func `garbage packets crash no node and change no lock`(seed: UInt64) throws {
         let cluster = Cluster(3, seed: seed)
         cluster.simulation.sample.isOn = true
         let article = try ArticleID("a")
@@ -25,7 +25,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func everyTruncationOfAPacketIsDropped() {
+    @Test func `every truncation of a packet is dropped`() {
         let cluster = Cluster(2)
         cluster.simulation.sample.isOn = true
         cluster.run(.seconds(3))

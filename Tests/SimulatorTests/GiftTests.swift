@@ -34,7 +34,9 @@ import Wire
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func anEditorHandsOverAnEveningsWorkAndNoMore(_ founded: TestNewsroom) {
+    func `gifts over the limit are refused until the recipient releases some`(
+        _ founded: TestNewsroom
+    ) {
         let cluster = Cluster(3, founded: founded)
         cluster.run(.seconds(17))
         for article in articles { cluster[0].claim(article) }
@@ -91,7 +93,7 @@ import Wire
     }
 
     @Test(arguments: [Span.zero, .seconds(5)])
-    func aRestartMakesNoRoomForMore(_ pause: Span) {
+    func `a recipient's restart does not reset its limit of gifts`(_ pause: Span) {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
         let clock = cluster[1].state.node.clock.now
@@ -104,7 +106,7 @@ import Wire
         #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
     }
 
-    @Test func aRestartMakesNoRoomWhenNobodyRemembersTheEarlierGifts() {
+    @Test func `the limit of gifts still applies after all daemons restart`() {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
         let clock = cluster[1].state.node.clock.now
@@ -116,7 +118,7 @@ import Wire
         #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
     }
 
-    @Test func articlesThatWereNoGiftsTakeNoRoomAfterARestart() {
+    @Test func `ordinary claims do not count towards the limit of gifts after a restart`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(17))
         for article in articles { cluster[0].claim(article) }
@@ -134,7 +136,7 @@ import Wire
     }
 
     /// A dishonest daemon ignores the giver's limit.
-    @Test func whoeverGivesMoreThanThatFillsNobodysHands() throws {
+    @Test func `a recipient ignores gifts over the limit, and reports the giver`() throws {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
         shower(cluster, 1, by: giver, articles[...], from: cluster[1].state.node.clock.now)

@@ -13,7 +13,9 @@ import Wire
     private let founded = TestNewsroom.advisory
 
     @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
-    func whateverHappensAllJournalsTellTheSameInTheEnd(seed: UInt64, policy: LockPolicy) {
+    func `all journals agree at the end of a run with random faults`(
+        seed: UInt64, policy: LockPolicy
+    ) {
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.hasHistory = true
         let outcome = Run.play(options)
@@ -40,7 +42,7 @@ import Wire
         HostJournal(number: 99, newsroom: founded.newsroom, verifier: simulation.verifier)
     }
 
-    @Test func aJournalThatWasLostIsFilledByTheOthers() throws {
+    @Test func `a lost journal is refilled from the colleagues' journals`() throws {
         let simulation = try quietNewsroom()
         let before = simulation.hosts[1].journal?.entries
         simulation.hosts[1].journal = emptyJournal(simulation)
@@ -51,7 +53,7 @@ import Wire
         #expect(known.allSatisfy { simulation.hosts[1].journal?.holds($0) == true })
     }
 
-    @Test func aChangeThatAMemberLacksIsFound() throws {
+    @Test func `the history checker detects a journal that lacks a change`() throws {
         let simulation = try quietNewsroom()
         simulation.hosts[1].journal = emptyJournal(simulation)
         simulation.isolate(simulation.hosts[1])
@@ -59,7 +61,7 @@ import Wire
         #expect(simulation.violation?.invariant == .history)
     }
 
-    @Test func aChangeThatNobodySignedIsFound() throws {
+    @Test func `the history checker detects a change with a forged signature`() throws {
         let simulation = try quietNewsroom()
         let entry = try #require(simulation.hosts[0].journal?.entries.first).entry
         let claim = Claim(
@@ -131,7 +133,7 @@ import Wire
     }
 
     @Test(arguments: 1...6 as ClosedRange<UInt64>)
-    func aSimulatedJournalAnswersAsTheRealOne(seed: UInt64) throws {
+    func `the simulated journal gives the same answers as the real one`(seed: UInt64) throws {
         let directory = FileManager.default.temporaryDirectory
             .appendingPathComponent("byline-journal-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)

@@ -6,7 +6,9 @@ import Testing
 
 @Suite struct IdleTests {
     @Test(arguments: [true, false])
-    func anIdleNewsroomSendsEachBeaconOnce(isMulticastOn: Bool) throws {
+    func `an idle newsroom exchanges only beacons, about one per member and second`(
+        isMulticastOn: Bool
+    ) throws {
         let cluster = Cluster(8)
         cluster.rates.isMulticastOn = isMulticastOn
         cluster.run(.seconds(2))
@@ -33,7 +35,8 @@ import Testing
         }
     }
 
-    @Test func aClaimIsEstablishedThoughOthersJoinMeanwhileAndThenAllIsQuiet() throws {
+    @Test
+    func `a claim is established while members join, and then only beacons are sent`() throws {
         let cluster = Cluster(6, knowing: 3)
         cluster.run(.seconds(2))
         // Delay the claim's third ack, so that the claim stays open while others join.

@@ -8,7 +8,7 @@ import Wire
 @Suite struct KeyedHashTests {
     private let members: [MemberID] = [MemberID(.zero), TestNewsroom.foreign.identities[0].member]
 
-    @Test func aSignatureHoldsForItsContentAndItsMemberOnly() throws {
+    @Test func `a signature is valid only for its content and its signer`() throws {
         let content: [UInt8] = [1, 2, 3]
         let signature = KeyedHash().signature(over: content, by: members[0])
         #expect(signature.count == WireLimits.signatureBytes)
@@ -24,7 +24,7 @@ import Wire
         }
     }
 
-    @Test func anyBitOfTheContentChangesIt() {
+    @Test func `flipping any bit of the content changes the signature`() {
         let content = [UInt8](repeating: 0, count: 33)
         var seen: Set<[UInt8]> = [KeyedHash().signature(over: content, by: members[0])]
         for bit in 0..<content.count * 8 {
@@ -35,7 +35,7 @@ import Wire
         #expect(seen.count == content.count * 8 + 1)
     }
 
-    @Test func whatItSealsItOpensUnderTheSameContextOnly() {
+    @Test func `a sealed secret opens only with the same context`() {
         let secret = TestNewsroom.foreign.identities[0].member.key
         let sealed = KeyedHash().seal(secret, context: [1], to: .zero) ?? []
         #expect(KeyedHash().open(sealed, context: [1]) == secret)

@@ -25,7 +25,7 @@ import Testing
         node.state.locking.lockTable.acknowledged[article]?.members ?? []
     }
 
-    @Test func allWhoAreOnSeeEachOtherAndTheLock() throws {
+    @Test func `the running members of a large newsroom see each other and the lock`() throws {
         let article = try ArticleID("a")
         let cluster = working(on: article)
         let all = Set((0..<5).map { cluster[$0].member })
@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test func aClaimantThatForgotWhoAcknowledgedItIsToldAgain() throws {
+    @Test func `a restarted claimant receives its colleagues' acks again`() throws {
         let article = try ArticleID("a")
         let cluster = working(on: article)
         cluster.crash(0)
@@ -45,7 +45,8 @@ import Testing
         #expect(voters(for: article, at: cluster[0]) == Set((0..<5).map { cluster[$0].member }))
     }
 
-    @Test func whoFallsSilentIsGoneAfterFivePeriodsAndBackWithItsNextBeacon() throws {
+    @Test
+    func `a member that loses power is marked as gone, and as here after it restarts`() throws {
         let cluster = working(on: try ArticleID("a"))
         let lost = cluster[3].member
         cluster.cutPower(3)

@@ -41,7 +41,9 @@ import Testing
     }
 
     @Test(arguments: Leaving.allCases)
-    func theLastOneWorksOn(leaving: Leaving) throws {
+    func `the last editor in the office can claim free and orphaned articles`(leaving: Leaving)
+        throws
+    {
         let cluster = evening(leaving)
         #expect(!cluster[2].state.peers.isCutOff)
         #expect(cluster[2].lock(article)?.condition == .orphaned)
@@ -57,7 +59,9 @@ import Testing
     }
 
     @Test(arguments: Leaving.allCases, [TestNewsroom.advisory, .quorum])
-    func aLaptopThatLeftKnowsThatItIsCutOff(leaving: Leaving, founded: TestNewsroom) {
+    func `a laptop that leaves the empty office is cut off, and cannot claim an orphan`(
+        leaving: Leaving, founded: TestNewsroom
+    ) {
         let cluster = evening(leaving, founded: founded)
         cluster.carryAway(2)
         #expect(cluster[2].state.peers.isCutOff)
@@ -79,7 +83,7 @@ import Testing
         #expect(!cluster[2].state.peers.isCutOff, "somebody is heard again")
     }
 
-    @Test func aChangeOfNetworkMeansNothingWhereSomebodyIsHeard() {
+    @Test func `a network change does not cut off a node that still hears colleagues`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster.dispatch(.networkChanged, to: 2)
@@ -94,7 +98,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whoeverIsAloneInItsNewsroomIsNeverCutOff() {
+    @Test func `the only member of a newsroom is not cut off by a network change`() {
         let cluster = Cluster(1)
         cluster.run(.seconds(2))
         cluster.dispatch(.networkChanged, to: 0)

@@ -86,7 +86,7 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `after a restart the grace period applies instead`(policy: LockPolicy) {
+    func `after a restart, the session's grace period replaces the lease`(policy: LockPolicy) {
         let (cluster, _) = leased(policy)
         cluster.run(.seconds(1))
         cluster.crash(0)

@@ -42,7 +42,7 @@ import Wire
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func theFirstInLineGetsWhatIsReleasedAndTheNextAfterIt(policy: LockPolicy) {
+    func `each release passes the article to the next member in line`(policy: LockPolicy) {
         let cluster = cluster(4, policy, waiting: [2, 3])
         for node in cluster.nodes {
             let line = node.state.locking.line(of: article).map(\.member)
@@ -63,7 +63,7 @@ import Wire
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func nobodyElseGetsWhatIsGivenHoweverOftenTheyTry(policy: LockPolicy) {
+    func `a gift reaches its recipient however often another member claims it`(policy: LockPolicy) {
         let cluster = cluster(4, policy, waiting: [2])
         cluster.rates.loss = 300
         cluster[0].give(article, to: cluster[1])
@@ -81,7 +81,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func whoeverIsGoneIsPassedOverAndHasItsPlaceAgainWhenItIsBack() {
+    @Test func `a member that is gone is skipped in line, and regains its place on return`() {
         let cluster = cluster(4, waiting: [1, 2])
         cluster.crash(1)
         cluster.run(.seconds(22))
@@ -104,7 +104,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func whatIsLeftToSomebodyWhoFallsSilentGoesToTheNext() {
+    @Test func `an article offered to an unreachable member passes to the next in line`() {
         let cluster = cluster(4, waiting: [1, 2])
         cluster.partition([1], [0, 2, 3])
         cluster.run(.milliseconds(100))
@@ -128,7 +128,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func aCrashedHoldersArticleGoesToTheFirstInLine() {
+    @Test func `a crashed holder's article goes to the first in line`() {
         let cluster = cluster(4, waiting: [3, 2])
         cluster.crash(0)
         cluster.run(.seconds(21))
@@ -142,7 +142,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func aDaemonThatRestartsTakesNothingBeforeItKnowsWhoHasIt() {
+    @Test func `a restarted daemon does not claim an awaited article before it has synced`() {
         let cluster = cluster(3, waiting: [1])
         cluster.partition([1], [0, 2])
         cluster.crashForgettingPeers(1)
@@ -159,7 +159,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func aKilledProgramLeavesTheLineWithItsSession() {
+    @Test func `a killed program leaves the line when its session expires`() {
         let cluster = cluster(3, waiting: [])
         let session = SessionID(high: 1, low: 2)
         cluster[1].ask(.openSession(session))
@@ -179,7 +179,7 @@ import Wire
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func aHolderWhoSaysNothingGivesToWhomAskedPastTheLine(policy: LockPolicy) {
+    func `an unanswered ask moves the lock to the asker, ahead of the line`(policy: LockPolicy) {
         let cluster = cluster(4, policy, waiting: [2])
         cluster.rates.loss = 200
         guard case .asked? = cluster[1].ask(for: article, within: .seconds(125)) else {
@@ -195,7 +195,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func anAskerWhoIsGoneIsGivenNothing() {
+    @Test func `an unanswered ask does not move the lock to an asker that is gone`() {
         let cluster = cluster(3, waiting: [])
         cluster[1].ask(for: article, within: .seconds(125))
         cluster.run(.seconds(1))
@@ -228,7 +228,7 @@ import Wire
         #expect(cluster[1].state.locking.waitQueue.waits.isEmpty)
     }
 
-    @Test func wrongUsesAreAnsweredAndChangeNothing() {
+    @Test func `invalid or repeated waits and gifts get an answer and change nothing`() {
         let cluster = cluster(3, waiting: [1])
         let digest = cluster[0].digest
         guard case .held? = cluster[0].wait(for: article),

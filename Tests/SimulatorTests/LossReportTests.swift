@@ -35,7 +35,8 @@ import Wire
         ]
     }
 
-    @Test func aClaimThatIsRenewedAndLostInOneActionIsNotAlsoReportedAsReleased() throws {
+    @Test
+    func `a claim that is renewed and lost in one step is not also reported as released`() throws {
         cluster.stop(2)
         cluster[0].ask(for: article, within: .seconds(125))
         cluster.run(.seconds(124))
@@ -56,7 +57,7 @@ import Wire
     }
 
     @Test(arguments: [false, true])
-    func anExpiredClaimIsReportedOnceAlthoughColleaguesStillHaveIt(isSeen: Bool) {
+    func `an expired claim is reported once, although colleagues still have it`(isSeen: Bool) {
         if !isSeen { cluster.leaveNoticesUnseen() }
         cluster.suspend(1)
         cluster.partition([0, 2], [1])
@@ -70,7 +71,7 @@ import Wire
         #expect(cluster[1].losses.map(\.reason) == [.expired])
     }
 
-    @Test func aLossThatAFullDiskRefusedIsReportedAgainAfterACrash() {
+    @Test func `a loss that a full disk could not store is reported again after a crash`() {
         cluster.rates.diskRefusals = 1_000
         cluster[0].take(article)
         cluster.run(.seconds(2))
@@ -83,7 +84,7 @@ import Wire
         #expect(cluster[1].losses.map(\.reason) == [.takenOver, .takenOver])
     }
 
-    @Test func aRemovalThatACrashForgotIsLearnedAgainAndReportedOnce() {
+    @Test func `a member that crashes before storing its removal relearns and reports it once`() {
         cluster.setDiskDelay(.milliseconds(500))
         #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
         for _ in 0..<1_000 where !cluster[1].state.membership.isOutsider {

@@ -21,7 +21,7 @@ import Wire
         cluster[0].state.peers[cluster[index].member]?.status
     }
 
-    @Test func aDaemonThatIsStoppedSaysGoodbye() {
+    @Test func `a daemon that stops cleanly is marked as gone at once`() {
         cluster.stop(2)
         cluster.run(.milliseconds(100))
         #expect(!cluster[2].isAlive)
@@ -31,7 +31,8 @@ import Wire
         #expect(cluster[0].lock(article)?.claim.member == cluster[2].member)
     }
 
-    @Test func aDaemonThatRestartedSaysOnceItKnowsWhatTheOthersHold() throws {
+    @Test
+    func `a restarted daemon announces colleagues' locks, then that it has caught up`() throws {
         cluster.crashForgettingPeers(0)
         let before = cluster[0].announcements.count
         cluster.start(0)
@@ -45,7 +46,7 @@ import Wire
         #expect(try #require(claimed) < #require(caughtUp.first))
     }
 
-    @Test func aDaemonThatHearsNobodyDoesNotSaySo() {
+    @Test func `a restarted daemon has not caught up until it reaches a colleague`() {
         cluster.crash(0)
         cluster.partition([0], [1, 2])
         cluster.start(0)
@@ -56,7 +57,7 @@ import Wire
         #expect(cluster[0].state.peers.detector.isCaughtUp)
     }
 
-    @Test func aMachineWithoutPowerIsGoneAfterFiveSecondsOfSilence() {
+    @Test func `a machine without power is marked as gone after five seconds of silence`() {
         cluster.cutPower(2)
         cluster.run(.seconds(2))
         #expect(status(of: 2) != .gone)
@@ -68,7 +69,7 @@ import Wire
     }
 
     /// The timing of the tick that detects the silence must not lengthen the grace period.
-    @Test func theGraceCountsFromTheLastSignOfLife() throws {
+    @Test func `a lock is orphaned 20 seconds after its holder was last heard`() throws {
         cluster.cutPower(2)
         cluster.run(.seconds(6))
         let peer = try #require(cluster[0].state.peers[cluster[2].member])
@@ -85,7 +86,7 @@ import Wire
 
     /// An instance sends a hello and ends before its first beacon. Its machine restarts with an
     /// older disk.
-    @Test func aRunThatOnlyALinkOnceSpokeOfIsForgottenOnceItIsGone() {
+    @Test func `an instance that sent only a hello is forgotten after its link closes`() {
         let link = LinkID(99)
         let member = cluster[2].member
         let run = Instance(start: LamportStamp(clamping: 50_000), nonce: 1)
@@ -107,7 +108,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test func aMachineThatWakesUpCannotTellWhetherItHoldsAnythingStill() {
+    @Test func `a machine that wakes has an unverified lock until it learns of the loss`() {
         cluster.suspend(2)
         cluster.run(.seconds(25))
         guard case .held? = cluster[0].claim(article) else {
@@ -123,7 +124,7 @@ import Wire
         #expect(cluster[2].losses.map(\.winner?.member) == [cluster[0].member])
     }
 
-    @Test func whoIsHeardByOneOfTwoIsHereForBoth() {
+    @Test func `a member that is reachable only through a colleague stays here with its lock`() {
         cluster.cut([(from: 2, to: 0), (from: 0, to: 2)])
         cluster.run(.seconds(30))
         #expect(status(of: 2) == .here)

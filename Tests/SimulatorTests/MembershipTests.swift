@@ -10,7 +10,8 @@ import Testing
 
     init() throws { article = try ArticleID("budget") }
 
-    @Test func whoLeavesTakesItsLocksAlongAndTheKeyIsChanged() throws {
+    @Test
+    func `when a member leaves, its locks are freed and the newsroom key is rotated`() throws {
         let cluster = Cluster(3)
         cluster.leaveNoticesUnseen()
         cluster.run(.seconds(3))
@@ -31,7 +32,7 @@ import Testing
         #expect(cluster[2].state.locking.unseen.count == 1)
     }
 
-    @Test func whoLeftUnheardIsHeardLater() throws {
+    @Test func `a member that leaves during a partition is removed when it heals`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.partition([0, 1], [2])
@@ -45,7 +46,7 @@ import Testing
         #expect(cluster[1].state.facts == cluster[0].state.facts)
     }
 
-    @Test func membersAreToldWhenNoAdminWasHeardForAMonth() throws {
+    @Test func `a member reports that no admin has been heard for a month`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.setWallClock(of: 1, by: .days(31))
@@ -57,7 +58,7 @@ import Testing
         #expect(cluster[2].state.peers.adminsMissingSince == nil, "that was a moment ago")
     }
 
-    @Test func aNewNameIsToldToEverybodyOnce() throws {
+    @Test func `a rename is announced to every member once, and keeps the locks`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster[1].claim(article)

@@ -41,7 +41,9 @@ import Testing
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func itAgreesWithTheRuleOnEverySetOfUpToThreeClaims(policy: LockPolicy) {
+    func `the policy and the oracle pick the same winner among up to three claims`(
+        policy: LockPolicy
+    ) {
         let cases = members.map { [nil] + claims(of: $0, under: policy) }
         let oracle = Oracle(policy: policy, members: members)
         var sets = 0

@@ -89,7 +89,7 @@ import Testing
         #expect(path(from: 2, to: 0)?.kind == .relay && path(from: 0, to: 2)?.kind == .relay)
     }
 
-    @Test func `a member that hears nobody still reports that`() {
+    @Test func `a member that hears nobody still reports its paths to the others`() {
         cluster.block(datagrams: true, streams: true, towards: 1)
         start(for: .seconds(15))
         #expect(!cluster[0].state.peers.membersHere.contains(cluster[1].member))

@@ -26,7 +26,7 @@ import Testing
         if case .pending? = reply { true } else { false }
     }
 
-    @Test func aClaimIsPendingUntilAMajorityHasAcknowledgedIt() throws {
+    @Test func `a claim is pending until a majority has acknowledged it`() throws {
         let cluster = try newsroom(3)
         #expect(isPending(cluster[0].claim(article)))
         #expect(cluster[0].lock(article) == nil)
@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test func aloneInTheNewsroomOneWaitsForItsOwnDiskOnly() throws {
+    @Test func `the only member's claim succeeds as soon as it is on disk`() throws {
         let cluster = try newsroom(1)
         #expect(cluster[0].claim(article) == nil)
         cluster.run(.milliseconds(50))
@@ -60,7 +60,7 @@ import Testing
         #expect(cluster[0].lock(article)?.claim == claim)
     }
 
-    @Test func claimingAgainWhilePendingChangesNothingAndReleasingEndsIt() throws {
+    @Test func `repeating a pending claim changes nothing, and releasing cancels it`() throws {
         let cluster = try newsroom(3)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
@@ -76,7 +76,9 @@ import Testing
     }
 
     @Test(arguments: 1...6)
-    func twoSidesOfAPartitionNeverBothHold(seed: UInt64) throws {
+    func `when both sides of a partition claim, only the majority gets the lock`(seed: UInt64)
+        throws
+    {
         let cluster = try newsroom(5, seed: seed)
         cluster.partition([0, 1], [2, 3, 4])
         #expect(isPending(cluster[0].claim(article)))
@@ -94,7 +96,7 @@ import Testing
         #expect(cluster[2].losses.isEmpty)
     }
 
-    @Test func aMinoritysClaimWaitsAndIsCertifiedOnceTheNetworkHeals() throws {
+    @Test func `a minority's claim stays pending, and succeeds when the partition heals`() throws {
         let cluster = try newsroom(5)
         cluster.partition([0, 1], [2, 3, 4])
         cluster[0].claim(article)
@@ -110,7 +112,8 @@ import Testing
     }
 
     @Test(arguments: 1...20)
-    func ofTwoWhoClaimAtOnceOneIsCertifiedAndTheOtherToldOnce(seed: UInt64) throws {
+    func `of two simultaneous claims one wins, and the loser is notified once`(seed: UInt64) throws
+    {
         let cluster = try newsroom(4, seed: seed)
         if seed.isMultiple(of: 2) { cluster.rates.isMulticastOn = false }
         cluster[0].claim(article)
@@ -124,7 +127,8 @@ import Testing
         #expect(Set(cluster.nodes.map { $0.lock(article)?.claim }).count == 1)
     }
 
-    @Test func theSurvivorsOfADeadMinorityTakeOverItsClaims() throws {
+    @Test
+    func `a surviving majority can claim a crashed holder's article with a higher token`() throws {
         let cluster = try newsroom(5)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -146,7 +150,7 @@ import Testing
         #expect(Set(cluster.nodes.map { $0.lock(article)?.claim }).count == 1)
     }
 
-    @Test func aDeadMembersPendingClaimIsNamedOnceItIsGoneForTheGraceTime() throws {
+    @Test func `a crashed member's pending claim blocks a claim, but not a take-over`() throws {
         let cluster = try newsroom(5)
         cluster.partition([0, 1], [2, 3, 4])
         cluster[0].claim(article)
@@ -164,7 +168,8 @@ import Testing
         #expect(holders(cluster) == [2])
     }
 
-    @Test func aTakeoverTellsTheHolderOnce() throws {
+    @Test
+    func `a take-over moves the lock once it is certified, and notifies the holder once`() throws {
         let cluster = try newsroom(3)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -184,7 +189,7 @@ import Testing
         #expect(holders(cluster) == [1])
     }
 
-    @Test func acksAreGivenAgainToWhoeverRestartsWithAPendingClaim() throws {
+    @Test func `a claimant that restarts with a pending claim still gets the lock`() throws {
         let cluster = try newsroom(3)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
@@ -204,7 +209,8 @@ import Testing
 
     /// A promised claim ends without an entry about its article: its member starts an instance that
     /// does not know of it, which only other entries and beacons show.
-    @Test func aClaimantPromisesItsOwnClaimOnceWhatStoodInItsWayIsForgotten() throws {
+    @Test
+    func `a claim that the claimant's own promise blocks succeeds once the rival expires`() throws {
         let cluster = try newsroom(5)
         cluster.partition([0, 1], [2, 3, 4])
         cluster.run(.seconds(8))
@@ -227,7 +233,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func everyLostDatagramAndSlowDiskOnlyTakesLonger() throws {
+    @Test func `a claim succeeds despite heavy packet loss and slow disks`() throws {
         let cluster = try newsroom(5)
         cluster.rates.loss = 800
         cluster.setDiskDelay(.milliseconds(300))
@@ -236,7 +242,9 @@ import Testing
         #expect(holders(cluster) == [3])
     }
 
-    @Test func whatWasTakenOverNeverComesBackThoughItsTakerClaimsAndGivesUpAgain() throws {
+    @Test
+    func `a lock that was taken over does not return when the taker cancels a later claim`() throws
+    {
         let cluster = try newsroom(3)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -264,7 +272,7 @@ import Testing
 
     /// Three members have a majority of two. If one admits two more during a partition, the three
     /// on that side would be a majority of five. See `VoterChain`.
-    @Test func aMinorityThatAdmitsTwoUnheardFormsNoSecondMajority() throws {
+    @Test func `a minority cannot become a majority by adding two members in a partition`() throws {
         let cluster = Cluster(5, founded: .quorum, knowing: 3)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2, 3, 4])

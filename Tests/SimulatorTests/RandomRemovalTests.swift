@@ -103,7 +103,9 @@ private struct RandomRemovals {
 
 @Suite struct RandomRemovalTests {
     @Test(arguments: Seeds.of(1...12))
-    func whoeverIsLeftAgreesOnRosterLocksAndKey(seed: UInt64) throws {
+    func `after random removals, the remaining members agree on roster, locks and key`(seed: UInt64)
+        throws
+    {
         var run = try RandomRemovals(seed: seed)
         let faults = run.play()
         #expect(faults.isEmpty, "seed \(seed): \(run.script.joined(separator: "; "))")

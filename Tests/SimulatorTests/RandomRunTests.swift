@@ -6,42 +6,50 @@ import Testing
 /// converge.
 @Suite struct RandomRunTests {
     @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
-    func aNewsroomSurvivesABadDay(seed: UInt64, policy: LockPolicy) {
+    func `a run with all kinds of faults violates no invariant`(seed: UInt64, policy: LockPolicy) {
         play(Options(seed: seed, policy: policy, faults: .all))
     }
 
     @Test(arguments: Seeds.of(1...2), [LockPolicy.advisory, .quorum])
-    func aNewsroomSurvivesOldDisksPutBack(seed: UInt64, policy: LockPolicy) {
+    func `a run with crashes and restored old disks violates no invariant`(
+        seed: UInt64, policy: LockPolicy
+    ) {
         play(Options(seed: seed, policy: policy, faults: [.identity, .process]))
     }
 
     @Test(arguments: [FaultKinds.none, .network, .process, .disk, .byzantine])
-    func aNewsroomSurvivesEachKindOfFaultAlone(faults: FaultKinds) {
+    func `a run with a single kind of fault violates no invariant`(faults: FaultKinds) {
         play(Options(seed: 1, faults: faults))
     }
 
     @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
-    func aNewsroomWhoseProgramsComeAndGoSurvivesABadDay(seed: UInt64, policy: LockPolicy) {
+    func `a run with sessions and all kinds of faults violates no invariant`(
+        seed: UInt64, policy: LockPolicy
+    ) {
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.hasSessions = true
         play(options)
     }
 
     @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
-    func aNewsroomThatWaitsInLineSurvivesABadDay(seed: UInt64, policy: LockPolicy) {
+    func `a run with waiting editors and all kinds of faults violates no invariant`(
+        seed: UInt64, policy: LockPolicy
+    ) {
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.hasLines = true
         play(options)
     }
 
     @Test(arguments: [PlantedBug.offerIgnored, .turnForgotten])
-    func aBugInTheLineIsFound(bug: PlantedBug) {
+    func `a bug that is planted in the line's rules is detected within 30 seeds`(bug: PlantedBug) {
         let found = PlantedSearch.find(bug, seeds: 1...30)
         #expect(found?.violation.invariant == .lines)
     }
 
     @Test(arguments: Seeds.of(1...2), [LockPolicy.advisory, .quorum])
-    func aNewsroomWithAgentsSurvivesABadDay(seed: UInt64, policy: LockPolicy) {
+    func `a run with agents and all kinds of faults violates no invariant`(
+        seed: UInt64, policy: LockPolicy
+    ) {
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.hasAgents = true
         play(options)

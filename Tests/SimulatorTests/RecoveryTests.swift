@@ -15,7 +15,8 @@ import Wire
         #expect(node.ask(.adopt(grant)) == .adopted)
     }
 
-    @Test func aLostFoundersNewsroomIsRecovered() throws {
+    @Test
+    func `a member with the recovery code can remove a founder whose machine is lost`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.crash(0)
@@ -32,7 +33,8 @@ import Wire
     }
 
     /// The founder's machine and the owner of the recovery code remove each other.
-    @Test func ofTwoAdminsWhoRemoveEachOtherOneIsLeftAndAllAgree() throws {
+    @Test
+    func `if the founder and a recovered admin remove each other, the founder is out`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.partition([0, 2], [1])

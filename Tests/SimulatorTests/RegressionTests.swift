@@ -11,7 +11,7 @@ import Testing
     private static let names =
         ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? []).sorted()
 
-    @Test func `there are scripts`() { #expect(!Self.names.isEmpty) }
+    @Test func `the folder of regression scripts is not empty`() { #expect(!Self.names.isEmpty) }
 
     @Test(arguments: names)
     func `a script passes, and still reaches its fault`(name: String) throws {

@@ -25,7 +25,9 @@ import Testing
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func anEditorGoesOnWithWhatNobodyHasClaimedSince(_ founded: TestNewsroom) throws {
+    func `an editor with a new key regains the articles that nobody claimed meanwhile`(
+        _ founded: TestNewsroom
+    ) throws {
         let cluster = Cluster(5, founded: founded)
         cluster.run(.seconds(3))
         // The second and third machines belong to one editor.
@@ -60,7 +62,7 @@ import Testing
         #expect(cluster[1].lock(mine) == nil)
     }
 
-    @Test func anAdminStaysOneAndOnlyWhomOneMayRemoveIsGivenAFreshKey() throws {
+    @Test func `rekeying needs the right to remove the member, and keeps an admin's role`() throws {
         let cluster = Cluster(4, founded: .withAdmins)
         cluster.run(.seconds(3))
         func refusal(_ other: Int, by asker: Int) -> RosterRefusal? {

@@ -7,7 +7,8 @@ import Testing
 /// A relay's unsigned statements about another member's entries.
 @Suite struct RelayTests {
     /// The third node sends the second a header for an instance of the first that never existed.
-    @Test func aHeaderOfARunThatNeverWasHidesNoLaterRun() throws {
+    @Test
+    func `a relay that invents an instance of a member cannot hide its later claims`() throws {
         let cluster = Cluster(3)
         let (before, front) = (try ArticleID("before"), try ArticleID("front-page"))
         cluster.run(.seconds(3))
@@ -38,7 +39,7 @@ import Testing
 
     /// The first node holds an article. The second restarts and syncs only with the third, which
     /// omits the claim.
-    @Test func whatARelayLeavesOutIsAskedOfOthers() throws {
+    @Test func `a claim that a relay omits is fetched from another peer`() throws {
         let cluster = Cluster(3)
         let (front, sport) = (try ArticleID("front-page"), try ArticleID("sport"))
         cluster.run(.seconds(3))
@@ -60,7 +61,7 @@ import Testing
     }
 
     /// The third node's digests repeatedly show that it merges none of the first node's entries.
-    @Test func whoeverStandsStillIsNamedUntilItGetsOn() throws {
+    @Test func `a peer whose sync stalls for 30 seconds is reported until it progresses`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster[0].claim(try ArticleID("front-page"))

@@ -16,7 +16,7 @@ import Wire
         Set(nodes.map(\.state.membership.keyring.newsroomKey))
     }
 
-    @Test func whatARemovedMemberHoldsIsFreeAndItsLinksAreCutWithinASecond() throws {
+    @Test func `a removed member's locks are freed and its links closed within a second`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster[3].claim(article)
@@ -49,7 +49,9 @@ import Wire
             })
     }
 
-    @Test func whoWasRemovedIsToldOfItAndOfWhatItHeldUntilThatIsSeen() throws {
+    @Test
+    func `a removed member keeps notices of its removal and lost lock until they are seen`() throws
+    {
         let cluster = Cluster(3)
         cluster.leaveNoticesUnseen()
         cluster.run(.seconds(3))
@@ -85,7 +87,7 @@ import Wire
         #expect(cluster[2].state.locking.unseen.count == 1)
     }
 
-    @Test func eachRefusalHasItsCause() throws {
+    @Test func `a refused removal or promotion gives its specific reason`() throws {
         let cluster = Cluster(4, founded: .withAdmins)
         cluster.run(.seconds(3))
         func refusal(_ change: RosterChange, _ other: Int, by asker: Int) -> RosterRefusal? {
@@ -101,7 +103,7 @@ import Wire
         #expect(refusal(.promotion, 3, by: 1) == .notAMember)
     }
 
-    @Test func theKeyIsRotatedForEveryoneButTheRemoved() throws {
+    @Test func `after a removal, everybody but the removed member gets a new key`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         let first = cluster[3].state.membership.keyring.newsroomKey
@@ -135,7 +137,7 @@ import Wire
         }
     }
 
-    @Test func aRemovedMembersLaterWordsChangeNothing() throws {
+    @Test func `a claim that a member makes after its removal is ignored`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster.partition([0, 1, 2], [3])
@@ -157,7 +159,7 @@ import Wire
         #expect(cluster[3].claim(article) == .forbidden)
     }
 
-    @Test func concurrentRemovalsByTwoAdminsEndWithOneKeyThatNeitherOfTheRemovedHas() throws {
+    @Test func `concurrent removals end with one key that neither removed member has`() throws {
         let cluster = Cluster(6, founded: .withAdmins)
         cluster.run(.seconds(3))
         cluster.partition([0, 1, 4], [2, 3, 5])
@@ -182,7 +184,7 @@ import Wire
         #expect(rest.allSatisfy { !$0.state.facts.needsRotation })
     }
 
-    @Test func whoJoinedMeanwhileGetsTheNewKeyOverItsLink() throws {
+    @Test func `a member that joins after a key rotation receives the new key`() throws {
         let cluster = Cluster(5, knowing: 4)
         cluster.run(.seconds(3))
         cluster[0].ask(.remove(cluster[3].member))
@@ -196,7 +198,7 @@ import Wire
         #expect(cluster[1].state.peers.membersHere.count == 4)
     }
 
-    @Test func aRefusalAloneRemovesNobody() throws {
+    @Test func `a peer's unproven message that a member was removed changes nothing`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster[1].claim(article)
@@ -210,7 +212,7 @@ import Wire
         #expect(cluster[1].lock(article)?.condition == .held)
     }
 
-    @Test func whoseRemovalFellIsBackWithANewRun() throws {
+    @Test func `a member whose removal is overruled rejoins and can claim`() throws {
         let cluster = Cluster(5, founded: .withAdmins)
         cluster.run(.seconds(3))
         cluster.partition([0, 2], [1, 3, 4])
@@ -233,7 +235,7 @@ import Wire
         #expect(keys(rest).count == 1 && Set(rest.map(\.digest)).count == 1)
     }
 
-    @Test func aKeyThatTheFactsDoNotCallForIsNotTaken() throws {
+    @Test func `a newsroom key that does not match the current rotation is rejected`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         let key = cluster[1].state.membership.keyring.newsroomKey
@@ -254,7 +256,7 @@ import Wire
         #expect(cluster[1].state.membership.keyring.newsroomKey == next)
     }
 
-    @Test func whoWasAwayOpensItsOwnBoxAndKeepsTheKeyOverARestart() throws {
+    @Test func `a member that was off during a rotation gets the new key and stores it`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster.crash(1)
@@ -278,7 +280,7 @@ import Wire
         #expect(cluster[3].state.log.replica.namespaces[cluster[3].member] == nil)
     }
 
-    @Test func onlyAdminsNameAdminsAndRemoveAndNobodyRemovesASenior() throws {
+    @Test func `only admins can promote and remove, and none can remove a senior admin`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         #expect(cluster[1].ask(.remove(cluster[2].member)) == .forbidden)
@@ -303,7 +305,7 @@ import Wire
         #expect(cluster[0].state.membership.keyring.newsroomKey?.generation == 3)
     }
 
-    @Test func whoAnAdminInvitedJoinsWithNothingButItsCode() throws {
+    @Test func `a second admin's invitee joins with only its code`() throws {
         let (cluster, _) = try withGuest()
         cluster.start(4)
         cluster.run(.seconds(5))
@@ -314,7 +316,7 @@ import Wire
         #expect(cluster[2].state.peers.membersHere.count == 5)
     }
 
-    @Test func theGuestOfARemovedAdminIsOutIfItCameUnseen() throws {
+    @Test func `a removed admin's invitee is excluded if the remover did not know of it`() throws {
         let (cluster, admin) = try withGuest()
         cluster.partition([0, 2, 3], [1, 4])
         cluster.start(4)
@@ -348,7 +350,7 @@ import Wire
         return (cluster, cluster[1].member)
     }
 
-    @Test func onlyAdminsInviteAndEachInviteHasAStampOfItsOwn() throws {
+    @Test func `only admins can invite, and each invite has a distinct stamp`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         for seed in 1...3 as ClosedRange<UInt64> { #expect(cluster[0].invite(seed: seed) != nil) }

@@ -26,7 +26,9 @@ import Testing
     }
 
     @Test(arguments: [1, 30] as [Int64])
-    func itSurvivesItsSaversAbsenceAndEverybodysRestart(days: Int64) throws {
+    func `the last revision survives its author's absence and everybody's restart`(days: Int64)
+        throws
+    {
         let cluster = Cluster.office(3)
         try twoSaves(cluster)
         cluster.goHome(1, 0, 2)
@@ -41,7 +43,7 @@ import Testing
         #expect(cluster.nodes.map { $0.lastRevision(article) } == ["42", "42", "42"])
     }
 
-    @Test func aNewcomerLearnsTheSaveOfARemovedMember() throws {
+    @Test func `a newcomer learns the revision that a removed member saved`() throws {
         let cluster = Cluster.office(4, knowing: 3, hasHistory: true)
         try twoSaves(cluster)
         #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
@@ -55,7 +57,7 @@ import Testing
         #expect(cluster[0].lastRevision(article) == "43")
     }
 
-    @Test func aClaimThatCarriesAnOlderRevisionReplacesNothing() throws {
+    @Test func `a claim that carries an older revision does not replace the last one`() throws {
         let cluster = Cluster.office(3)
         try cluster[0].save("41", of: article)
         cluster.run(.seconds(1))
@@ -69,7 +71,8 @@ import Testing
         #expect(cluster.nodes.map { $0.lastRevision(article) } == ["42", "42", "42"])
     }
 
-    @Test func aSaveAfterSheLeftIsNotCalledStale() throws {
+    @Test
+    func `a revision that was saved while an editor was away is not reported as stale`() throws {
         let cluster = Cluster.office(3)
         try twoSaves(cluster)
         cluster.goHome(0, 2)
@@ -87,7 +90,8 @@ import Testing
         #expect(!cluster[0].maySave(article, from: "42"))
     }
 
-    @Test func aSaveFromARevisionThatHerNodeNeverSawIsTheLaterOne() throws {
+    @Test
+    func `a save based on a revision that the node missed is the newest, and no fork`() throws {
         let cluster = Cluster.office(2, hasHistory: true)
         cluster.closeLid(0)
         for revision in ["42", "43", "44"] { try cluster[1].save(revision, of: article) }
@@ -101,7 +105,7 @@ import Testing
         #expect(cluster.nodes.flatMap(forks).isEmpty)
     }
 
-    @Test func itStaysTheLaterOneWhileItsBaseIsMissing() throws {
+    @Test func `a save stays the last revision while colleagues do not know its base`() throws {
         let cluster = Cluster.office(3)
         cluster.closeLid(0)
         for revision in ["42", "43", "44"] { try cluster[1].save(revision, of: article) }
@@ -117,7 +121,8 @@ import Testing
         }
     }
 
-    @Test func aRevisionThatSheDeclaresTheNewestStaysSo() throws {
+    @Test
+    func `a revision that an editor declares the newest stays so when older saves arrive`() throws {
         let cluster = Cluster.office(4)
         try cluster[0].save("41", of: article)
         cluster.goHome(0, 1)
@@ -133,7 +138,7 @@ import Testing
         #expect((0...2).map { cluster[$0].lastRevision(article) } == ["44", "44", "44"])
     }
 
-    @Test func aRevertIsTheLastRevisionAndNoFork() throws {
+    @Test func `a revert becomes the last revision, and is not a fork`() throws {
         let cluster = Cluster.office(2)
         for (index, revision) in [(0, "a"), (1, "b"), (0, "a"), (0, "c"), (1, "a")] {
             try cluster[index].save(revision, of: article)
@@ -143,7 +148,7 @@ import Testing
         #expect(cluster.nodes.flatMap(forks).isEmpty)
     }
 
-    @Test func bothEditorsOfAForkAreNotifiedUntilTheyHaveSeenIt() throws {
+    @Test func `both editors of a fork have a notice until they mark it as seen`() throws {
         let cluster = Cluster.office(3, hasHistory: true)
         try cluster[2].save("41", of: article)
         cluster.run(.seconds(1))
@@ -166,7 +171,7 @@ import Testing
         #expect(cluster.nodes.map(forks) == [[], ["right left"], []])
     }
 
-    @Test func revisionsExpireOnlyByADateThatColleaguesConfirm() throws {
+    @Test func `revisions expire only by a date that the colleagues' clocks confirm`() throws {
         let cluster = Cluster.office(2)
         try twoSaves(cluster)
         cluster.setWallClock(of: 0, by: .days(3_650))
@@ -195,7 +200,7 @@ import Testing
         #expect(cluster[0].lastRevision(article) == "42")
     }
 
-    @Test func anArticleKeepsItsNewestSaves() throws {
+    @Test func `only an article's newest 32 saves are stored`() throws {
         let cluster = Cluster.office(2)
         for number in 1...40 {
             try cluster[0].save("\(number)", of: article)

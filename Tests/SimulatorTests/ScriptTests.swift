@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct ScriptTests {
     @Test(arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
-    func `a seed's script survives as text, and gives the same steps again`(
+    func `a seed's script can be printed, parsed and replayed with the same steps`(
         seed: UInt64, policy: LockPolicy
     ) throws {
         var options = Options(seed: seed, policy: policy)
@@ -43,7 +43,7 @@ import Testing
         #expect(error?.description.contains(cause) == true)
     }
 
-    @Test func `steps that cannot happen do nothing`() throws {
+    @Test func `a script with impossible steps runs without a violation`() throws {
         let text = """
             0 options
             0 found members=2

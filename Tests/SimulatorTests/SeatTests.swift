@@ -94,7 +94,7 @@ extension TestNewsroom {
         #expect(cluster[0].maySave(article))
     }
 
-    @Test func `its own seats do not hide from a host that it is cut off`() throws {
+    @Test func `a host that reaches only its own seats is cut off`() throws {
         let (cluster, hers) = (office(guests: 3, 4), try ArticleID("sports"))
         cluster[1].claim(article)
         cluster[0].claim(hers)

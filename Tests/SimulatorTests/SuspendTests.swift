@@ -32,7 +32,7 @@ import Testing
     ]
 
     @Test(arguments: spans)
-    func itKeepsWhatStillDecidesAndDropsWhatIsBeyondTheHorizon(span: Span) {
+    func `a sleeping laptop keeps an uncontested lock for up to a week`(span: Span) {
         closeTheLid(for: span) { cluster.partition([0, 1], [2]) }
         let isKept = span < NewsroomLimits.horizon
         #expect(cluster[2].lock(article)?.condition == (isKept ? .unverified : nil))
@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test(arguments: spans)
-    func itIsToldOnceOfWhatItLostAndToWhom(span: Span) {
+    func `a laptop that lost its lock while asleep gets one notice with the reason`(span: Span) {
         closeTheLid(for: span) { cluster[0].claim(article) }
         cluster.settle()
         let isKept = span < NewsroomLimits.horizon
@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test(arguments: spans)
-    func aMachineThatWasOffFindsTheSameAsOneThatSlept(span: Span) {
+    func `a machine that lost its lock while it was off gets one notice`(span: Span) {
         cluster.crash(2)
         cluster.run(.seconds(25))
         cluster[0].claim(article)
@@ -68,7 +68,7 @@ import Testing
         #expect(cluster[2].losses.first?.article == article)
     }
 
-    @Test func aNoticeThatNobodySawOutlivesRestartsAndOneThatWasSeenDoesNot() throws {
+    @Test func `a notice survives restarts until it is marked as seen`() throws {
         cluster.leaveNoticesUnseen()
         closeTheLid(for: .days(8))
         let lost = try #require(cluster[2].losses.first)

@@ -34,7 +34,7 @@ import Testing
 
     private var holder: MemberID? { cluster[2].lock(article)?.claim.member }
 
-    @Test func whoIsAtWorkIsOnlyInterruptedBySomebodyWhoKnowsIt() {
+    @Test func `a take-over from an active editor needs confirmation`() {
         cluster[0].claim(article)
         cluster.run(.seconds(3))
         #expect(refusal(take(1)) == .needsConfirmation)
@@ -48,7 +48,7 @@ import Testing
         #expect(cluster[0].losses.count == 1)
     }
 
-    @Test func theLoserIsToldWhoTookItWhenAndWhy() throws {
+    @Test func `the previous holder learns who took the article, when and why`() throws {
         cluster[0].claim(article)
         cluster.run(.seconds(3))
         _ = take(1, try details(reason: "deadline"), .confirmed)
@@ -60,7 +60,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whoDidNothingForTwoMinutesNeedNotBeAsked() {
+    @Test func `a take-over from an editor who was idle for two minutes needs no confirmation`() {
         cluster[0].claim(article)
         cluster.run(.seconds(115))
         #expect(refusal(take(1)) == .needsConfirmation)
@@ -71,7 +71,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func whoIsNotHereNeedNotBeAsked() {
+    @Test func `a take-over from a holder that is gone needs no confirmation`() {
         cluster[0].claim(article)
         cluster.run(.seconds(2))
         cluster.crash(0)
@@ -83,7 +83,7 @@ import Testing
         #expect(cluster[0].losses.count == 1)
     }
 
-    @Test func aProgramTakesNothingFromAPersonUnlessItIsForced() throws {
+    @Test func `an agent can take a person's article only by force`() throws {
         cluster[0].claim(article)
         cluster.run(.seconds(200))
         for takeoverMode in [TakeoverMode.asking, .confirmed] {
@@ -98,7 +98,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func theClaimsOfAProgramsSessionAreTheProgramsAndTellNothingOfPeople() throws {
+    @Test func `a claim in an agent's session is the agent's, and is not editor activity`() throws {
         let session = SessionID(high: 1, low: 2)
         let linter = try Text("linter", limit: 64)
         let before = cluster[0].state.locking.sessionTable.lastActivity
@@ -112,7 +112,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func underQuorumTheSameIsAsked() {
+    @Test func `under quorum, a take-over from an active editor also needs confirmation`() {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(2))
         cluster[0].claim(article)

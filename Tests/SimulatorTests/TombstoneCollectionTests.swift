@@ -31,7 +31,9 @@ import Testing
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func nobodyKeepsWhatWasReleased(_ founded: TestNewsroom) throws {
+    func `released claims are deleted from every node and from their author's disk`(
+        _ founded: TestNewsroom
+    ) throws {
         let cluster = cluster(founded)
         try sweep(40, by: cluster[0], of: cluster)
         cluster.run(.seconds(3))
@@ -47,7 +49,9 @@ import Testing
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func whoSleptWhileTheArticleWasTakenDoesNotHaveItAgain(_ founded: TestNewsroom) throws {
+    func `deleting tombstones does not restore a lock that a sleeping holder lost`(
+        _ founded: TestNewsroom
+    ) throws {
         let cluster = cluster(founded)
         cluster[2].claim(article)
         cluster.run(.seconds(1))
@@ -63,7 +67,8 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
     }
 
-    @Test func whatWasGivenAndReleasedIsNotTakenAgain() throws {
+    @Test
+    func `deleting tombstones does not make a recipient claim a released gift again`() throws {
         let cluster = cluster(.advisory)
         cluster[0].claim(article)
         cluster.run(.milliseconds(500))
@@ -82,9 +87,10 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
     }
 
-    /// The last term is deleted, but later claims still exceed it.
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func aNewClaimIsOfATermAboveAllThatWereForgotten(_ founded: TestNewsroom) throws {
+    func `a new claim's term is above the terms of all deleted claims`(_ founded: TestNewsroom)
+        throws
+    {
         let cluster = cluster(founded)
         for _ in 0..<3 {
             cluster[0].claim(article)
@@ -101,8 +107,8 @@ import Testing
         cluster.settle()
     }
 
-    /// The same after the holder restarts, when its majority does not know of the rival either.
-    @Test func aHolderThatStartsAnewStillHasAHigherTokenThanAForgottenOne() throws {
+    /// The holder's majority does not know of the rival either.
+    @Test func `a restarted holder's token ends up above that of a rival's deleted claim`() throws {
         let cluster = cluster(.advisory, 4)
         cluster.partition([0], [1, 2, 3])
         cluster[2].claim(article)
@@ -127,7 +133,9 @@ import Testing
     /// Neither member knew of the other's claim, and one has deleted its own. A majority may have
     /// acknowledged the other's.
     @Test(arguments: [3, 5])
-    func aHolderWhoMayHaveMissedATenureHasAHigherTokenThanThat(members: Int) throws {
+    func `after a partition, the holder's token is above that of a rival's deleted claim`(
+        members: Int
+    ) throws {
         let cluster = cluster(.advisory, members)
         cluster.partition([0, 1], Array(2..<members))
         guard case .held(let first)? = cluster[2].claim(article) else {

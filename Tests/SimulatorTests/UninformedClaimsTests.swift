@@ -34,7 +34,7 @@ import Testing
         Set(cluster.nodes.map { $0.lock(article)?.claim.member })
     }
 
-    @Test func whoeverClaimsAnOrphanWhoseHolderIsAtWorkLosesIt() {
+    @Test func `claiming an orphan in an even partition loses to its holder after healing`() {
         let cluster = halves([0, 1], [2, 3]) { cluster in
             guard case .held? = cluster[2].claim(article) else {
                 Issue.record("\(cluster[2].replies)")
@@ -46,7 +46,7 @@ import Testing
         #expect(cluster[2].losses.map(\.reason) == [.tie])
     }
 
-    @Test func howOftenSomebodyClaimedAloneCountsForNothing() {
+    @Test func `repeated claims and releases in a partition do not displace the holder`() {
         let cluster = halves([0, 1], [2, 3], isHeldBefore: false) { cluster in
             cluster[0].claim(article)
             for _ in 0..<3 {
@@ -58,19 +58,19 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.losses.isEmpty })
     }
 
-    @Test func whoeverTakesItOverHasIt() {
+    @Test func `a take-over in a partition still applies after it heals`() {
         let cluster = halves([0, 1], [2, 3]) { $0[2].take(article) }
         #expect(holders(cluster) == [cluster[2].member])
         #expect(cluster[0].losses.map(\.reason) == [.takenOver])
     }
 
-    @Test func whatAMajorityHasAcknowledgedStands() {
+    @Test func `an orphan that is claimed on the majority's side stays with its new holder`() {
         let cluster = halves([0, 1], [2, 3, 4]) { $0[2].claim(article) }
         #expect(holders(cluster) == [cluster[2].member])
         #expect(cluster[0].losses.count == 1)
     }
 
-    @Test func aPendingClaimTakesNothingFromAHolderWhoIsHere() {
+    @Test func `a minority's pending claim does not displace the holder after healing`() {
         let cluster = halves([0, 1, 2], [3, 4], founded: .quorum) { cluster in
             guard case .pending? = cluster[3].claim(article) else {
                 Issue.record("\(cluster[3].replies)")

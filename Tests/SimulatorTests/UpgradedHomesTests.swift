@@ -38,7 +38,9 @@ import Wire
     }
 
     @Test(arguments: ["advisory", "quorum", "eventful"], orders)
-    func theyMeetKeepTheirTokensAndCanClaim(archive: String, order: [Int]) throws {
+    func `upgraded homes connect in any order, keep their tokens and can claim`(
+        archive: String, order: [Int]
+    ) throws {
         let (simulation, boots) = try machines(archive)
         let hosts = order.map { simulation.hosts[$0] }
         let fresh = try ArticleID("fresh")

@@ -16,7 +16,9 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func aNewcomersClaimIsEstablishedInTheTermOfARemovedMember(restarts: Bool) throws {
+    func `a newcomer's claim is established in a term promised to a removed member`(restarts: Bool)
+        throws
+    {
         cluster[2].claim(article)
         cluster.run(.seconds(1))
         let first = try #require(cluster[0].lock(article)?.claim)

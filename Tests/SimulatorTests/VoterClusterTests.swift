@@ -22,9 +22,7 @@ import Wire
         node.state.facts.voters.current?.configuration.voters ?? []
     }
 
-    /// Two of five members remove two others during a partition. They would be a majority of the
-    /// remaining three.
-    @Test func aMinorityThatRemovesTheOthersIsNoMajority() throws {
+    @Test func `a minority cannot become a majority by removing members in a partition`() throws {
         let cluster = Cluster(5, founded: .quorum)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2, 3, 4])
@@ -46,7 +44,8 @@ import Wire
 
     /// A ballot's owner stops before the decision. Nobody acknowledges a claim until the others
     /// have begun their own ballot.
-    @Test func whoHasSealedAcknowledgesNothingUntilTheNextVotersAreDecided() throws {
+    @Test
+    func `an interrupted change of voters delays claims until a new ballot decides it`() throws {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(3))
         cluster.crash(0)
@@ -66,7 +65,8 @@ import Wire
         #expect(voter.state.facts.voters.current?.configuration.previous == last)
     }
 
-    @Test func onceAMajorityIsLostTheRecoveryKeyHasTheOthersVote() throws {
+    @Test
+    func `after a majority is lost, the recovery key makes the survivor the only voter`() throws {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(3))
         #expect(cluster[0].state.locking.votersToRecover == nil)
@@ -95,7 +95,7 @@ import Wire
     /// Each newcomer is admitted while the previous change is in progress, and any daemon may stop
     /// during it.
     @Test(arguments: 1...4)
-    func whoStopsInTheMiddleOfAChangeDoesNotHoldItUp(seed: UInt64) throws {
+    func `newcomers become voters although daemons crash during each change`(seed: UInt64) throws {
         let cluster = Cluster(6, founded: .quorum, seed: seed, knowing: 3)
         cluster.run(.seconds(2))
         for newcomer in 3..<6 {

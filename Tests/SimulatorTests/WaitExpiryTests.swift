@@ -31,7 +31,9 @@ import Testing
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func anOldAskClaimsNothingAtTheNextLogin(policy: LockPolicy) {
+    func `an ask that expired while its daemon was off claims nothing at the next start`(
+        policy: LockPolicy
+    ) {
         let cluster = held(policy)
         cluster[1].ask(for: article, within: .seconds(120))
         cluster.run(.seconds(1))
@@ -49,7 +51,8 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func anIdleHolderKeepsTheArticleWhenTheAskerReturnsLate(sleeps: Bool) {
+    func `an idle holder keeps the article if the asker returns after the ask expired`(sleeps: Bool)
+    {
         let cluster = held()
         cluster[1].ask(for: article, within: .seconds(120))
         cluster.run(.seconds(1))
@@ -63,7 +66,7 @@ import Testing
         #expect(expiries(cluster[1]) == [article])
     }
 
-    @Test func anAskSurvivesARestartWithinItsTime() {
+    @Test func `an ask that has not expired survives a restart`() {
         let cluster = held()
         cluster[1].ask(for: article, within: .seconds(120))
         cluster.run(.seconds(1))
@@ -76,7 +79,7 @@ import Testing
         #expect(expiries(cluster[1]).isEmpty)
     }
 
-    @Test func anEditorWhoWaitedBeforeAskingKeepsHerPlace() {
+    @Test func `an editor who waited before asking keeps her place when the ask expires`() {
         let cluster = held()
         cluster[1].wait(for: article)
         cluster[1].ask(for: article, within: .seconds(120))
@@ -88,7 +91,7 @@ import Testing
         #expect(expiries(cluster[1]) == [article])
     }
 
-    @Test func aPromisedTimeExtendsTheWaitByAnHourMore() {
+    @Test func `a postponed ask stays in line until an hour after the promised time`() {
         let cluster = held()
         cluster[1].ask(for: article, within: .seconds(30))
         cluster.run(.seconds(1))
@@ -102,7 +105,7 @@ import Testing
         #expect(expiries(cluster[1]) == [article])
     }
 
-    @Test func aTimedWaitThatEndsDuringSleepReportsTheNewHolder() throws {
+    @Test func `a timed wait that expires during sleep reports the new holder`() throws {
         let cluster = held()
         let session = SessionID(high: 1, low: 1)
         cluster[1].ask(.openSession(session))
@@ -138,7 +141,7 @@ import Testing
         #expect(cluster[1].state.locking.waitQueue.waits.isEmpty)
     }
 
-    @Test func aTimedWaitWithoutASessionDoesNotOutlastARestart() {
+    @Test func `a timed wait that expires while its daemon is off claims nothing`() {
         let cluster = held()
         var details = ClaimDetails()
         details.waitDeadline = cluster[1].state.now.wall.deadline(after: .seconds(30))

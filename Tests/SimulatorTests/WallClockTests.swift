@@ -6,7 +6,7 @@ import Testing
 
 /// A member's wrong wall clock affects no decision and misleads no user.
 @Suite struct WallClockTests {
-    @Test func aClockThatIsFarOffIsKnownAndItsTimesAreShownByOnesOwn() throws {
+    @Test func `a colleague's wrong wall clock is detected, and its times are corrected`() throws {
         let article = try ArticleID("politics/budget")
         let cluster = Cluster(3)
         cluster.run(.seconds(2))

@@ -48,7 +48,7 @@ extension Cluster {
 
     init() throws { article = try ArticleID("budget") }
 
-    @Test func `only a change of state is written`() {
+    @Test func `repeating a report of unsaved changes writes no new entry`() {
         let cluster = Cluster.typing(in: article)
         let version = cluster[0].state.log.version
         for _ in 0..<50 {

@@ -1,4 +1,5 @@
 import Replication
+import TestSupport
 import Testing
 
 @testable import Newsroom
@@ -66,7 +67,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(decides([first, same]) == key(1))
     }
 
-    @Test(arguments: 1...60)
+    @Test(.slow, arguments: 1...60)
     func `up to six competing claims have the same winner in every order`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let ends: [UInt64] = [1, 2, 3, LamportStamp.max.value]

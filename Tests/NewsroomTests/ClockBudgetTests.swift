@@ -1,5 +1,6 @@
 import Redux
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -63,7 +64,7 @@ import Wire
         #expect(clock >= far)
     }
 
-    @Test
+    @Test(.slow)
     func `a member that sends the highest stamp moves the clock one budget a minute`() throws {
         let article = try ArticleID("a")
         let start = clock

@@ -1,5 +1,6 @@
 import Redux
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -34,7 +35,8 @@ import Wire
         set.mergeWithinQuotas(facts, for: FactBook.key(1), hash: FactBook.hash).added
     }
 
-    @Test func `a stranger's flood of facts is dropped, and members' facts still fit`() throws {
+    @Test(.slow)
+    func `a stranger's flood of facts is dropped, and members' facts still fit`() throws {
         var set = book.roster(book.facts)
         #expect(take(grants(0..<9_000, by: 150), into: &set).isEmpty)
         var longer = book
@@ -59,7 +61,8 @@ import Wire
         #expect(take(second.ordered, into: &first).isEmpty)
     }
 
-    @Test func `an admin who exceeds the fact quota causes no member to be dropped`() throws {
+    @Test(.slow)
+    func `an admin who exceeds the fact quota causes no member to be dropped`() throws {
         var set = book.roster(book.facts)
         var longer = book
         try longer.join(200, 5, by: 2, at: 70)

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -213,7 +214,7 @@ private func end(
         #expect(pen.tenures(.quorum).map(\.end?.way) == [.takenOver, nil])
     }
 
-    @Test(.timeLimit(.minutes(1)))
+    @Test(.slow, .timeLimit(.minutes(1)))
     func `the history of ten thousand claims is computed within a minute`() {
         let members = Founding.shared.identities.map(\.member)
         let unsigned = SignedStatement(content: [], signature: [])

@@ -1,6 +1,7 @@
 import Newsroom
 import Redux
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -39,7 +40,7 @@ import Wire
     }
 
     @discardableResult
-    private func ask(_ command: Command, at milliseconds: Int64) -> [Effect] {
+    private func ask(_ command: Newsroom.Command, at milliseconds: Int64) -> [Effect] {
         dispatch(.command(RequestID(1), command), at: milliseconds)
     }
 
@@ -121,7 +122,8 @@ import Wire
 
     // MARK: Tests
 
-    @Test func `the line is the same in whatever order its entries arrive`() throws {
+    @Test(.slow)
+    func `the line is the same in whatever order its entries arrive`() throws {
         let entries = [
             wish(1, stamp: 30), wish(2, stamp: 20), wish(3, stamp: 20),
             wish(4, stamp: 5), entry(4, .withdrawnWish, .wish(article), version: 3, stamp: 40),

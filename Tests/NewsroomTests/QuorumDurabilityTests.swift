@@ -1,6 +1,7 @@
 import Newsroom
 import Redux
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -113,7 +114,7 @@ import Wire
     /// A certificate states the number of voters once, so with such an ack only the claimant would
     /// see a majority.
     @Test func `an ack with the wrong number of voters is left out of the certificate`() throws {
-        let command = Command.claim(article, ClaimDetails(), offline: true)
+        let command = Newsroom.Command.claim(article, ClaimDetails(), offline: true)
         store.settle(.command(RequestID(1), command), at: Self.time(10))
         let claim = try #require(store.state.locking.pending(of: article).first).claim
         let voters = try #require(store.state.facts.voters.current)
@@ -132,7 +133,8 @@ import Wire
         #expect(acks?.map(\.rosterSize) == [4, 4, 4])
     }
 
-    @Test func `a sync of a thousand claims causes one write and one message of acks`() throws {
+    @Test(.slow)
+    func `a sync of a thousand claims causes one write and one message of acks`() throws {
         let signer = Signer(identity: founding.identities[1], newsroom: founding.newsroom)
         let count = 1_000
         var entries: [NewsroomEntry] = []

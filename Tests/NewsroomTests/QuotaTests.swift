@@ -1,5 +1,6 @@
 import Redux
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -61,7 +62,7 @@ import Wire
         store.state.locking.lockTable.contests.values.count { $0.contenders[other.member] != nil }
     }
 
-    @Test
+    @Test(.slow)
     func `one member's flood of entries is throttled without delaying other members`() throws {
         for number in 1...6 as ClosedRange<UInt64> {
             hear(try run(number * 10, of: grace, claims: 8_000), at: Int64(number) * 10)

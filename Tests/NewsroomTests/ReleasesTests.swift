@@ -1,6 +1,7 @@
 import Newsroom
 import Redux
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -32,7 +33,8 @@ import Wire
         }
     }
 
-    @Test func `released claims do not count towards the limit of claims`() throws {
+    @Test(.slow)
+    func `released claims do not count towards the limit of claims`() throws {
         start(members: 1)
         let details = ClaimDetails()
         for number in 0..<NewsroomLimits.ownClaims + 500 {
@@ -53,7 +55,8 @@ import Wire
         #expect(store.state.log.replica.namespaces[store.state.member]?.current?.count ?? 0 <= most)
     }
 
-    @Test func `cancelled waits do not use up the limit of waits`() throws {
+    @Test(.slow)
+    func `cancelled waits do not use up the limit of waits`() throws {
         start(members: 2)
         for number in 0..<NewsroomLimits.waitEntries * 2 {
             let article = try ArticleID("article-\(number)")

@@ -1,4 +1,5 @@
 import Replication
+import TestSupport
 import Testing
 
 @testable import Newsroom
@@ -160,12 +161,8 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2))
     }
 
-    @Test(
-        arguments:
-            1...80) func `no fact signed by a removed member or a stranger changes the roster`(
-            seed: UInt64
-        ) throws
-    {
+    @Test(.slow, arguments: 1...80)
+    func `no fact by a removed member or a stranger changes the roster`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         var book = try FactBook()
         func pick(_ range: ClosedRange<UInt8>) -> UInt8 { UInt8.random(in: range, using: &random) }

@@ -1,4 +1,5 @@
 import Replication
+import TestSupport
 import Testing
 
 @testable import Newsroom
@@ -259,7 +260,8 @@ import Testing
         return duel
     }
 
-    @Test func `competing ballots never decide two configurations, and finally settle`() throws {
+    @Test(.slow)
+    func `competing ballots never decide two configurations, and finally settle`() throws {
         var changes = 0
         for seed in UInt64(1)...24 {
             let duel = try duel(seed: seed)

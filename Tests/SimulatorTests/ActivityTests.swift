@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -49,7 +50,8 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `an inactive editor is shown as idle until her next command`() {
+    @Test(.slow)
+    func `an inactive editor is shown as idle until her next command`() {
         cluster[0].claim(article)
         cluster.run(.seconds(60))
         #expect(seen(of: 0) == Activity(isIdle: false, ago: .seconds(0), viewing: []))

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -65,7 +66,7 @@ import Testing
         #expect(cluster[0].holds(article) && cluster[0].state.locking.allOpenAsks.count == 1)
     }
 
-    @Test(arguments: policies, [false, true])
+    @Test(.slow, arguments: policies, [false, true])
     func `an idle person keeps her lock when an agent asks`(policy: LockPolicy, isExclusive: Bool) {
         let cluster = heldByIdlePerson(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(isExclusive: isExclusive))
@@ -79,7 +80,7 @@ import Testing
         #expect(cluster[1].holds(article) && cluster[1].lock(article)?.claim.agent == nil)
     }
 
-    @Test(arguments: policies, [false, true])
+    @Test(.slow, arguments: policies, [false, true])
     func `an agent cannot ask for an article that its editor is waiting for`(
         policy: LockPolicy, isExclusive: Bool
     ) {

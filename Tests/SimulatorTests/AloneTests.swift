@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -136,7 +137,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [TestNewsroom.advisory, .quorum], [3, 12])
+    @Test(.slow, arguments: [TestNewsroom.advisory, .quorum], [3, 12])
     func `the lock of a holder that nobody hears is unverified within eight seconds`(
         founded: TestNewsroom, count: Int
     ) {
@@ -241,7 +242,7 @@ import Testing
         #expect(cluster[0].state.node.clock.now == clock)
     }
 
-    @Test(arguments: 1...3 as ClosedRange<UInt64>)
+    @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>)
     func `a simulated working week violates no invariant`(seed: UInt64) {
         var options = Options(seed: seed)
         options.isWorkingWeek = true

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -168,7 +169,8 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `a member that missed more actions than are retained receives the newest`() throws {
+    @Test(.slow)
+    func `a member that missed more actions than are retained receives the newest`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         emit(0..<10, cluster, by: 0)
@@ -219,7 +221,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test
+    @Test(.slow)
     func `after a full window of actions expires, a newcomer receives only new ones`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -60,7 +61,8 @@ import Wire
     }
 
     /// A laptop returns to a newsroom whose clock was driven ahead in the meantime.
-    @Test func `a machine whose logical clock is far behind catches up within minutes`() throws {
+    @Test(.slow)
+    func `a machine whose logical clock is far behind catches up within minutes`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster.partition([0], [1, 2, 3])

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -37,7 +38,7 @@ import Testing
     }
 
     @Test(
-        arguments: [LockPolicy.advisory, .quorum],
+        .slow, arguments: [LockPolicy.advisory, .quorum],
         [(true, 1), (true, 2), (true, 3), (false, 4), (false, 5)] as [(Bool, UInt64)])
     func `all members detect a clone, and its locks become unverified but do not move`(
         policy: LockPolicy, road: (multicast: Bool, seed: UInt64)

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// A seed gives the same run in any process, although Swift seeds its hashing differently in each.
-@Suite struct DeterminismTests {
+@Suite(.slow) struct DeterminismTests {
     private func options(_ seed: UInt64, _ policy: LockPolicy = .advisory) -> Options {
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.nodes = 4

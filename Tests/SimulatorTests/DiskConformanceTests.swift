@@ -1,6 +1,7 @@
 import Foundation
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -58,7 +59,7 @@ import Wire
         }
     }
 
-    @Test(arguments: 1...12 as ClosedRange<UInt64>)
+    @Test(.slow, arguments: 1...12 as ClosedRange<UInt64>)
     func `the simulated disk and the database agree after random writes`(seed: UInt64) throws {
         let pair = try Pair(seed: seed)
         for step in 1...120 {

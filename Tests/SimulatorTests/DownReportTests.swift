@@ -1,12 +1,13 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
 @testable import Simulator
 
 /// How members without a link to a crashed daemon learn of the crash.
-@Suite struct DownReportTests {
+@Suite(.slow) struct DownReportTests {
     private let cluster = Cluster(16, founded: .large)
 
     /// Returns a member to which the first has no link.

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -264,7 +265,7 @@ import Testing
     }
 
     /// The documentation states this margin.
-    @Test(arguments: [LockPolicy.advisory, .quorum], 1...6 as ClosedRange<UInt64>)
+    @Test(.slow, arguments: [LockPolicy.advisory, .quorum], 1...6 as ClosedRange<UInt64>)
     func `a cut-off holder's lock is unverified 11 seconds before it is orphaned`(
         policy: LockPolicy, seed: UInt64
     ) throws {

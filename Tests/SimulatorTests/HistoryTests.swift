@@ -1,6 +1,7 @@
 import Foundation
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -12,7 +13,7 @@ import Wire
 @Suite struct HistoryTests {
     private let founded = TestNewsroom.advisory
 
-    @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
+    @Test(.slow, arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
     func `all journals agree at the end of a run with random faults`(
         seed: UInt64, policy: LockPolicy
     ) {

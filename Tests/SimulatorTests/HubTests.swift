@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -29,7 +30,7 @@ import Testing
         return cluster
     }
 
-    @Test(arguments: Shape.allCases, 1...3 as ClosedRange<UInt64>)
+    @Test(.slow, arguments: Shape.allCases, 1...3 as ClosedRange<UInt64>)
     func `every member's claim is seen by all and established`(shape: Shape, seed: UInt64) throws {
         let cluster = started(shape, seed: seed)
         for node in cluster.nodes {
@@ -46,7 +47,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(arguments: Shape.allCases)
+    @Test(.slow, arguments: Shape.allCases)
     func `a claim made while the tunnel is down is established when it returns`(shape: Shape) throws
     {
         let (cluster, article) = (started(shape), try ArticleID("front-page"))
@@ -86,7 +87,8 @@ import Testing
         }
     }
 
-    @Test func `the only link between two large sites is kept`() {
+    @Test(.slow)
+    func `the only link between two large sites is kept`() {
         let cluster = Cluster(20, founded: .large, isStarted: false)
         let sites = [Array(0..<10), Array(10..<20)]
         cluster.connect(sites: sites, tunnels: [])

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 @Suite struct IdleTests {
-    @Test(arguments: [true, false])
+    @Test(.slow, arguments: [true, false])
     func `an idle newsroom exchanges only beacons, about one per member and second`(
         isMulticastOn: Bool
     ) throws {

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -63,7 +64,8 @@ import Testing
         #expect(restartAlone() == .alone)
     }
 
-    @Test func `the time on a network is stored every ten minutes`() throws {
+    @Test(.slow)
+    func `the time on a network is stored every ten minutes`() throws {
         _ = try shareHotspot()
         cluster.run(.seconds(700))
         cluster.crash(0)

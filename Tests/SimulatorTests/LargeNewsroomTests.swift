@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// A newsroom that is large enough for a longer beacon period. Most of its machines are off.
-@Suite struct LargeNewsroomTests {
+@Suite(.slow) struct LargeNewsroomTests {
     private static let founded = TestNewsroom(
         members: NewsroomLimits.unscaledMembers + 2, policy: .advisory)
 

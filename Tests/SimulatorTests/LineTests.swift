@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -178,7 +179,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test(arguments: [LockPolicy.advisory, .quorum])
+    @Test(.slow, arguments: [LockPolicy.advisory, .quorum])
     func `an unanswered ask moves the lock to the asker, ahead of the line`(policy: LockPolicy) {
         let cluster = cluster(4, policy, waiting: [2])
         cluster.rates.loss = 200

@@ -1,4 +1,5 @@
 import Replication
+import TestSupport
 import Testing
 
 @testable import Newsroom
@@ -40,7 +41,7 @@ import Testing
         article = try ArticleID("a")
     }
 
-    @Test(arguments: [LockPolicy.advisory, .quorum])
+    @Test(.slow, arguments: [LockPolicy.advisory, .quorum])
     func `the policy and the oracle pick the same winner among up to three claims`(
         policy: LockPolicy
     ) {

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -102,7 +103,7 @@ private struct RandomRemovals {
 }
 
 @Suite struct RandomRemovalTests {
-    @Test(arguments: Seeds.of(1...12))
+    @Test(.slow, arguments: Seeds.of(1...12))
     func `after random removals, the remaining members agree on roster, locks and key`(seed: UInt64)
         throws
     {

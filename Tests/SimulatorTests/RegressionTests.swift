@@ -1,5 +1,6 @@
 import Foundation
 import Newsroom
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -13,7 +14,7 @@ import Testing
 
     @Test func `the folder of regression scripts is not empty`() { #expect(!Self.names.isEmpty) }
 
-    @Test(arguments: names)
+    @Test(.slow, arguments: names)
     func `a script passes, and still reaches its fault`(name: String) throws {
         let text = try String(contentsOf: Self.directory.appending(path: name), encoding: .utf8)
         let scripts = try Self.variants(of: Script(text))

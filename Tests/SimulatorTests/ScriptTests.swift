@@ -1,10 +1,11 @@
 import Newsroom
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 @Suite struct ScriptTests {
-    @Test(arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
+    @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
     func `a seed's script can be printed, parsed and replayed with the same steps`(
         seed: UInt64, policy: LockPolicy
     ) throws {
@@ -18,7 +19,8 @@ import Testing
         #expect(again.milliseconds == outcome.milliseconds)
     }
 
-    @Test func `a failing run shrinks to a few steps that fail in the same way`() throws {
+    @Test(.slow)
+    func `a failing run shrinks to a few steps that fail in the same way`() throws {
         let bug = PlantedBug.noticeNotSent
         let seed = try #require(PlantedSearch.find(bug, seeds: 1...20)).seed
         var options = Options(seed: seed, faults: bug.faults)

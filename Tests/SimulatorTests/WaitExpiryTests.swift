@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -50,7 +51,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(arguments: [true, false])
+    @Test(.slow, arguments: [true, false])
     func `an idle holder keeps the article if the asker returns after the ask expired`(sleeps: Bool)
     {
         let cluster = held()

@@ -14,7 +14,7 @@ import Testing
         ),
         ("run `byline doctor`", "Byline has a problem. Open the board to find out why."),
     ])
-    func `a message loses its commands and machines, and keeps its quotations`(
+    func `a message for editors omits commands and machine names, and keeps quoted text`(
         message: String, expected: String
     ) throws {
         let simulation = Simulation(Options(seed: 1, faults: .none))

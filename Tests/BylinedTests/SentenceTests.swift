@@ -234,7 +234,8 @@ import Testing
         #expect(lifted.computedStates.suffix(2).map(\.state.locks.count) == [1, 0])
     }
 
-    @Test func `a text says where it names a time, whatever else it contains`() throws {
+    @Test func `a message reports the position of its timestamp, whatever else it contains`() throws
+    {
         var unsaved = claim
         unsaved.changes = Changes(.unsaved, since: views.state.now.wall)
         let event = try #require(views.event(.blocked(unsaved)))

@@ -9,7 +9,9 @@ import Testing
 @testable import Simulator
 
 @Suite struct SilenceTests {
-    @Test func `silence is not called a gift`() throws {
+    @Test func `a hand-over after an unanswered request says that the holder did not answer`()
+        throws
+    {
         let article = try ArticleID("budget")
         let simulation = Simulation(Options(seed: 1, faults: .none))
         simulation.found(members: 2)

@@ -10,7 +10,9 @@ import Testing
         ("front-page.md", "front-page.docx"), ("übersicht", "Übersicht"), ("v1.2", "v1.2.md"),
         ("photo", "photo.jpg"), ("новости", "Новости"),
     ])
-    func `near misses match in both directions`(one: String, other: String) {
+    func `nearly identical article ids count as similar in both directions`(
+        one: String, other: String
+    ) {
         #expect(SimilarIDs.match(one, other) && SimilarIDs.match(other, one))
     }
 

@@ -8,7 +8,8 @@ import Testing
     .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
     .timeLimit(.minutes(3)))
 struct LANDiscoveryTests {
-    @Test func threeEmbeddedRespondersSeeEachOther() async throws {
+    @Test func `three embedded responders find each other's IPv4 and IPv6 addresses`() async throws
+    {
         try await LAN.with(hosts: 3) { hosts in
             let nodes = try hosts.map { try $0.node(.embedded, member: "m\($0.number)") }
             try await nodes[0].awaitMembers("m2", "m3")
@@ -26,7 +27,8 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func stoppingSaysGoodbyeOnceAndForAll() async throws {
+    @Test func `a stopped responder disappears promptly, and reports no more events`() async throws
+    {
         try await LAN.with(hosts: 2) { hosts in
             let first = try hosts[0].node(.embedded, member: "m1")
             let second = try hosts[1].node(.embedded, member: "m2")
@@ -40,7 +42,9 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func bothBackendsSeeEachOther() async throws {
+    @Test func `hosts with avahi-daemon and with the embedded responder find each other`()
+        async throws
+    {
         try await LAN.with(hosts: 3) { hosts in
             for host in hosts.prefix(2) {
                 try await host.startBus()
@@ -68,7 +72,8 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func autoFollowsAvahiAndDBusAsTheyComeAndGo() async throws {
+    @Test func `auto mode switches backends as avahi-daemon and D-Bus stop and start`() async throws
+    {
         try await LAN.with(hosts: 2) { hosts in
             let watcher = try hosts[0].node(.embedded, member: "m1")
             let node = try hosts[1].node(.auto, member: "m2")
@@ -100,7 +105,9 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func aQuickRestartOfAvahiIsRiddenOut() async throws {
+    @Test func `after avahi-daemon restarts, the service is announced again and no peer is lost`()
+        async throws
+    {
         try await LAN.with(hosts: 2) { hosts in
             let watcher = try hosts[0].node(.embedded, member: "m1")
             try await hosts[1].startBus()
@@ -119,7 +126,7 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func aTakenNameIsReplacedByTheNext() async throws {
+    @Test func `responders whose names collide end up with distinct names`() async throws {
         try await LAN.with(hosts: 5) { hosts in
             let watcher = try hosts[4].node(.embedded, member: "m5")
             // With the same member and run number, the first two nodes conflict on the host name
@@ -140,7 +147,8 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func aChangedAddressIsReportedAnew() async throws {
+    @Test func `a peer's new address is reported, and the peer is not reported lost`() async throws
+    {
         try await LAN.with(hosts: 2) { hosts in
             let first = try hosts[0].node(.embedded, member: "m1")
             _ = try hosts[1].node(.embedded, member: "m2")
@@ -175,7 +183,7 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func malformedServicesAreIgnored() async throws {
+    @Test func `services with an invalid TXT record are ignored`() async throws {
         try await LAN.with(hosts: 2) { hosts in
             try await hosts[1].startBus()
             try await hosts[1].startAvahi()
@@ -196,7 +204,7 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func theLoopbackInterfaceAloneCarriesServices() async throws {
+    @Test func `two responders find each other on the loopback interface alone`() async throws {
         try await LAN.with(hosts: 1) { hosts in
             let first = try hosts[0].node(.embedded, member: "m1", interfaces: ["lo"])
             let second = try hosts[0].node(.embedded, member: "m2", interfaces: ["lo"])
@@ -207,7 +215,7 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func onlyTheNamedInterfacesAreUsed() async throws {
+    @Test func `discovery uses only the configured interfaces`() async throws {
         try await LAN.with(hosts: 2) { hosts in
             try await hosts[0].startBus()
             try await hosts[0].startAvahi()
@@ -220,7 +228,7 @@ struct LANDiscoveryTests {
         }
     }
 
-    @Test func anEmbeddedResponderLeavesTheHostsAvahiInPeace() async throws {
+    @Test func `the embedded responder and avahi-daemon both work on the same host`() async throws {
         try await LAN.with(hosts: 2) { hosts in
             let node = try hosts[0].node(.embedded, member: "m1")
             let other = try hosts[1].node(.embedded, member: "m2")

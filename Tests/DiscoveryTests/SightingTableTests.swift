@@ -23,7 +23,7 @@ import Testing
                 name: name, newsroomTag: "n", memberTag: "m", addresses: addresses, port: port))
     }
 
-    @Test func addressesOfOneNameAreGathered() {
+    @Test func `sightings of the same service are combined into one list of addresses`() {
         var table = SightingTable()
         #expect(table.record(resolved("10.0.0.1"), at: key("a")) == found("a", ["10.0.0.1"]))
         #expect(
@@ -33,7 +33,7 @@ import Testing
         #expect(table.record(resolved("10.0.0.2"), at: key("b")) == found("b", ["10.0.0.2"]))
     }
 
-    @Test func aServiceIsLostWithItsLastSighting() {
+    @Test func `a service is reported lost only when its last sighting is removed`() {
         var table = SightingTable()
         _ = table.record(resolved("10.0.0.1"), at: key("a"))
         _ = table.record(resolved("::1"), at: key("a", family: 1))
@@ -44,7 +44,7 @@ import Testing
         #expect(table.count == 0)
     }
 
-    @Test func aNewPortReplacesTheAddressesSeenWithTheOldOne() {
+    @Test func `when a service changes its port, addresses seen with the old port are dropped`() {
         var table = SightingTable()
         _ = table.record(resolved("10.0.0.1"), at: key("a"))
         _ = table.record(resolved("::1"), at: key("a", family: 1))
@@ -56,7 +56,7 @@ import Testing
                 == found("a", ["10.0.0.1", "::1"], port: 2))
     }
 
-    @Test func theEndOfASessionLosesOnlyWhatNoOtherSees() {
+    @Test func `when a browsing session ends, services that another session sees are kept`() {
         var table = SightingTable()
         for name in ["c", "b", "a"] { _ = table.record(resolved("10.0.0.1"), at: key(name)) }
         #expect(table.record(resolved("10.0.0.1"), at: key("b", session: 2)) == nil)
@@ -64,7 +64,7 @@ import Testing
         #expect(table.removeAll(session: 2) == [.lost(name: "b")])
     }
 
-    @Test func aFullTableTakesNoMoreServicesButStillUpdatesThem() {
+    @Test func `a full table ignores new services, and still updates known ones`() {
         var table = SightingTable(capacity: 1)
         _ = table.record(resolved("10.0.0.1"), at: key("a"))
         #expect(table.record(resolved("10.0.0.2"), at: key("b")) == nil)

@@ -49,7 +49,9 @@ import Testing
         #expect(report.findings[0].cause.contains("looks the same") == namesBoth)
     }
 
-    @Test func `a colleague who answers somebody's mDNS query may still be deaf`() throws {
+    @Test func `a colleague whose mDNS answer is overheard may still miss this machine's packets`()
+        throws
+    {
         let deaf = Machine.colleague {
             ($0.tcp, $0.udp, $0.mdns) = (.silent, .silent, .multicast)
             ($0.neighbour, $0.outbound) = (.answeredEarlier, path(.unheard))
@@ -72,7 +74,7 @@ import Testing
         #expect(try diagnose(grace) { $0.lans[0].beacons = .inputBlocked }.codes == [])
     }
 
-    @Test func `a firewall here hides its symptoms`() throws {
+    @Test func `a local firewall is reported instead of the faults that it causes`() throws {
         let deaf = Machine.colleague { ($0.sendsBeacons, $0.inbound) = (false, path(.link)) }
         let view = DaemonView.daemon(cutOff: true, warning: .cannotSync)
         let report = try diagnose(deaf, view: view) { $0.lans[0].beacons = .inputBlocked }
@@ -83,7 +85,9 @@ import Testing
         #expect(try diagnose(.colleague()) { $0.lans[0].beacons = .inputBlocked }.codes == [])
     }
 
-    @Test func `colleagues who connect to each other but not from here clear themselves`() throws {
+    @Test func `colleagues who reach each other are not blamed if this machine cannot reach them`()
+        throws
+    {
         let (grace, linus) = (
             Machine.colleague { $0.tcp = .silent }, Machine.colleague("Linus") { $0.tcp = .silent }
         )

@@ -32,7 +32,8 @@ import Testing
         ("echo 3 > a.md", false), ("echo 3 > a.md; git add a.md", false),
         ("echo 3 > a.md; git commit -qam a", false),
     ])
-    func `a checkout or a merge is told from an edit`(script: String, isByGit: Bool) throws {
+    func `a checkout or a merge is distinguished from an edit`(script: String, isByGit: Bool) throws
+    {
         try scratch.sh(script)
         #expect(git.hasWritten(path) == isByGit)
     }
@@ -47,7 +48,7 @@ import Testing
         #expect(git.lacks(scratch.root + "/kept", at: path) == isDiscarded)
     }
 
-    @Test func `a git that hangs gives no answer`() throws {
+    @Test func `a git command that hangs times out without a result`() throws {
         try scratch.sh("mkfifo pipe")
         #expect(git.run(["hash-object", "pipe"], within: .milliseconds(100)) == nil)
     }

@@ -60,7 +60,7 @@ import Testing
         #expect(try articles("fill_template", #""replacements": {"name": "Ada"}"#) == [])
     }
 
-    @Test func `a tool that only reads names none`() throws {
+    @Test func `a call of a read-only tool names no article`() throws {
         #expect(try articles("read_file", #""filePath": "sports/match.md""#) == [])
     }
 

@@ -7,7 +7,7 @@ import Testing
 @testable import Folders
 
 @Suite struct RootProbeTests {
-    @Test func `each reading waits for its own answer`() async throws {
+    @Test func `each probe of a network folder returns its current name`() async throws {
         let scratch = try Scratch()
         let probe = RootProbe(root: scratch.root, isOnNetwork: true)
         for name in ["Articles", "Photos"] {

@@ -25,13 +25,13 @@ import Testing
     }
 
     @Test(arguments: [1, 2, 7, 1_000])
-    func `lines are the same however they arrive`(size: Int) {
+    func `the same lines are read however the input is split`(size: Int) {
         let text = "one\n\n \r\n123456789012345678901\n12345678\nincomplete"
         #expect(read(text, .lines, inPartsOf: size) == ["one", "!-32600", "12345678", "!-32600"])
     }
 
     @Test(arguments: [1, 2, 7, 1_000])
-    func `a damaged or oversized frame costs only itself`(size: Int) {
+    func `a damaged or oversized frame does not affect the other frames`(size: Int) {
         let frames = [
             "Content-Type: x\r\ncontent-length:3\r\n\r\none",
             "Content-Length: 21\r\n\r\nContent-Length: 1\r\n\r\n",

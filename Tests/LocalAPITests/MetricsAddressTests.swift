@@ -14,7 +14,7 @@ import Testing
         "", "0", "65536", "-1", "true", ":7949", "10.0.0.5", "10.0.0:7949", "localhost:7949",
         "::1:7949", "[::1]", "http://10.0.0.5:7949",
     ])
-    func `anything else is refused with examples`(text: String) {
+    func `an invalid listen address is refused with examples`(text: String) {
         let error = #expect(throws: Obstacle.self) { try ListenAddress(text) }
         #expect(error?.description.contains("10.0.0.5:7949") == true)
     }

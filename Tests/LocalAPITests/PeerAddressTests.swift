@@ -36,7 +36,7 @@ import Testing
     }
 
     @Test(arguments: invalid)
-    func `anything else is refused with its cause`(text: String, cause: String) throws {
+    func `an invalid peer address is refused with its cause`(text: String, cause: String) throws {
         let problem = try #require(throws: PeerAddress.Problem.self) { try PeerAddress(text) }
         #expect(problem.description.contains(cause), "\(problem)")
         #expect(try problem.isWellFormed == isDocumented(text))

@@ -41,7 +41,7 @@ import Testing
         #expect(left.map(\.address) == ["hub:7947"])
     }
 
-    @Test func `an error changes nothing`() async throws {
+    @Test func `a failed command leaves the configuration file unchanged`() async throws {
         let original = "peer = \"hub:7950\"\n"
         try write(original, to: file)
         let invalid = try await peers("add", "good", "http://bad")

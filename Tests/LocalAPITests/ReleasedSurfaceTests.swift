@@ -91,7 +91,9 @@ import Testing
     }
 
     @Test(arguments: [("--ticket=", 0), ("--token=", 1)] as [(String, Int32)])
-    func `an exception counts only while it is needed`(option: String, status: Int32) async throws {
+    func `an exception permits a removed item, and an unneeded exception fails the check`(
+        option: String, status: Int32
+    ) async throws {
         let files = [
             "commands.txt": "byline check\t\(option)\n",
             "exceptions.txt": "# A reason.\ncommands: byline check: \(option)\n",

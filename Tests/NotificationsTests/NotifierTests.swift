@@ -266,7 +266,7 @@ import Testing
         }
     }
 
-    @Test func `the alarm of a conflict gets Merge while it is shown`() async throws {
+    @Test func `a Merge button is added to a conflict's open notification`() async throws {
         try await withDesktop { notifier, service in
             notifier.take(Event(.fileChanged, "two", of: "a") { $0.conflict = true })
             #expect(await notifier.conflicts.first { _ in true } == "a")

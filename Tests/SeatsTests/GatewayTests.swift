@@ -23,7 +23,7 @@ import Testing
     }
 
     @Test(arguments: ["https://10.0.0.5:7958", "https://[fd00::5]:7958", "https://desk.example"])
-    func `the gateway keeps its certificate until a month before its end`(url: String) throws {
+    func `the gateway keeps its certificate until a month before it expires`(url: String) throws {
         let prints = try [0, 780, 795].map { try certificate(for: url, inDays: $0).fingerprint }
         #expect(prints[0]?.count == 95 && prints[0] == prints[1] && prints[1] != prints[2])
         #expect(try certificate(for: "https://other.example", inDays: 795).fingerprint != prints[2])

@@ -15,7 +15,7 @@ import Testing
         return try #require(token)
     }
 
-    @Test mutating func `a link works once, and not after its end`() {
+    @Test mutating func `a sign-in link works once, and not after it expires`() {
         let codes = (0..<2).map { _ in registry.issueCode(for: "mia", until: now + 60) }
         let tokens = [(0, 59), (0, 59), (1, 60)].map {
             registry.redeem(codes[$0], at: now + Double($1))
@@ -23,7 +23,8 @@ import Testing
         #expect(tokens.map { $0 != nil } == [true, false, false])
     }
 
-    @Test mutating func `a token belongs to one seat, and is no code`() throws {
+    @Test mutating func `a token belongs to one seat, and cannot be used as a sign-in code`() throws
+    {
         let tokens = [try signIn("mia"), try signIn("noor")]
         let names = tokens.map { registry.seat(of: $0, at: now)?.name }
         let again = registry.redeem(tokens[0], at: now)

@@ -7,7 +7,8 @@ import Wire
 @testable import Storage
 
 @Suite struct ActionTests {
-    @Test func ownActionsAreInTheNextBoot() throws {
+    @Test func `this member's actions survive a restart in order, until they are discarded`() throws
+    {
         let home = try TestHome()
         let first = try action("chat/said", stamp: 5, of: home.member)
         let second = try action("chat/read", stamp: 6, of: home.member)
@@ -19,7 +20,8 @@ import Wire
         #expect(later.ownActions == [second])
     }
 
-    @Test func ownActionsBeyondTheWindowAreForgottenOldestFirst() throws {
+    @Test func `when more actions are stored than the window holds, the oldest are deleted`() throws
+    {
         let home = try TestHome()
         let actions = try (1...UInt64(NewsroomLimits.actionWindow) + 3).map {
             try action("a", stamp: $0 * 7, of: home.member)
@@ -28,7 +30,7 @@ import Wire
         #expect(boot.ownActions == Array(actions.dropFirst(3)))
     }
 
-    @Test func anActionThatMakesNoSenseIsDamage() throws {
+    @Test func `a stored action with an invalid type is reported as database damage`() throws {
         let home = try TestHome()
         _ = try home.rebooted(
             after: [.ownAction(try action("chat/said", stamp: 5, of: home.member))])

@@ -41,7 +41,7 @@ import Testing
         return copy
     }
 
-    @Test func whatWasAcknowledgedOutlivesAKilledDaemon() throws {
+    @Test func `every completed write survives a crash`() throws {
         let home = try TestHome()
         let repository = try home.repository()
         for count in UInt64(1)...20 {
@@ -51,13 +51,15 @@ import Testing
         }
     }
 
-    @Test func aHandleDroppedWithoutClosingLosesNothing() throws {
+    @Test func `a database that is dropped without being closed loses no write`() throws {
         let home = try TestHome()
         try write(1...20, to: try home.repository())
         #expect(try lastWrite(in: home.boot()) == 20)
     }
 
-    @Test func aLogCutAnywhereLeavesWholeWritesInTheirOrder() throws {
+    @Test func `a write-ahead log truncated at any point keeps only complete writes, in order`()
+        throws
+    {
         let home = try TestHome()
         let repository = try home.repository()
         try write(1...20, to: repository)
@@ -72,7 +74,7 @@ import Testing
         #expect(previous >= 19, "the last cut is within the last write")
     }
 
-    @Test func aLogWithAlteredBytesLeavesWholeWrites() throws {
+    @Test func `a write-ahead log with a flipped bit never yields a partial write`() throws {
         let home = try TestHome()
         let repository = try home.repository()
         try write(1...20, to: repository)

@@ -52,7 +52,9 @@ import Wire
         try bytes.write(to: URL(fileURLWithPath: home.database))
     }
 
-    @Test func aFlippedBitInTheCeilingDoesNotPutTheClockYearsAhead() throws {
+    @Test func `a flipped bit in the stored Lamport ceiling does not push the clock far ahead`()
+        throws
+    {
         let home = try TestHome()
         let held = try claim("held", stamp: 70, by: home.member)
         _ = try home.rebooted(after: [
@@ -68,7 +70,7 @@ import Wire
         #expect(try home.rebooted(after: [.ceiling(next)]).ceiling == next)
     }
 
-    @Test func aDatabaseCutAnywhereIsRefusedAndLeftAsItIs() throws {
+    @Test func `a database truncated at any point is rejected and left unchanged`() throws {
         let home = try filledHome()
         let whole = try #require(home.bytes(home.database))
         for count in Array(0..<128) + Array(stride(from: 128, to: whole.count, by: 509)) {
@@ -92,7 +94,8 @@ import Wire
         #expect(home.bytes(home.key) == Data(home.identity.seed))
     }
 
-    @Test func randomBytesAreDamageAndLeftAsTheyAre() throws {
+    @Test func `a database file of random bytes is reported as damaged and left unchanged`() throws
+    {
         let home = try filledHome()
         for count in [1, 99, 100, 512, 4_096, 65_536] {
             let noise = Data((0..<count).map { _ in UInt8.random(in: .min ... .max) })
@@ -106,7 +109,9 @@ import Wire
         }
     }
 
-    @Test func alteredBytesNeverTrapAndNeverForgeAFactOrAClaimant() throws {
+    @Test func `random damage to the database causes no crash, and alters no fact or claimant`()
+        throws
+    {
         let home = try filledHome()
         let whole = try #require(home.bytes(home.database))
         let intact = try home.boot()
@@ -128,7 +133,9 @@ import Wire
         }
     }
 
-    @Test func aFactThatDoesNotVerifyIsNamed() throws {
+    @Test func `a stored fact with a wrong id or signature is reported as damage, with its id`()
+        throws
+    {
         let home = try TestHome()
         let genuine = home.founded.genesis
         let forged = Fact(
@@ -155,7 +162,7 @@ import Wire
         } throws: { "\($0)".contains(genuine.id.digest.hex) && "\($0)".contains("damaged") }
     }
 
-    @Test func aNewsroomWithoutItsFoundingIsDamaged() throws {
+    @Test func `a database without the newsroom's founding fact is reported as damaged`() throws {
         let home = try TestHome(created: false)
         try Home.create(
             at: home.path, identity: home.identity, newsroom: home.founded.newsroom, records: [])
@@ -165,7 +172,8 @@ import Wire
         }
     }
 
-    @Test func aMissingDatabaseWithALogIsDamageAndNotANewHome() throws {
+    @Test func `a write-ahead log without its database is reported as damage, and is kept`() throws
+    {
         let home = try TestHome()
         let repository = try home.repository()
         try repository.write([.ceiling(.max)])
@@ -183,7 +191,9 @@ import Wire
         }
     }
 
-    @Test func anothersOrALaterDatabaseIsLeftAsItIs() throws {
+    @Test func `a database of a newer version or another program is rejected and left unchanged`()
+        throws
+    {
         let home = try TestHome()
         let whole = try #require(home.bytes(home.database))
         var later = whole

@@ -7,7 +7,9 @@ import Testing
 @testable import Storage
 
 @Suite struct DiskTests {
-    @Test func aFullDatabaseFailsAWriteWholeAndStaysUsable() throws {
+    @Test func `a write to a full database is rolled back, and a smaller write still succeeds`()
+        throws
+    {
         let home = try TestHome()
         let full = StorageError.full(path: home.database)
         let repository = try Repository(path: home.database, pages: 40)
@@ -25,7 +27,7 @@ import Testing
     }
 
     @Test(.enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
-    func aFullDiskFailsAWriteAndRoomOnItHelps() throws {
+    func `a write fails on a full disk, and writing works again once space is freed`() throws {
         let home = try TestHome(like: try TestHome(created: false))
         let (failure, boot) = try NamespacedThread.run {
             try mountSmallDisk(at: home.path)
@@ -50,7 +52,7 @@ import Testing
     }
 
     @Test(.enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
-    func aReadOnlyHomeIsRefusedByName() throws {
+    func `a home on a read-only file system is rejected with the path and the cause`() throws {
         let home = try TestHome()
         let none = try TestHome(created: false)
         let errors = try NamespacedThread.run {
@@ -73,7 +75,7 @@ import Testing
 
     /// SQLite reports this as an I/O error.
     @Test(.enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
-    func aHomeOnAFullDiskIsRefusedAsThat() throws {
+    func `opening a home on a full disk reports that the disk is full`() throws {
         let home = try TestHome(like: try TestHome(created: false))
         let (failure, boot) = try NamespacedThread.run {
             try mountSmallDisk(at: home.path)

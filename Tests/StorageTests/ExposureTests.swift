@@ -38,12 +38,12 @@ import Wire
     }
 
     @Test(arguments: [0o777, 0o770, 0o702, 0o1777])
-    func aHomeThatOthersMayWriteToIsRefused(_ mode: Int) throws {
+    func `a home that other users can write to is rejected`(_ mode: Int) throws {
         try setMode(mode, of: home.path)
         try expectRefusal(of: home.path, saying: "others may write")
     }
 
-    @Test func soIsOneThatOthersCanExchange() throws {
+    @Test func `a home whose parent directory other users can write to is rejected`() throws {
         try setMode(0o777, of: home.directory)
         try expectRefusal(of: home.directory, saying: "replace its contents")
         let other = home.directory + "/other"
@@ -57,7 +57,9 @@ import Wire
 
     @Test(
         arguments: ["identity.key", "byline.sqlite", "byline.sqlite-wal"], [0o640, 0o604, 0o666])
-    func aSecretThatOthersMayReadIsRefused(_ name: String, _ mode: Int) throws {
+    func `a key or database that other users can read is rejected`(_ name: String, _ mode: Int)
+        throws
+    {
         let repository = try home.repository()
         try repository.write([.ceiling(LamportStamp(clamping: 1))])
         try setMode(mode, of: "\(home.path)/\(name)")
@@ -65,7 +67,9 @@ import Wire
         try repository.close()
     }
 
-    @Test func aLockFileThatLeadsElsewhereTruncatesNothing() throws {
+    @Test func `a lock file that is a symbolic link is rejected, and its target is unchanged`()
+        throws
+    {
         let novel = home.directory + "/novel.txt"
         try Data("Chapter 1".utf8).write(to: URL(fileURLWithPath: novel))
         try FileManager.default.removeItem(atPath: home.daemonLock)
@@ -75,7 +79,7 @@ import Wire
         #expect(home.bytes(novel) == Data("Chapter 1".utf8))
     }
 
-    @Test func aKeyOrDatabaseBehindALinkIsRefused() throws {
+    @Test func `a key or database that is a symbolic link is rejected`() throws {
         for path in [home.key, home.database] {
             let elsewhere = home.directory + "/elsewhere"
             try FileManager.default.moveItem(atPath: path, toPath: elsewhere)
@@ -90,14 +94,14 @@ import Wire
     }
 
     @Test(.enabled(if: geteuid() == 0, "only root can give files away"))
-    func whatBelongsToAnotherUserIsRefused() throws {
+    func `a home is rejected if another user owns it, its parent or one of its files`() throws {
         for path in [home.key, home.database, home.daemonLock, home.path, home.directory] {
             try #require(chown(path, 4_711, 0) == 0)
             try expectRefusal(of: path, saying: "belongs to user 4711")
         }
     }
 
-    @Test func aJournalBehindALinkIsRefusedAndCostsNoLock() throws {
+    @Test func `a journal that is a symbolic link is rejected, and the home still opens`() throws {
         let journal = home.path + "/journal.sqlite"
         try FileManager.default.createSymbolicLink(
             atPath: journal, withDestinationPath: home.directory + "/new")

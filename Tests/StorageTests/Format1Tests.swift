@@ -62,7 +62,9 @@ import Wire
     }
 
     @Test(arguments: archives, 1...3)
-    func aHomeOpensAndLeavesABackupOfAllThatItHeld(name: String, number: Int) async throws {
+    func `a format 1 home is upgraded once, and leaves a complete private backup`(
+        name: String, number: Int
+    ) async throws {
         let archive = try Archive(name)
         let path = archive.home(number)
         let before = try contents(path)
@@ -87,7 +89,7 @@ import Wire
         }
     }
 
-    @Test func anUpgradedHomeHasTheTablesOfANewOne() async throws {
+    @Test func `an upgraded home has the same tables and columns as a new one`() async throws {
         let archive = try Archive("quorum")
         let new = try TestHome()
         let columns = """
@@ -103,7 +105,7 @@ import Wire
         }
     }
 
-    @Test func sessionsWaitsAnswersAndDevicesAreKept() throws {
+    @Test func `an upgrade keeps sessions, wait requests, answers and linked devices`() throws {
         let archive = try Archive("eventful")
         let (desk, laptop) = (try boot(archive.home(2)), try boot(archive.home(3)))
         let owners = try #require(desk.claimOwners[try ArticleID("tab")])
@@ -116,7 +118,7 @@ import Wire
 
     /// A peer that lacks a change verifies it, and must derive the same row.
     @Test(arguments: ["advisory", "quorum"])
-    func oldHistoryCanBePassedOn(name: String) async throws {
+    func `a peer can verify history from before the upgrade`(name: String) async throws {
         let archive = try Archive(name)
         let newsroom = try Home.open(at: archive.home(1)).newsroom
         let members = Set(try (1...3).map { try Home.open(at: archive.home($0)).identity.member })
@@ -133,7 +135,9 @@ import Wire
         #expect(kept.map { Int64(bitPattern: $0.mark) } == marks.map { $0["mark"] })
     }
 
-    @Test func theRecoveryCodeOnPaperStillWorks() throws {
+    @Test func `after an upgrade, an old recovery code works and an old invite code does not`()
+        throws
+    {
         let archive = try Archive("eventful")
         let upgraded = try boot(archive.home(2))
         let code = try archive.text("recovery-code")
@@ -154,7 +158,7 @@ import Wire
         #expect(refusal?.description.contains("ask for a new code") == true)
     }
 
-    @Test func aCrashAtAnyPointOfTheUpgradeLosesNothing() throws {
+    @Test func `a crash at any point of the upgrade loses no data`() throws {
         let archive = try Archive("quorum")
         let path = archive.home(3)
         let manager = FileManager.default
@@ -183,7 +187,7 @@ import Wire
     }
 
     @Test(.enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
-    func aDiskThatFillsAtAnyPointOfTheUpgradeLosesNothing() async throws {
+    func `a disk that fills at any point of the upgrade loses no data`() async throws {
         let reference = try Archive("quorum")
         let expected = (try boot(reference.home(3)), try await changes(reference.home(3)))
         let archive = try Archive("quorum")
@@ -224,7 +228,7 @@ import Wire
         }
     }
 
-    @Test func aDamagedHomeIsNotUpgraded() throws {
+    @Test func `a damaged format 1 home is reported and not upgraded`() throws {
         let archive = try Archive("quorum")
         let path = archive.home(1)
         let queue = try DatabaseQueue(path: path + "/byline.sqlite")

@@ -5,7 +5,7 @@ import Testing
 @testable import Storage
 
 @Suite struct HomeLockTests {
-    @Test func aSecondDaemonIsToldTheFirstOnesProcess() throws {
+    @Test func `locking a home that is in use fails, and names the process that has it`() throws {
         let home = try TestHome()
         let opened = try Home.open(at: home.path)
         let lock = try opened.lock()
@@ -17,7 +17,9 @@ import Testing
         _ = try opened.lock()
     }
 
-    @Test func aHomeInUseOnAnotherMachineNamesThatMachine() throws {
+    @Test func `locking a home that is in use on another machine fails, and names that machine`()
+        throws
+    {
         let home = try TestHome()
         let opened = try Home.open(at: home.path)
         let lock = try opened.lock()
@@ -28,7 +30,7 @@ import Testing
         lock.release()
     }
 
-    @Test func aLockThatGoesOutOfScopeIsReleased() throws {
+    @Test func `a home's lock is released when it goes out of scope`() throws {
         let home = try TestHome()
         let opened = try Home.open(at: home.path)
         do { _ = try opened.lock() }
@@ -36,7 +38,7 @@ import Testing
     }
 
     @Test(arguments: ["", "4194304\n", "not a number, and longer than any process id could be"])
-    func whatADeadDaemonLeftIsNoObstacle(_ stale: String) throws {
+    func `a stale lock file does not prevent locking the home`(_ stale: String) throws {
         let home = try TestHome()
         try Data(stale.utf8).write(to: URL(fileURLWithPath: home.daemonLock))
         let lock = try Home.open(at: home.path).lock()
@@ -44,7 +46,8 @@ import Testing
         lock.release()
     }
 
-    @Test func aLockWhoseProcessIsNotNamedYetIsStillRefused() throws {
+    @Test func `a locked home cannot be locked again, even if its lock file is still empty`() throws
+    {
         let home = try TestHome()
         let opened = try Home.open(at: home.path)
         let lock = try opened.lock()

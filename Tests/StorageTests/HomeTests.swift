@@ -7,7 +7,7 @@ import Wire
 @testable import Storage
 
 @Suite struct HomeTests {
-    @Test func aCreatedHomeOpensWithItsIdentityAndNewsroom() throws {
+    @Test func `a new home opens with the identity and newsroom that it was created with`() throws {
         let home = try TestHome(called: "a b/ḧome\u{301} é/ ")
         let opened = try Home.open(at: home.path + "//")
         #expect(opened.path == home.path)
@@ -18,7 +18,7 @@ import Wire
         #expect(boot.newsroomKey == home.founded.newsroomKey)
     }
 
-    @Test func everythingInAHomeIsTheOwnersAlone() throws {
+    @Test func `only the owner can access a new home's directories and files`() throws {
         let home = try TestHome(called: "deep/home")
         let repository = try home.repository()
         try repository.write([.ceiling(LamportStamp(clamping: 1))])
@@ -36,7 +36,7 @@ import Wire
         #expect(home.bytes(home.key) == Data(home.identity.seed))
     }
 
-    @Test func aRelativePathIsTakenFromTheWorkingDirectory() {
+    @Test func `a relative path is resolved against the working directory`() {
         let here = FileManager.default.currentDirectoryPath
         #expect(Files.absolute("newsroom/") == here + "/newsroom")
         #expect(Files.absolute("/") == "/")
@@ -44,7 +44,7 @@ import Wire
         #expect(Files.parent(of: "/a/\u{301}b") == "/a")
     }
 
-    @Test func withoutANewsroomTheErrorSaysHowToGetOne() throws {
+    @Test func `opening a home without a newsroom fails, and suggests init or join`() throws {
         let home = try TestHome(created: false)
         let error = StorageError.noNewsroom(home: home.path)
         #expect(throws: error) { try Home.open(at: home.path) }
@@ -56,7 +56,7 @@ import Wire
         #expect(try FileManager.default.contentsOfDirectory(atPath: home.path) == [])
     }
 
-    @Test func aHomeIsFoundedOnce() throws {
+    @Test func `creating a newsroom in a home that has one fails and changes nothing`() throws {
         let home = try TestHome()
         let before = home.bytes(home.database)
         let error = StorageError.holdsNewsroom(home: home.path, home.founded.newsroom)
@@ -73,7 +73,9 @@ import Wire
     }
 
     @Test(arguments: ["nothing", "unfinished key", "key", "empty database", "marked database"])
-    func aCreationCutShortIsCompletedByTheNext(_ leftOver: String) throws {
+    func `after an interrupted attempt to create a home, the next attempt succeeds`(
+        _ leftOver: String
+    ) throws {
         let home = try TestHome(created: false)
         try FileManager.default.createDirectory(
             atPath: home.path, withIntermediateDirectories: true)
@@ -101,7 +103,7 @@ import Wire
         #expect(try home.boot().facts == [home.founded.genesis])
     }
 
-    @Test func aKeyThatIsThereIsOfferedAndNeverReplaced() throws {
+    @Test func `an existing identity key is reused, and never replaced`() throws {
         let home = try TestHome(created: false)
         let first = try Home.prepareIdentity(at: home.path)
         #expect(
@@ -115,7 +117,7 @@ import Wire
     }
 
     @Test(arguments: [0, 31, 33, 4_096])
-    func aKeyOfAnotherSizeIsRefused(_ count: Int) throws {
+    func `an identity key that is missing or has the wrong size is rejected`(_ count: Int) throws {
         let home = try TestHome()
         try FileManager.default.removeItem(atPath: home.key)
         #expect(throws: StorageError.keyMissing(path: home.key)) { try Home.open(at: home.path) }
@@ -125,7 +127,7 @@ import Wire
         }
     }
 
-    @Test func anotherMembersKeyDoesNotOpenTheDatabase() throws {
+    @Test func `a home whose key and database belong to different members is rejected`() throws {
         let home = try TestHome()
         let other = try TestHome()
         try FileManager.default.removeItem(atPath: home.key)
@@ -135,7 +137,7 @@ import Wire
         }
     }
 
-    @Test func whereNoHomeCanBeTheErrorNamesThePlace() throws {
+    @Test func `if a path cannot be a home directory, the error names the path`() throws {
         let home = try TestHome(created: false)
         try Data("a file".utf8).write(to: URL(fileURLWithPath: home.path))
         let notADirectory = StorageError.notADirectory(path: home.path)

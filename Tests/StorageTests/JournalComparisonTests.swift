@@ -96,7 +96,8 @@ import Wire
         try await journal.changes(of: nil).entries
     }
 
-    @Test func whoWasAwayLearnsWhatItMissedWithTheEvidenceAndAsksForNothingTwice() async throws {
+    @Test func `a journal fetches the signed changes that it missed, each only once`() async throws
+    {
         let both = try change("a", stamp: 5, agoMilliseconds: 9_000)
         let missed = [
             try change("a", stamp: 5, version: 6, status: .released, agoMilliseconds: 8_000),
@@ -120,7 +121,9 @@ import Wire
         #expect(try fetch(into: peer, from: away).taken == 0)
     }
 
-    @Test func whatNobodyOfTheNewsroomSignedIsRefused() async throws {
+    @Test func `a fetched change is rejected unless a member signed it for this newsroom`()
+        async throws
+    {
         let stranger = Identity()
         let foreign = Signer(identity: stranger, newsroom: home.founded.newsroom)
         let elsewhere = Signer(identity: home.identity, newsroom: NewsroomID(of: FactID(.zero)))
@@ -151,7 +154,8 @@ import Wire
         #expect(whole.taken == 2 && whole.refused == 1, "the non-member's change is rejected")
     }
 
-    @Test func aLongHistoryComesInPagesAndGoesOnWhereALinkBroke() async throws {
+    @Test func `a long history is fetched in pages, and resumes after a broken link`() async throws
+    {
         let changes = try (1...UInt64(1_300)).map { try change("article \($0)", stamp: $0) }
         peer.append(changes, at: now)
         _ = try await told(peer)
@@ -164,7 +168,7 @@ import Wire
         #expect(try await told(away) == changes)
     }
 
-    @Test func aPeerThatLiesEndsTheFetchOrIsAskedABoundedNumberOfTimes() async throws {
+    @Test func `invalid responses end a fetch within a bounded number of requests`() async throws {
         peer.append(try (1...5).map { try change("article \($0)", stamp: $0) }, at: now)
         _ = try await told(peer)
         let wrongPlaces = try fetch { answer in
@@ -191,7 +195,7 @@ import Wire
         #expect(empty.requestCount < 3 && empty.taken == 0, "an empty journal is queried once")
     }
 
-    @Test func aJournalThatWasBegunAnewIsToldFromItsBeginning() async throws {
+    @Test func `a peer's recreated journal is fetched from its start`() async throws {
         peer.append([try change("a", stamp: 5), try change("b", stamp: 6)], at: now)
         _ = try await told(peer)
         #expect(try fetch().taken == 2)
@@ -202,7 +206,9 @@ import Wire
         #expect(try await told(away).map(\.claim.article.description) == ["a", "b", "c"])
     }
 
-    @Test func theOlderEntryOfOneChangeIsTheEvidenceAndNothingIsLearnedInTheFuture() async throws {
+    @Test func `a fetch keeps the older copy of a change, and caps future dates at now`()
+        async throws
+    {
         let first = try change("a", stamp: 5, agoMilliseconds: 5_000)
         let again = try change("a", stamp: 5, run: 50, version: 2, agoMilliseconds: 1_000)
         away.append([again], at: now)
@@ -217,7 +223,7 @@ import Wire
         #expect(outcome.taken == 0)
     }
 
-    @Test func whatIsOlderThanTheDaysIsNeitherAskedForNorTaken() async throws {
+    @Test func `changes older than the retention period are not fetched`() async throws {
         let old = try change("old", stamp: 5, agoMilliseconds: 91 * 86_400_000)
         let young = try change("young", stamp: 6, agoMilliseconds: 89 * 86_400_000)
         try await peer.queue.write { db in
@@ -227,7 +233,8 @@ import Wire
         #expect(try await told(away).map(\.claim.article.description) == ["young"])
     }
 
-    @Test func aClockThatIsWrongLosesNothing() async throws {
+    @Test func `a non-empty journal fetches every change even if the clock is wrong`() async throws
+    {
         let changes = try (1...3).map {
             try change("article \($0)", stamp: $0, agoMilliseconds: 9_000 - Int64($0))
         }
@@ -244,7 +251,7 @@ import Wire
         #expect(try await told(behind) == changes)
     }
 
-    @Test func aClaimIsCertifiedByTheAcksThatItBringsAndByNobodysWord() async throws {
+    @Test func `a fetched claim is certified only if it carries a majority of acks`() async throws {
         let plain = try claim("a", stamp: 5, by: home.member)
         func certificate(_ size: Int) -> Certificate {
             Certificate(
@@ -268,14 +275,17 @@ import Wire
         }
     }
 
-    @Test func aNewJournalUnderAClockFarAheadIsFilledOnceTheClockIsRight() async throws {
+    @Test
+    func `a new journal that skipped changes under a fast clock fetches them once it is right`()
+        async throws
+    {
         peer.append(try (1...3).map { try change("article \($0)", stamp: $0) }, at: now)
         let ahead = WallTime(millisecondsSinceEpoch: noon.millisecondsSinceEpoch * 3)
         #expect(try fetch(at: ahead).taken == 0)
         #expect(try fetch().taken == 3)
     }
 
-    @Test func aJournalThatCannotAnswerSaysSo() async {
+    @Test func `a closed journal answers each request with a failure`() async {
         peer.close()
         let question = HistoryMessage.changesRequest(journal: 1, places: [1])
         for (task, answer) in [

@@ -45,7 +45,7 @@ import Wire
             wall: WallTime(millisecondsSinceEpoch: milliseconds))
     }
 
-    @Test func changesAreKeptOnceWithTheirEvidenceAndOutliveTheDaemon() async throws {
+    @Test func `each signed change is stored once, and survives a restart`() async throws {
         let changes = [
             try change("a", stamp: 5, learned: 100),
             try change("a", stamp: 5, version: 3, isCertified: true, learned: 101),
@@ -69,7 +69,9 @@ import Wire
         #expect(try home.mode(home.path + "/journal.sqlite") == 0o600)
     }
 
-    @Test func theEvidenceVerifiesAndATamperedOneDoesNot() async throws {
+    @Test func `a stored change passes signature verification, and an altered one fails`()
+        async throws
+    {
         let journal = try journal()
         journal.append([try change("a", stamp: 5, learned: 1)], at: time(day: 0))
         let statement = try #require(
@@ -87,7 +89,8 @@ import Wire
         journal.close()
     }
 
-    @Test func aFloodOfOneMemberPushesOutItsOwnChangesAlone() throws {
+    @Test func `a member that exceeds its journal quota evicts only its own oldest changes`() throws
+    {
         let first = try journal()
         first.append([try change("oldest", stamp: 5, learned: 0)], at: time(day: 0))
         first.close()
@@ -115,7 +118,7 @@ import Wire
         #expect(try number("SELECT count(*) FROM changes WHERE article <> x'78'") == 2)
     }
 
-    @Test func whoeverHasFewerChangesThanItsShareLosesNoneOfThem() {
+    @Test func `the quota per member is as large as the journal's limits allow`() {
         let (cap, most) = (StorageLimits.journalChanges, StorageLimits.journalChangesPerMember)
         #expect(JournalPruning.share(of: []) == most)
         #expect(
@@ -143,7 +146,7 @@ import Wire
         try await journal.changes(of: nil).entries.map(\.claim.article.description)
     }
 
-    @Test func changesOlderThanTheirDaysAreForgotten() async throws {
+    @Test func `changes older than the retention period are deleted`() async throws {
         let journal = try journal(days: 3)
         for day in 0...6 {
             try await note("day \(day)", UInt64(5 + day), at: time(day: Int64(day)), in: journal)
@@ -154,7 +157,7 @@ import Wire
         journal.close()
     }
 
-    @Test func aClockThatRunsAheadTakesADayOfHistoryInAnHourAndNoMore() async throws {
+    @Test func `a clock that jumps ahead expires only one day of history per hour`() async throws {
         let journal = try journal(days: 3)
         for day in 0...3 {
             try await note("day \(day)", UInt64(5 + day), at: time(day: Int64(day)), in: journal)
@@ -174,7 +177,7 @@ import Wire
         journal.close()
     }
 
-    @Test func whatWasNotedUnderASlowClockIsKeptAsLongAsWhatCameBefore() async throws {
+    @Test func `a change dated by a slow clock expires with the change before it`() async throws {
         let journal = try journal(days: 3)
         try await note("sane", 5, at: time(day: 20_000), in: journal)
         try await note(
@@ -190,7 +193,9 @@ import Wire
         journal.close()
     }
 
-    @Test func whatAFullDiskRefusesIsKeptAndWrittenOnceThereIsRoom() async throws {
+    @Test func `changes are queued while the disk is full, and written once it has space`()
+        async throws
+    {
         let failures = Mutex<[StorageError]>([])
         let journal = try Journal(
             path: home.path + "/journal.sqlite", newsroom: home.founded.newsroom, days: 90,
@@ -219,7 +224,8 @@ import Wire
     }
 
     /// A directory at the path of the write-ahead log has the same effect as a full disk.
-    @Test func aJournalThatFoundNoRoomAtTheStartIsOpenedOnceThereIsSome() async throws {
+    @Test func `a journal that cannot open on a full disk opens once there is space`() async throws
+    {
         let path = home.path + "/journal.sqlite"
         let obstacle = path + "-wal"
         try FileManager.default.createDirectory(
@@ -239,7 +245,7 @@ import Wire
         journal.close()
     }
 
-    @Test func aFileThatIsNoJournalIsLeftAsItIsAndSaidToBeNone() throws {
+    @Test func `an invalid journal file is reported with a remedy, and left unchanged`() throws {
         let path = home.path + "/journal.sqlite"
         let bytes = Data(repeating: 7, count: 9_000)
         try bytes.write(to: URL(fileURLWithPath: path))
@@ -249,7 +255,7 @@ import Wire
         #expect(home.bytes(path) == bytes)
     }
 
-    @Test func aDatabaseOfAnotherKindIsRefused() throws {
+    @Test func `a copy of the main database is rejected as a journal`() throws {
         try FileManager.default.copyItem(
             atPath: home.database, toPath: home.path + "/journal.sqlite")
         #expect(throws: StorageError.self) { try journal() }

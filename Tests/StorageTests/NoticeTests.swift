@@ -6,7 +6,7 @@ import Wire
 @testable import Storage
 
 @Suite struct NoticeTests {
-    @Test func aSeenNoticeDoesNotComeBack() throws {
+    @Test func `a notice marked as seen does not return, even if it is written again`() throws {
         let home = try TestHome()
         let first = try notice("a", stamp: 5, of: home.member, at: 1)
         let second = try notice("b", stamp: 6, of: home.member, at: 2)
@@ -19,7 +19,8 @@ import Wire
                 == [])
     }
 
-    @Test func whatAFactDidIsSeenOnce() throws {
+    @Test func `marking a fact as seen survives a restart, and an unknown fact is ignored`() throws
+    {
         let home = try TestHome()
         let fact = home.founded.genesis.id
         let unknown = FactID(.zero)
@@ -28,7 +29,9 @@ import Wire
             try home.rebooted(after: [.factSeen(fact), .factSeen(unknown)]).seenFacts == [fact])
     }
 
-    @Test func seenNoticesAreForgottenAfterTheirTime() throws {
+    @Test func `seen notices are deleted after the retention period, and unseen ones are kept`()
+        throws
+    {
         let home = try TestHome()
         let month = StorageLimits.seenNoticeRetention.milliseconds
         let old = try notice("old", stamp: 5, of: home.member, at: 1_000)
@@ -43,7 +46,7 @@ import Wire
             try home.rebooted(after: [.notice(young), .notice(old)]).notices == [waiting, old])
     }
 
-    @Test func noticesBeyondTheCapAreForgottenOldestFirst() throws {
+    @Test func `when notices exceed the limit, the oldest are deleted`() throws {
         let home = try TestHome()
         let count = UInt64(NewsroomLimits.notices)
         let notices = try (1...count + 2).map {

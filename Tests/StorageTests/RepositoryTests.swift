@@ -8,7 +8,7 @@ import Wire
 @testable import Storage
 
 @Suite struct RepositoryTests {
-    @Test func aNewHomeBootsWithNothingButItsFounding() throws {
+    @Test func `a new home loads with only its founding fact and its newsroom key`() throws {
         let home = try TestHome()
         var expected = Boot(
             member: home.member, newsroom: home.founded.newsroom, facts: [home.founded.genesis])
@@ -17,7 +17,8 @@ import Wire
         #expect(try home.boot() == expected)
     }
 
-    @Test func everyRecordIsInTheNextBoot() throws {
+    @Test func `written records survive a restart, and writing them twice changes nothing`() throws
+    {
         let home = try TestHome()
         let colleague = Identity().member
         let code = JoinCode(newsroom: home.founded.newsroom, secret: InviteSecret())
@@ -67,7 +68,7 @@ import Wire
         #expect(try home.rebooted(after: records) == expected, "writing twice changes nothing")
     }
 
-    @Test func laterWritesReplaceEarlierOnes() throws {
+    @Test func `a later record replaces or deletes an earlier one with the same key`() throws {
         let home = try TestHome()
         let endpoint = Endpoint(host: "desk.local", port: 7_947)
         let first = try claim("a", stamp: 1, by: home.member)
@@ -90,7 +91,9 @@ import Wire
         #expect(boot.newsroomKey == NewsroomKey(generation: 2, secret: other.key))
     }
 
-    @Test func answersStayUntilTheyAreHeardOrSeen() throws {
+    @Test func `answers to requests are stored until they are discarded, seen or over the limit`()
+        throws
+    {
         let home = try TestHome()
         let article = try ArticleID("a")
         let asker = Identity().member
@@ -116,14 +119,14 @@ import Wire
         #expect(full.answers.count == NewsroomLimits.notices && full.answers.first == heard(10))
     }
 
-    @Test func theCeilingNeverSinks() throws {
+    @Test func `writing a lower Lamport ceiling keeps the higher one`() throws {
         let home = try TestHome()
         let high = LamportStamp(clamping: 8_192)
         _ = try home.rebooted(after: [.ceiling(high)])
         #expect(try home.rebooted(after: [.ceiling(LamportStamp(clamping: 5))]).ceiling == high)
     }
 
-    @Test func onlyTheNewestTermsOfAnArticleStayPromised() throws {
+    @Test func `promises are kept only for the newest terms of each article`() throws {
         let home = try TestHome()
         let article = try ArticleID("a")
         let claimant = Identity().member
@@ -145,7 +148,7 @@ import Wire
         #expect(boot.promises[other]?.count == 1)
     }
 
-    @Test func aPromiseIsKeptAndItsWriteRolledBackWhole() throws {
+    @Test func `promising a term to a second claim fails, and rolls back the whole write`() throws {
         let home = try TestHome()
         let article = try ArticleID("a")
         let term = Term(clamping: 4)
@@ -162,7 +165,9 @@ import Wire
         #expect(boot.ceiling == .zero)
     }
 
-    @Test func addressesBeyondTheCapAreForgottenOldestFirst() throws {
+    @Test func `when peer addresses exceed the limit, the least recently written is deleted`()
+        throws
+    {
         let home = try TestHome()
         func endpoint(_ number: Int) -> Endpoint { Endpoint(host: "h\(number)", port: 1) }
         let count = NewsroomLimits.addresses
@@ -175,7 +180,9 @@ import Wire
         #expect(peers[endpoint(count)] != nil)
     }
 
-    @Test func writesOfBothFormsKeepTheirOrder() async throws {
+    @Test func `blocking and asynchronous writes are applied in the order of their calls`()
+        async throws
+    {
         let home = try TestHome()
         let repository = try home.repository()
         let completed = Mutex<[UInt64]>([])
@@ -194,7 +201,7 @@ import Wire
         #expect(try home.boot().ownClaims.map(\.id.lamport.value) == [100])
     }
 
-    @Test func afterClosingAWriteFailsAndSaysSo() async throws {
+    @Test func `a write to a closed database fails with an error that says so`() async throws {
         let home = try TestHome()
         let repository = try home.repository()
         try repository.close()
@@ -206,7 +213,7 @@ import Wire
         #expect(throws: closed) { try result.get() }
     }
 
-    @Test func anothersDatabaseIsNotLoaded() throws {
+    @Test func `loading the database of another member or newsroom fails`() throws {
         let home = try TestHome()
         let repository = try home.repository()
         let other = try TestHome(created: false)

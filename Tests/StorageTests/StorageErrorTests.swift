@@ -24,7 +24,7 @@ import Testing
     ]
 
     @Test(arguments: errors)
-    func everyErrorNamesTheThingAndWhatToDoNext(_ error: StorageError) {
+    func `every storage error names the path and a remedy`(_ error: StorageError) {
         let remedies = [
             "run `", "choose another", "choose one", "choose a home", "move that file", "stop it",
             "free space", "make it writable", "restore it", "restore a matching", "check that disk",
@@ -34,7 +34,9 @@ import Testing
         #expect(remedies.contains { error.description.contains($0) })
     }
 
-    @Test func aBrokenPromiseNamesTheArticleAndTheFirstClaim() throws {
+    @Test func `the error for a conflicting promise names the article, term and first claim`()
+        throws
+    {
         let first = StampID(lamport: LamportStamp(clamping: 9), member: MemberID(.zero))
         let error = StorageError.promiseBroken(
             try ArticleID("budget"), Term(clamping: 4), first: first)

@@ -8,7 +8,7 @@ import Wire
 @testable import Storage
 
 @Suite struct SuccessionTests {
-    @Test func grantsRemovalsAndRotationsAreInTheNextBoot() throws {
+    @Test func `admin grants, member removals and key rotations survive a restart`() throws {
         let home = try TestHome()
         let signer = Signer(identity: home.identity, newsroom: home.founded.newsroom)
         let other = Identity()
@@ -38,7 +38,7 @@ import Wire
         #expect(signer.openKey(box, generation: called.generation, by: author) != nil)
     }
 
-    @Test func onlyTheKeyWrittenLastIsKept() throws {
+    @Test func `the newsroom key written last is kept, even if its generation is lower`() throws {
         let home = try TestHome()
         let third = NewsroomKey(generation: 3, secret: .zero)
         let second = NewsroomKey(generation: 2, secret: home.member.key)

@@ -12,7 +12,9 @@ import Wire
     /// The last migration before notices were kept until seen.
     private static let former = "3 sessions"
 
-    @Test func aHomeOfTheFormerSchemaOpensWithAllThatItHeld() throws {
+    @Test func `a home with an older schema keeps its claims, facts and undelivered notices`()
+        throws
+    {
         let home = try TestHome()
         try FileManager.default.removeItem(atPath: home.database)
         let told = try notice("told", stamp: 8, of: home.member, at: 10)

@@ -40,7 +40,7 @@ struct GatewayProbeTests {
         _ = try side.run { try Command.run("nft", "table inet t { \(chain); }") }
     }
 
-    @Test func `a router's ICMP answer is a fresh proof`() async throws {
+    @Test func `a router that answers by ICMP is reported as just confirmed`() async throws {
         try await routed { machine, _ in
             // As dhcpcd and systemd-networkd add it.
             try machine.ip("route add 10.77.0.254/32 dev lan0")
@@ -54,7 +54,9 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `a silent router's proof has the age of its neighbour entry`() async throws {
+    @Test func `a router that sends no ICMP is reported with the age of its neighbour entry`()
+        async throws
+    {
         try await routed { machine, router in
             try filter(router, hook: "input", "udp dport 33434 drop")
             let start = ContinuousClock.now

@@ -14,7 +14,7 @@ import Vocabulary
         "{\"code\":\"\(code)\"}", "\(code)\n\n> \(code)", code.filter { $0 != "-" },
         code.map { "\($0)\0" }.joined(),
     ])
-    func `the code is found`(text: String) throws {
+    func `a code is found inside pasted text`(text: String) throws {
         #expect(try CodeText.find(in: text, as: .join) == Self.secret)
     }
 

@@ -54,7 +54,7 @@ import Testing
         ]
     }
 
-    @Test func anUnknownEntryIsKeptAndRelayedBesideTheClaimsInItsMessage() throws {
+    @Test func `an unknown entry is kept and relayed with the claims in its message`() throws {
         let first = house.entry(try house.claim(), version: 1)
         let last = house.entry(try house.claim(try ArticleID("other")), version: 3)
         for (later, key, body) in try laterEntries() {
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func anUnknownEntryNeedsItsSignatureToo() throws {
+    @Test func `an unknown entry with an invalid signature is rejected`() throws {
         for (later, _, _) in try laterEntries() {
             #expect(throws: WireError.badSignature) {
                 try house.decode(entries: [later.withBadSignature])
@@ -79,7 +79,7 @@ import Testing
         }
     }
 
-    @Test func aStatementOfAnUnknownKindIsSkippedAndCounted() throws {
+    @Test func `a statement of an unknown kind is skipped and counted`() throws {
         let member = house.members[0]
         let content =
             Byline_V1_Statement.filled {
@@ -105,7 +105,7 @@ import Testing
         #expect(codec.skipped == count && count > 5)
     }
 
-    @Test func anAckWithALaterFieldCostsOnlyItself() throws {
+    @Test func `an ack with an unknown field is dropped, and the other acks are kept`() throws {
         let good = house.ack(try house.claim(), by: 1)
         let later = house.forged(try ParsedStatement(good.statement).kind, appending: laterField)
         let envelope = Byline_V1_Envelope.filled {
@@ -114,7 +114,7 @@ import Testing
         #expect(try house.decode(envelope.wireBytes) == .acks([good]))
     }
 
-    @Test func aPresenceCarriesTheDaemonsVersion() throws {
+    @Test func `the daemon's version in a presence entry survives a round trip`() throws {
         let presence = Presence(base: Version(1), software: try Text("0.2.0", limit: 9))
         let entry = house.signer(0).sign(
             .presence(presence), key: .presence, instance: house.instance, version: Version(1),

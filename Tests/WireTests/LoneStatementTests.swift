@@ -24,7 +24,9 @@ import Testing
     }
 
     @Test(arguments: [SingleStatementEnvelope.Kind.entry, .beacon, .ack])
-    func `it reads and writes the same bytes as SwiftProtobuf`(kind: SingleStatementEnvelope.Kind)
+    func `the codec for a single statement reads and writes the same bytes as SwiftProtobuf`(
+        kind: SingleStatementEnvelope.Kind
+    )
         throws
     {
         for statement in (Array(1...300) + [16_000]).map(statement) {
@@ -38,7 +40,9 @@ import Testing
     }
 
     @Test(arguments: [1, 58, 60, 128, 16_400])
-    func `it accepts only bytes that SwiftProtobuf would write`(size: Int) {
+    func `the codec for a single statement accepts only bytes that SwiftProtobuf would write`(
+        size: Int
+    ) {
         let good = envelope(.beacon, statement(size))
         var spoiled = (0..<80).map { Array(good.dropLast($0)) } + [good + [0x10, 1]]
         for place in Array(0..<10) + [good.count - 66, good.count - 65] {

@@ -29,7 +29,7 @@ struct SuccessionTests {
         return rotation
     }
 
-    @Test("They survive a round trip")
+    @Test("Grants, removals and key rotations survive a round trip")
     func roundTrip() throws {
         let ids = (0..<40).map { FactID(Bytes32(sha256: [$0])) }
         let bodies: [FactBody] = [

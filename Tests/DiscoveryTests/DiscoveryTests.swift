@@ -5,7 +5,8 @@ import Testing
 
 /// Tests real responders on a LAN of network namespaces, one test at a time.
 @Suite(
-    .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
+    .serialized, .timed, .needsNetworkNamespaces,
+    .enabled(if: LAN.obstacle == nil, "needs avahi-daemon, avahi-utils and dbus"),
     .timeLimit(.minutes(3)))
 struct LANDiscoveryTests {
     @Test func `three embedded responders find each other's IPv4 and IPv6 addresses`() async throws

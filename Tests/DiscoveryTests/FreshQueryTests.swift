@@ -57,7 +57,8 @@ import Testing
 
 /// Real responders on a LAN of namespaces.
 @Suite(
-    .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
+    .serialized, .timed, .needsNetworkNamespaces,
+    .enabled(if: LAN.obstacle == nil, "needs avahi-daemon, avahi-utils and dbus"),
     .timeLimit(.minutes(3)))
 struct FreshQueryTests {
     private func responders(_ host: LANHost, among tags: [String] = ["m2", "m3", "m"]) throws

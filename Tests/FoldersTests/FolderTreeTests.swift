@@ -31,7 +31,7 @@ import Testing
         }
         let fresh = FolderTree(root: scratch.root, pollsOnly: true) {}
         let markers = fresh.update().markers
-        try await eventually("it has caught up with \(script)", within: .seconds(30)) {
+        try await eventually("it has caught up with \(script)", within: .generous) {
             // The pause between polls grows with the load of the machine.
             table.refresh(tree.update(at: .now + .seconds(3_600)).markers)
             return Set(table.markers.keys) == markers && tree.fileCount == fresh.fileCount

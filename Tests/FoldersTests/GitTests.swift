@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import DocumentIO
@@ -20,29 +21,33 @@ import Testing
             """)
     }
 
-    @Test(arguments: [
-        ("git merge -q other", true), ("git checkout -q other", true),
-        ("echo 3 > b.md; git commit -qam b; ! git merge other", true),
-        (
-            "git checkout -q --orphan new; git commit -qm new; ! git merge "
-                + "--allow-unrelated-histories other",
-            true
-        ),
-        ("echo 3 > a.md; git commit -qam a; git checkout -q other", true),
-        ("echo 3 > a.md", false), ("echo 3 > a.md; git add a.md", false),
-        ("echo 3 > a.md; git commit -qam a", false),
-    ])
+    @Test(
+        .timed,
+        arguments: [
+            ("git merge -q other", true), ("git checkout -q other", true),
+            ("echo 3 > b.md; git commit -qam b; ! git merge other", true),
+            (
+                "git checkout -q --orphan new; git commit -qm new; ! git merge "
+                    + "--allow-unrelated-histories other",
+                true
+            ),
+            ("echo 3 > a.md; git commit -qam a; git checkout -q other", true),
+            ("echo 3 > a.md", false), ("echo 3 > a.md; git add a.md", false),
+            ("echo 3 > a.md; git commit -qam a", false),
+        ])
     func `a checkout or a merge is distinguished from an edit`(script: String, isByGit: Bool) throws
     {
         try scratch.sh(script)
         #expect(git.hasWritten(path) == isByGit)
     }
 
-    @Test(arguments: [
-        ("git restore a.md", true), ("git add a.md; git reset -q --hard", true),
-        ("git stash -q", false),
-        ("git commit -qam a; git checkout -q other", false),
-    ])
+    @Test(
+        .timed,
+        arguments: [
+            ("git restore a.md", true), ("git add a.md; git reset -q --hard", true),
+            ("git stash -q", false),
+            ("git commit -qam a; git checkout -q other", false),
+        ])
     func `a save is discarded only if no commit has it`(script: String, isDiscarded: Bool) throws {
         try scratch.sh("echo 3 > a.md; cp a.md kept; " + script)
         #expect(git.lacks(scratch.root + "/kept", at: path) == isDiscarded)

@@ -101,7 +101,7 @@ import Testing
                 ProgramProbe($0, at: path, id: 1, in: folder, user: user)
             }
         }
-        _ = try await eventually("it is open") { document(".a.md.kate-swp") }
+        _ = try await eventually("it is open", within: .generous) { document(".a.md.kate-swp") }
         #expect(document(".#a.md") == nil && document(".a.md.swp") == nil)
         child.send(SIGKILL)
         child.wait()

@@ -31,6 +31,8 @@ import Testing
             #expect(outage?.isHung == true)
         }
         server.signal()
-        try await eventually("it is back") { try await probe.read().get().name == "Articles" }
+        try await eventually("it is back", within: .generous) {
+            try await probe.read().get().name == "Articles"
+        }
     }
 }

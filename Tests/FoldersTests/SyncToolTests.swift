@@ -9,6 +9,7 @@ import Testing
 
 @Suite struct SyncToolTests {
     @Test(
+        .timed,
         arguments: [
             ("mkdir .stfolder; printf '!*.swp\\r\\nold' > .stignore", .syncthing),
             ("touch .sync_1a2b.db; printf old > .sync-exclude.lst", .nextcloud),
@@ -64,7 +65,8 @@ import Testing
         #expect(try tool.repair() != nil && lines() == expected)
     }
 
-    @Test func `in a linked work tree, no rule is written where git would see it`() throws {
+    @Test(.timed)
+    func `in a linked work tree, no rule is written where git would see it`() throws {
         let scratch = try Scratch()
         try scratch.sh(
             "git init -q main; cd main; git -c user.name=E -c user.email=e@example.org commit -q "
@@ -75,7 +77,8 @@ import Testing
         try scratch.sh(#"cd linked; test -z "$(git status --porcelain)""#)
     }
 
-    @Test func `an exception in a deeper gitignore is noticed`() throws {
+    @Test(.timed)
+    func `an exception in a deeper gitignore is noticed`() throws {
         let scratch = try Scratch()
         try scratch.sh(
             "git init -q .; echo '.*' > .gitignore; mkdir a; echo '!*.swp' > a/.gitignore")

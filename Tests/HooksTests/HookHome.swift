@@ -33,7 +33,7 @@ final class HookHome: Sendable {
         try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: file)
     }
 
-    func runner(patience: Duration = .seconds(10), grace: Duration = .seconds(2)) throws
+    func runner(patience: Duration = .seconds(60), grace: Duration = .seconds(2)) throws
         -> HookRunner
     {
         var limits = HookLimits()

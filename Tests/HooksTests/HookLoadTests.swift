@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests hooks under load and at shutdown.
-@Suite(.timeLimit(.minutes(1))) struct HookLoadTests {
+@Suite(.timeLimit(.minutes(3))) struct HookLoadTests {
     private let home: HookHome
 
     init() throws { home = try HookHome() }
@@ -48,12 +48,12 @@ import Testing
         #expect(home.log.all.allSatisfy { $0.contains("ran") })
     }
 
-    @Test("at shutdown, running hooks get a grace period and queued hooks are not run")
+    @Test("at shutdown, running hooks get a grace period and queued hooks are not run", .timed)
     func close() async throws {
         try home.write("on-claimed", "echo + >> runs; trap '' TERM; while :; do sleep 0.05; done")
         let runner = try home.runner(grace: .milliseconds(300))
         runner.take(Events.claimed("a"))
-        #expect(await eventually { home.text("runs") == "+\n" })
+        #expect(await eventually(within: .seconds(10)) { home.text("runs") == "+\n" })
         for _ in 0..<5 { runner.take(Events.claimed("a")) }
         let start = ContinuousClock.now
         await runner.close()

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests real scripts, started the way a daemon starts them.
-@Suite(.timeLimit(.minutes(1))) struct HookRunnerTests {
+@Suite(.timeLimit(.minutes(3))) struct HookRunnerTests {
     private let home: HookHome
 
     init() throws { home = try HookHome() }
@@ -128,32 +128,37 @@ import Testing
         #expect(await eventually { runner.problems.first?.contains("signal 9") == true })
     }
 
-    @Test("a hook that times out is terminated with its children, even if they ignore SIGTERM")
+    @Test(
+        "a hook that times out is terminated with its children, even if they ignore SIGTERM", .timed
+    )
     func late() async throws {
         try home.write("deaf", "trap '' TERM; echo $$ >> pids; while :; do sleep 0.05; done")
         try home.write("on-claimed", "hooks/deaf & trap '' TERM; echo $$ >> pids; wait; wait")
         // The timeout includes the start of both shells.
         let runner = try home.runner(patience: .seconds(3))
         runner.take(Events.claimed("a"))
-        #expect(await eventually { runner.counts.failed == 1 })
+        #expect(await eventually(within: .seconds(10)) { runner.counts.failed == 1 })
         #expect(runner.problems.first?.contains("did not finish within") == true)
         let pids = home.text("pids").split(separator: "\n").compactMap { pid_t($0) }
         #expect(pids.count == 2)
-        #expect(await eventually { pids.allSatisfy { kill($0, 0) != 0 || isZombie($0) } })
+        #expect(
+            await eventually(within: .seconds(10)) {
+                pids.allSatisfy { kill($0, 0) != 0 || isZombie($0) }
+            })
 
         try home.write("on-claimed", "trap 'echo in order > ended; exit 0' TERM; sleep 60 & wait")
         runner.take(Events.claimed("a"))
-        #expect(await eventually { runner.counts.failed == 2 })
+        #expect(await eventually(within: .seconds(10)) { runner.counts.failed == 2 })
         #expect(home.text("ended") == "in order\n")
     }
 
-    @Test("a hook's background process does not block the runner")
+    @Test("a hook's background process does not block the runner", .timed)
     func background() async throws {
         try home.write("on-claimed", "sleep 20 & echo $! > left")
         let runner = try home.runner()
         let start = ContinuousClock.now
         runner.take(Events.claimed("a"))
-        #expect(await eventually { runner.counts.done == 1 })
+        #expect(await eventually(within: .seconds(10)) { runner.counts.done == 1 })
         #expect(ContinuousClock.now - start < .seconds(5))
         let left = try #require(pid_t(home.text("left").dropLast()))
         #expect(kill(left, SIGKILL) == 0, "the background process is still running")

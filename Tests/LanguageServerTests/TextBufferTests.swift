@@ -1,5 +1,6 @@
 import Documents
 import Newsroom
+import TestSupport
 import Testing
 
 @testable import LanguageServer
@@ -12,7 +13,7 @@ import Testing
         return lines[position.line].startIndex + min(position.character, lines[position.line].count)
     }
 
-    @Test(arguments: 1...6)
+    @Test(.slow, arguments: 1...6)
     func `edits across chunks give the same text as in a plain array`(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         // Short lines, and lines that are longer than a chunk.

@@ -39,7 +39,7 @@ import Testing
         }
     }
 
-    @Test(arguments: ["DISPLAY=:7", "WAYLAND_DISPLAY=wayland-0"])
+    @Test(.timed, arguments: ["DISPLAY=:7", "WAYLAND_DISPLAY=wayland-0"])
     func `on a desktop, the link opens in the browser`(desktop: String) async throws {
         try await TestServer.runBoard { server, browser in
             let tools = try Self.opener(#"printf %s "$1" > "${0%/*}/opened""#)
@@ -54,7 +54,8 @@ import Testing
         }
     }
 
-    @Test func `if no browser can be opened, the link is printed with the reason`() async throws {
+    @Test(.timed)
+    func `if no browser can be opened, the link is printed with the reason`() async throws {
         let failing = try Self.opener("exit 3")
         defer { try? FileManager.default.removeItem(atPath: failing) }
         try await TestServer.runBoard { server, browser in

@@ -7,7 +7,7 @@ import Testing
 @testable import LocalAPI
 
 /// The board holds its port on both loopback addresses.
-@Suite struct BoardPortTests {
+@Suite(.needsIPv6Loopback) struct BoardPortTests {
     private func listen(on host: String, port: Int = 0) async throws -> any Channel {
         try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)

@@ -72,7 +72,7 @@ import Testing
         return outcome.output
     }
 
-    @Test(arguments: shells)
+    @Test(.timed, arguments: shells)
     func `a shell offers only the arguments that apply to the command`(shell: String) async throws {
         try await TestServer.run { server async throws in
             server.newsroom.hold("budget", by: FakeNewsroom.ada)
@@ -86,7 +86,7 @@ import Testing
         }
     }
 
-    @Test(arguments: shells)
+    @Test(.timed, arguments: shells)
     func `a shell does not execute an article's name`(shell: String) async throws {
         try await TestServer.run { server async throws in
             let names = ["$(touch pwned)", "`touch pwned`", "it's; touch pwned", "a:b c"]

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests `byline edit` while its lock is unverified.
-@Suite(.timeLimit(.minutes(1))) struct EditDoubtTests {
+@Suite(.timeLimit(.minutes(3))) struct EditDoubtTests {
     private let lock = FakeNewsroom.lock("budget", FakeNewsroom.ada)
     private let loss = FakeNewsroom.lost("budget", .takenOver, "9999-aa")
 
@@ -49,11 +49,13 @@ import Testing
             let doubt = Event.change(.unverified, of: "budget", lock: lock)
             let trust = Event.change(.verified, of: "budget", lock: lock)
             server.newsroom.hub.publish(doubt)
-            try await eventually("the warning") { try lines().count == 1 }
+            try await eventually("the warning", within: .generous) { try lines().count == 1 }
             #expect(!isStopped(pid))
             // Events are read in order, so the report of the loss follows all others.
             for event in [doubt, trust, trust, loss] { server.newsroom.hub.publish(event) }
-            try await eventually("the loss") { try lines().last?.contains("still running") == true }
+            try await eventually("the loss", within: .generous) {
+                try lines().last?.contains("still running") == true
+            }
             try Data().write(to: URL(fileURLWithPath: server.home + "/stop"))
             #expect(try await edited.status == 7)
             let said = try lines()
@@ -79,7 +81,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [true, false])
+    @Test(.timed, arguments: [true, false])
     func `a suspended command is resumed so that it can exit on a loss or a signal`(
         isLost: Bool
     ) async throws {
@@ -97,7 +99,7 @@ import Testing
             async let edited = command.result()
             let pid = try await begun(in: server.home)
             server.newsroom.hub.publish(.change(.unverified, of: "budget", lock: lock))
-            #expect(await eventually { isStopped(pid) })
+            #expect(await eventually(within: .seconds(10)) { isStopped(pid) })
             if isLost { server.newsroom.hub.publish(loss) } else { command.interrupt() }
             let result = try await edited
             #expect(result.status == 8, "\(result)")

@@ -25,7 +25,7 @@ import Testing
         try await server.close()
     }
 
-    @Test(arguments: ["127.0.0.1", "::ffff:127.0.0.1", "::1"])
+    @Test(.needsIPv6Loopback, arguments: ["127.0.0.1", "::ffff:127.0.0.1", "::1"])
     func `an open connection resolves to its user, over IPv4 and IPv6`(host: String)
         async throws
     {
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test(arguments: ["127.0.0.1", "::1"])
+    @Test(.needsIPv6Loopback, arguments: ["127.0.0.1", "::1"])
     func `a closed or unknown connection resolves to no user`(host: String) async throws {
         try await withConnection(to: host) { client, server, channel in
             #expect(LoopbackPeer.user(at: server, connectedTo: server) == nil)
@@ -47,7 +47,8 @@ import Testing
     }
 
     @Test(
-        .enabled(if: geteuid() == 0, "only root can play another user"),
+        .needsIPv6Loopback,
+        .needsOtherUser,
         arguments: ["127.0.0.1", "::1"])
     func `another user's connections are closed immediately, and use no connection slots`(
         host: String

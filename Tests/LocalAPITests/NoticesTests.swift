@@ -70,14 +70,15 @@ import Testing
             for number in 1...30 { server.newsroom.hub.publish(Event(.line, "event \(number)")) }
             var text = ""
             // A read can end in the middle of a screen.
-            try await eventually("one screen has the last event and the notice") {
+            try await eventually("one screen has the last event and the notice", within: .generous)
+            {
                 text += terminal.read()
                 return text.split(separator: "\u{1B}[H").contains { screen in
                     ["event 30", "You lost essay", "Press Enter"].allSatisfy(screen.contains)
                 }
             }
             #expect(try await server.newsroom.notices().count == 2)
-            try await eventually("Enter marks them as seen") {
+            try await eventually("Enter marks them as seen", within: .generous) {
                 _ = terminal.read()
                 try terminal.type("\n")
                 return try await server.newsroom.notices().isEmpty

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Runs the JavaScript tests of `byline-redux.js`.
-@Suite(.timeLimit(.minutes(2))) struct ReduxModuleTests {
+@Suite(.timeLimit(.minutes(5))) struct ReduxModuleTests {
     private static let node = ["/usr/bin/node", "/usr/bin/nodejs"].first {
         FileManager.default.isExecutableFile(atPath: $0)
     }
@@ -17,7 +17,7 @@ import Testing
         let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .appendingPathComponent("redux").path
         // `timeout` also terminates the process of each test file.
-        let run = try await Command(["timeout", "90", try #require(Self.node), "--test", tests])
+        let run = try await Command(["timeout", "240", try #require(Self.node), "--test", tests])
             .result()
         #expect(run.status == 0, "\(run.output)\(run.errors)")
     }

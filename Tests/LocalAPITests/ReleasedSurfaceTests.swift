@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 
 /// Runs `scripts/check-surface`: what a release offered to programs is still there.
-@Suite(.timeLimit(.minutes(5))) struct ReleasedSurfaceTests {
+@Suite(.slow, .timeLimit(.minutes(5))) struct ReleasedSurfaceTests {
     private static let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("../../scripts/check-surface").standardized.path
 
     private static let parts =
-        ["commands", "api", "behavior", "swift"] + (hasNode ? ["javascript"] : [])
+        ["commands", "api", "swift"] + (hasNode ? ["javascript"] : [])
 
     private static let hasNode = (try? Command.run("node", "--version")) != nil
 
@@ -34,6 +34,17 @@ import Testing
 
     @Test(arguments: parts)
     func `the surface of every frozen release still exists`(part: String) async throws {
+        try await expectUnchanged(part)
+    }
+
+    /// This part runs real daemons, whose answers depend on their timers.
+    @Test(.timed)
+    func `released exit codes and fields still exist, and a missing one is named`() async throws {
+        try await expectUnchanged("behavior")
+        try await expectRemovalReported("behavior")
+    }
+
+    private func expectUnchanged(_ part: String) async throws {
         let result = try await check([part])
         #expect(result.status == 0, "\(result.output)\(result.errors)")
     }
@@ -84,6 +95,10 @@ import Testing
 
     @Test(arguments: parts)
     func `a missing item fails the check, and is named`(part: String) async throws {
+        try await expectRemovalReported(part)
+    }
+
+    private func expectRemovalReported(_ part: String) async throws {
         let removal = try #require(Self.removals[part])
         let result = try await check(part, files: [removal.file: removal.text])
         let report = removal.gone.map { "v0: is gone; restore it: \(part): \($0)\n" }.joined()

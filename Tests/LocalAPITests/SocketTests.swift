@@ -82,7 +82,7 @@ import Testing
         }
     }
 
-    @Test(.enabled(if: geteuid() == 0, "only root can play another user"))
+    @Test(.needsOtherUser)
     func `a client sends nothing to another user's socket`() async throws {
         let home = TestServer.freshHome()
         let path = home + "/byline.sock"

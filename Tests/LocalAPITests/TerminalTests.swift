@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests terminal output and the first-run overview.
-@Suite(.timeLimit(.minutes(1))) struct TerminalTests {
+@Suite(.timeLimit(.minutes(3))) struct TerminalTests {
     /// Runs `byline` on an 80-column terminal, and returns its output once `isEnough` accepts it.
     private func shown(
         _ arguments: [String], _ server: TestServer, until isEnough: @Sendable (String) -> Bool
@@ -15,7 +15,7 @@ import Testing
         let command = Command(arguments, home: server.home, output: terminal.user)
         async let outcome = command.result()
         var text = ""
-        try await eventually("byline \(arguments) shows it") {
+        try await eventually("byline \(arguments) shows it", within: .generous) {
             text += terminal.read()
             return isEnough(text)
         }
@@ -58,13 +58,13 @@ import Testing
             async let watched = command.result()
             for await _ in server.newsroom.subscriptions { break }
             var text = ""
-            try await eventually("the locks are shown") {
+            try await eventually("the locks are shown", within: .generous) {
                 text += terminal.read()
                 return text.contains("mayor") && text.contains("Grace on host-2")
             }
             server.newsroom.hold("budget", by: FakeNewsroom.ada)
             server.newsroom.hub.publish(FakeNewsroom.lost("essay", .takenOver, "n1"))
-            try await eventually("it shows what changed") {
+            try await eventually("it shows what changed", within: .generous) {
                 text += terminal.read()
                 return text.contains("budget") && text.contains("you lost essay")
             }
@@ -76,7 +76,8 @@ import Testing
         }
     }
 
-    @Test func `byline without a command shows the next step or an overview`() async throws {
+    @Test(.timed)
+    func `byline without a command shows the next step or an overview`() async throws {
         let nowhere = try await Command.run([], home: TestServer.freshHome())
         #expect(nowhere.status == 0)
         #expect(nowhere.output.contains("byline join") && nowhere.output.contains("byline init"))
@@ -108,7 +109,8 @@ import Testing
         }
     }
 
-    @Test func `prompt prints the held articles, and nothing without a daemon`() async throws {
+    @Test(.timed)
+    func `prompt prints the held articles, and nothing without a daemon`() async throws {
         try await TestServer.run { server async throws in
             #expect(try await Command.run(["prompt"], home: server.home).output.isEmpty)
             let waiter = Waiter(who: FakeNewsroom.grace, note: nil, asks: true)

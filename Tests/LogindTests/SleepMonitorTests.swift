@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The monitor on a real dbus-daemon, with a stand-in for logind.
-@Suite(.timeLimit(.minutes(1))) struct SleepMonitorTests {
+@Suite(.timeLimit(.minutes(3))) struct SleepMonitorTests {
     private let bus: SessionBusDaemon
     private let held = ["sleep delay"]
 
@@ -19,11 +19,14 @@ import Testing
     /// Starts logind, and waits until the monitor holds its inhibitor.
     private func startLogind() async throws -> LoginService {
         let logind = try await LoginService(at: bus.address)
-        try await eventually("the inhibitor is taken") { logind.inhibitors == held }
+        try await eventually("the inhibitor is taken", within: .generous) {
+            logind.inhibitors == held
+        }
         return logind
     }
 
-    @Test func `sleep waits for the inhibitor, which is taken again after waking`() async throws {
+    @Test(.timed)
+    func `sleep waits for the inhibitor, which is taken again after waking`() async throws {
         try #require(await bus.start())
         let logind = try await LoginService(at: bus.address)
         defer { logind.stop() }
@@ -45,7 +48,8 @@ import Testing
         try await eventually("the inhibitor is released") { logind.inhibitors.isEmpty }
     }
 
-    @Test func `a logind restart ends a sleep, and the inhibitor is taken again`() async throws {
+    @Test(.timed)
+    func `a logind restart ends a sleep, and the inhibitor is taken again`() async throws {
         try #require(await bus.start())
         let monitor = monitor()
         defer { monitor.stop() }
@@ -74,7 +78,8 @@ import Testing
         }
     }
 
-    @Test func `an addressed signal is ignored, since its sender is unchecked`() async throws {
+    @Test(.timed)
+    func `an addressed signal is ignored, since its sender is unchecked`() async throws {
         try #require(await bus.start())
         let logind = try await LoginService(at: bus.address)
         defer { logind.stop() }

@@ -7,18 +7,18 @@ import Testing
 @testable import Notifications
 
 /// Tests the notifier against a real dbus-daemon with a notification service.
-@Suite(.serialized, .timeLimit(.minutes(1))) struct NotifierTests {
+@Suite(.serialized, .timeLimit(.minutes(3))) struct NotifierTests {
     private let bus: SessionBusDaemon
 
     init() throws { bus = try SessionBusDaemon() }
 
-    private func notifier(_ variables: [String: String], answer: Duration = .seconds(10))
+    private func notifier(_ variables: [String: String], answer: Duration = .generous)
         -> Notifier
     {
         var limits = NotificationLimits()
         limits.answer = answer
         limits.pause = .milliseconds(50)
-        limits.tries = 200
+        limits.tries = 1_200
         return Notifier(
             environment: variables, limits: limits, logger: Logger(label: "notifications"))
     }
@@ -164,16 +164,17 @@ import Testing
         #expect(await eventually { notifier.counts.dropped == 2 })
     }
 
-    @Test("an unresponsive desktop gets each notification once, and blocks nothing")
+    @Test("an unresponsive desktop gets each notification once, and blocks nothing", .timed)
     func silent() async throws {
         #expect(try await bus.start())
         let service = NotificationService(at: bus.address, answers: false)
-        #expect(await eventually { service.isReady })
+        #expect(await eventually(within: .seconds(10)) { service.isReady })
         let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address], answer: .seconds(1))
         notifier.take(lost("a"))
         notifier.take(lost("b"))
-        #expect(await eventually { notifier.counts.dropped == 2 })
-        #expect(await eventually { service.shown.map(\.summary) == ["a", "b"] })
+        #expect(await eventually(within: .seconds(10)) { notifier.counts.dropped == 2 })
+        #expect(
+            await eventually(within: .seconds(10)) { service.shown.map(\.summary) == ["a", "b"] })
         notifier.take(lost("c"))
         notifier.close()
         notifier.take(lost("d"))

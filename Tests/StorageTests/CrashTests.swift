@@ -1,6 +1,7 @@
 import Foundation
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Storage
@@ -57,7 +58,8 @@ import Testing
         #expect(try lastWrite(in: home.boot()) == 20)
     }
 
-    @Test func `a write-ahead log truncated at any point keeps only complete writes, in order`()
+    @Test(.slow)
+    func `a write-ahead log truncated at any point keeps only complete writes, in order`()
         throws
     {
         let home = try TestHome()
@@ -74,7 +76,8 @@ import Testing
         #expect(previous >= 19, "the last cut is within the last write")
     }
 
-    @Test func `a write-ahead log with a flipped bit never yields a partial write`() throws {
+    @Test(.slow)
+    func `a write-ahead log with a flipped bit never yields a partial write`() throws {
         let home = try TestHome()
         let repository = try home.repository()
         try write(1...20, to: repository)

@@ -2,6 +2,7 @@ import Foundation
 import GRDB
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -70,7 +71,8 @@ import Wire
         #expect(try home.rebooted(after: [.ceiling(next)]).ceiling == next)
     }
 
-    @Test func `a database truncated at any point is rejected and left unchanged`() throws {
+    @Test(.slow)
+    func `a database truncated at any point is rejected and left unchanged`() throws {
         let home = try filledHome()
         let whole = try #require(home.bytes(home.database))
         for count in Array(0..<128) + Array(stride(from: 128, to: whole.count, by: 509)) {
@@ -109,7 +111,8 @@ import Wire
         }
     }
 
-    @Test func `random damage to the database causes no crash, and alters no fact or claimant`()
+    @Test(.slow)
+    func `random damage to the database causes no crash, and alters no fact or claimant`()
         throws
     {
         let home = try filledHome()

@@ -93,7 +93,7 @@ import Wire
         #expect(throws: Never.self) { try Home.open(at: home.path) }
     }
 
-    @Test(.enabled(if: geteuid() == 0, "only root can give files away"))
+    @Test(.needsOtherUser)
     func `a home is rejected if another user owns it, its parent or one of its files`() throws {
         for path in [home.key, home.database, home.daemonLock, home.path, home.directory] {
             try #require(chown(path, 4_711, 0) == 0)

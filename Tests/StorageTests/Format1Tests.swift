@@ -158,7 +158,8 @@ import Wire
         #expect(refusal?.description.contains("ask for a new code") == true)
     }
 
-    @Test func `a crash at any point of the upgrade loses no data`() throws {
+    @Test(.slow)
+    func `a crash at any point of the upgrade loses no data`() throws {
         let archive = try Archive("quorum")
         let path = archive.home(3)
         let manager = FileManager.default
@@ -186,7 +187,7 @@ import Wire
         #expect(upgradedAgain == cuts.count - 1, "only the whole transaction counts")
     }
 
-    @Test(.enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
+    @Test(.slow, .enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
     func `a disk that fills at any point of the upgrade loses no data`() async throws {
         let reference = try Archive("quorum")
         let expected = (try boot(reference.home(3)), try await changes(reference.home(3)))

@@ -193,7 +193,8 @@ import Wire
         journal.close()
     }
 
-    @Test func `changes are queued while the disk is full, and written once it has space`()
+    @Test(.slow)
+    func `changes are queued while the disk is full, and written once it has space`()
         async throws
     {
         let failures = Mutex<[StorageError]>([])

@@ -13,6 +13,8 @@ extension Duration {
     /// The limit for what must not wait for a timeout of the daemon; the shortest is 5 s. A lower
     /// limit would measure how busy the machine is.
     public static let promptly = Duration.seconds(4)
+    /// The limit for a wait whose length is not under test, so that a busy machine cannot fail it.
+    public static let generous = Duration.seconds(60)
 }
 
 /// Waits at most `limit` until `probe` returns a value. A probe that throws is retried.
@@ -54,9 +56,9 @@ public func eventually(
     }
 }
 
-/// Returns whether `condition` becomes true within ten seconds, for use in `#expect`.
-public func eventually(_ condition: () -> Bool) async -> Bool {
-    (try? await eventually("it holds") { condition() }) != nil
+/// Returns whether `condition` becomes true within `limit`, for use in `#expect`.
+public func eventually(within limit: Duration = .generous, _ condition: () -> Bool) async -> Bool {
+    (try? await eventually("it holds", within: limit) { condition() }) != nil
 }
 
 /// Verifies that `condition` holds throughout `span`, for events that must not happen or repeat.

@@ -6,7 +6,8 @@ import Testing
 
 /// Tests failed dials and the limits on dials.
 struct DialTests {
-    @Test func `a dial to a closed port is refused`() async throws {
+    @Test(.timed)
+    func `a dial to a closed port is refused`() async throws {
         let server = try await StrangerServer()
         let endpoint = server.endpoint
         let ada = try Node()
@@ -23,7 +24,8 @@ struct DialTests {
         }
     }
 
-    @Test func `an unresolvable host name is reported as unknown`() async throws {
+    @Test(.timed)
+    func `an unresolvable host name is reported as unknown`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             try await ada.call { $0.dial(Endpoint(host: "nobody.invalid", port: 1)) }
@@ -36,11 +38,14 @@ struct DialTests {
         let ada = try Node()
         try await Node.running(ada) {
             try await ada.call { $0.dial(Endpoint(host: "fe80::1%gone0", port: 1)) }
-            try await eventually("the failure") { ada.dialFailures == [.unreachable] }
+            try await eventually("the failure", within: .generous) {
+                ada.dialFailures == [.unreachable]
+            }
         }
     }
 
-    @Test func `concurrent and queued dials are limited, and the rest fail immediately`()
+    @Test(.timed)
+    func `concurrent and queued dials are limited, and the rest fail immediately`()
         async throws
     {
         let server = try await StrangerServer()

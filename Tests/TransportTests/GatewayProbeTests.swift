@@ -5,7 +5,7 @@ import Testing
 @testable import Transport
 
 /// Tests a machine and its router on a private virtual cable.
-@Suite(.enabled(if: NamespacedThread.obstacle == nil, "needs network namespaces"))
+@Suite(.timed, .needsNetworkNamespaces)
 struct GatewayProbeTests {
     private let probe = GatewayProbe(interfaces: [])
     private let office = LocalNetwork(subnet: "10.77.0.0/24", gateway: "02:00:00:00:0a:01")

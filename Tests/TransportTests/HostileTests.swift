@@ -24,13 +24,14 @@ struct HostileTests {
         try await Node.running(ada) {
             let endpoint = server.endpoint
             try await ada.call { $0.dial(endpoint) }
-            try await eventually("the failure") { ada.dialFailures.count == 1 }
+            try await eventually("the failure", within: .generous) { ada.dialFailures.count == 1 }
             #expect(ada.linksUp.isEmpty)
         }
         try await server.close()
     }
 
-    @Test func `the test peers get a link when their credentials are valid`() async throws {
+    @Test(.timed)
+    func `the test peers get a link when their credentials are valid`() async throws {
         let server = try await StrangerServer(tls: try Credentials().server())
         let ada = try Node()
         try await Node.running(ada) {
@@ -52,9 +53,11 @@ struct HostileTests {
         }
     }
 
-    @Test(arguments: [
-        "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", "\u{16}\u{3}\u{1}\u{0}\u{5}hello", "\u{0}",
-    ])
+    @Test(
+        .timed,
+        arguments: [
+            "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", "\u{16}\u{3}\u{1}\u{0}\u{5}hello", "\u{0}",
+        ])
     func `a client that does not speak TLS is disconnected`(nonsense: String) async throws {
         let ada = try Node()
         try await Node.running(ada) {
@@ -65,7 +68,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `random garbage causes no crash, and the port keeps working`() async throws {
+    @Test(.timed)
+    func `random garbage causes no crash, and the port keeps working`() async throws {
         let seed = UInt64.random(in: 0 ... .max)
         print("seed \(seed)")
         var random = SplitMix64(seed: seed)
@@ -86,7 +90,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `a frame announced above the size limit closes the link`() async throws {
+    @Test(.timed)
+    func `a frame announced above the size limit closes the link`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -99,7 +104,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `an empty frame closes the link after earlier frames are delivered`() async throws {
+    @Test(.timed)
+    func `an empty frame closes the link after earlier frames are delivered`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -111,7 +117,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `frames that arrive byte by byte are reassembled`() async throws {
+    @Test(.timed)
+    func `frames that arrive byte by byte are reassembled`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -121,7 +128,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `a frame truncated by the end of the link is not delivered`() async throws {
+    @Test(.timed)
+    func `a frame truncated by the end of the link is not delivered`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -134,7 +142,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `a link to a stalled reader is closed when too much data is queued`() async throws {
+    @Test(.timed)
+    func `a link to a stalled reader is closed when too much data is queued`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -153,7 +162,8 @@ struct HostileTests {
         }
     }
 
-    @Test func `handshakes are limited in number and duration`() async throws {
+    @Test(.timed)
+    func `handshakes are limited in number and duration`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             var silent: [Stranger] = []
@@ -175,8 +185,8 @@ struct HostileTests {
         let before = node.drops.count
         let stranger = try await Stranger.connect(
             to: node.endpoint, tls: try credentials.client())
-        try await eventually("the drop") { node.drops.count > before }
-        try await eventually("the end") { !stranger.isOpen }
+        try await eventually("the drop", within: .generous) { node.drops.count > before }
+        try await eventually("the end", within: .generous) { !stranger.isOpen }
         #expect(node.drops.last == .handshakeFailed)
         #expect(node.linksUp.isEmpty)
     }

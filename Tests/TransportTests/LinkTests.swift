@@ -8,7 +8,8 @@ import Testing
 
 /// Links between two transports, on the loopback.
 struct LinkTests {
-    @Test func `both sides of a link get the other's authenticated key, and frames go both ways`()
+    @Test(.timed)
+    func `both sides of a link get the other's authenticated key, and frames go both ways`()
         async throws
     {
         let (ada, ben) = (try Node(), try Node())
@@ -39,7 +40,7 @@ struct LinkTests {
         }
     }
 
-    @Test(arguments: ["127.0.0.1", "::1", "localhost"])
+    @Test(.needsIPv6Loopback, .timed, arguments: ["127.0.0.1", "::1", "localhost"])
     func `a host is reachable by address or name, and is reported as it was written`(
         host: String
     ) async throws {
@@ -53,7 +54,8 @@ struct LinkTests {
         }
     }
 
-    @Test func `closing a link delivers the sent frames, and notifies both sides once`()
+    @Test(.timed)
+    func `closing a link delivers the sent frames, and notifies both sides once`()
         async throws
     {
         let (ada, ben) = (try Node(), try Node())
@@ -77,7 +79,8 @@ struct LinkTests {
         }
     }
 
-    @Test func `empty and oversized frames are not sent`() async throws {
+    @Test(.timed)
+    func `empty and oversized frames are not sent`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let link = try await ada.link(to: ben.endpoint)
@@ -94,7 +97,8 @@ struct LinkTests {
         }
     }
 
-    @Test func `stop closes the links, frees the port, and can be called again`() async throws {
+    @Test(.timed)
+    func `stop closes the links, frees the port, and can be called again`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada) {
             let port = try await Node.running(ben) {

@@ -5,7 +5,7 @@ import Testing
 @testable import Transport
 
 /// Tests unsolicited membership reports against a snooping bridge that never sends a query.
-@Suite(.enabled(if: NamespacedThread.obstacle == nil, "needs network namespaces"))
+@Suite(.timed, .needsNetworkNamespaces)
 struct MembershipReportTests {
     @Test(arguments: [false, true])
     func `a repeated report restores a group that the switch has pruned`(isIPv6: Bool) async throws

@@ -17,7 +17,7 @@ struct MulticastTests {
                 transport.multicast([1, 2])
                 transport.multicast(longest)
             }
-            try await eventually("the datagrams") {
+            try await eventually("the datagrams", within: .generous) {
                 [ada, ben].allSatisfy { node in
                     node.sources(of: [1, 2]) == ["127.0.0.1"]
                         && node.sources(of: longest) == ["127.0.0.1"]
@@ -38,11 +38,15 @@ struct MulticastTests {
         try await Node.running(ada, ben) {
             let tooLong = [UInt8](repeating: 3, count: NewsroomLimits.datagramBytes + 1)
             try await ada.call { $0.multicast(tooLong) }
-            try await eventually("the drop at the sender") { ada.drops == [.unsendableDatagram] }
+            try await eventually("the drop at the sender", within: .generous) {
+                ada.drops == [.unsendableDatagram]
+            }
             let path = MulticastPath(
                 interface: "lo", index: 1, family: .ipv4(source: "127.0.0.1"))
             #expect(try MulticastSocket(path: path, port: port).send(tooLong))
-            try await eventually("the drop at the receiver") { ben.drops == [.oversizedDatagram] }
+            try await eventually("the drop at the receiver", within: .generous) {
+                ben.drops == [.oversizedDatagram]
+            }
         }
     }
 
@@ -54,7 +58,9 @@ struct MulticastTests {
             let straight = Endpoint(host: "127.0.0.1", port: port)
             try UnicastDatagram.send([66], to: straight)
             try await ada.call { $0.multicast([1]) }
-            try await eventually("the datagram") { !ben.sources(of: [1]).isEmpty }
+            try await eventually("the datagram", within: .generous) {
+                !ben.sources(of: [1]).isEmpty
+            }
             #expect(ben.sources(of: [66]).isEmpty)
             #expect(other.sources(of: [1]).isEmpty)
         }

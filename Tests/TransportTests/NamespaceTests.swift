@@ -8,7 +8,7 @@ import Testing
 
 /// Tests two machines on a private virtual cable, with interfaces that appear, disappear and change
 /// address.
-@Suite(.enabled(if: NamespacedThread.obstacle == nil, "needs network namespaces"))
+@Suite(.timed, .needsNetworkNamespaces)
 struct NamespaceTests {
     @Test func `multicast uses IPv4, and IPv6 if there is no IPv4 address`()
         async throws

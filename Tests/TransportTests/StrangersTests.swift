@@ -8,7 +8,8 @@ import Testing
 
 /// Tests the resource limits for non-members, and that members have separate ones.
 struct StrangersTests {
-    @Test func `links to non-members are limited separately from links to members`() async throws {
+    @Test(.timed)
+    func `links to non-members are limited separately from links to members`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let strangers = try await strangers(NewsroomLimits.strangersLinks, at: ada)
@@ -24,7 +25,8 @@ struct StrangersTests {
         }
     }
 
-    @Test func `non-member links from one host are evicted to make room for another host`()
+    @Test(.timed)
+    func `non-member links from one host are evicted to make room for another host`()
         async throws
     {
         let ada = try Node()
@@ -41,7 +43,8 @@ struct StrangersTests {
         }
     }
 
-    @Test func `idle connections from one host do not lock other hosts out`() async throws {
+    @Test(.timed)
+    func `idle connections from one host do not lock other hosts out`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             for _ in 0..<TransportLimits.inboundHandshakes {
@@ -53,7 +56,8 @@ struct StrangersTests {
         }
     }
 
-    @Test func `a non-member's frames after the first few are held until it is a member`()
+    @Test(.timed)
+    func `a non-member's frames after the first few are held until it is a member`()
         async throws
     {
         let ada = try Node()
@@ -75,7 +79,8 @@ struct StrangersTests {
         }
     }
 
-    @Test func `frames and the close of a held link are delayed`() async throws {
+    @Test(.timed)
+    func `frames and the close of a held link are delayed`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let link = try await ben.link(to: ada.endpoint)
@@ -97,7 +102,8 @@ struct StrangersTests {
         }
     }
 
-    @Test func `a member's newest links are kept`() async throws {
+    @Test(.timed)
+    func `a member's newest links are kept`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let credentials = Credentials()
@@ -153,7 +159,9 @@ struct StrangersTests {
         for _ in 0..<count {
             strangers.append(
                 try await Stranger.connect(to: node.endpoint, tls: try Credentials().client()))
-            try await eventually("a stranger's link") { node.linksUp.count == strangers.count }
+            try await eventually("a stranger's link", within: .generous) {
+                node.linksUp.count == strangers.count
+            }
         }
         return strangers
     }

@@ -1,10 +1,12 @@
 import BylineClient
 import Foundation
+import TestSupport
 import Testing
 
 /// Released versions normalize ids with Foundation.
 @Suite struct NormalFormTests {
-    @Test func `every character keeps its normal form, also decomposed and after a letter`() {
+    @Test(.slow)
+    func `every character keeps its normal form, also decomposed and after a letter`() {
         let texts = (0x80..<0x30000).compactMap(Unicode.Scalar.init).filter {
             $0.properties.age != nil
         }.map { String($0) }

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Wire
@@ -47,7 +48,7 @@ import Testing
         }
     }
 
-    @Test("No truncation or altered byte causes a trap")
+    @Test("No truncation or altered byte causes a trap", .slow)
     func altered() throws {
         for message in try messages() {
             let bytes = MessageCodec.encode(message)

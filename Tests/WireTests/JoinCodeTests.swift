@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Wire
@@ -62,7 +63,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("A missing or extra character is reported, with its group if that is known")
+    @Test("A missing or extra character is reported, with its group if that is known", .slow)
     func lengths() {
         let short = String(text.dropFirst())
         #expect(throws: CodeError.length(55, of: 56, oddGroup: String(short.prefix(6)))) {
@@ -75,7 +76,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("Random letters are almost never a valid code")
+    @Test("Random letters are almost never a valid code", .slow)
     func chance() {
         var random = SplitMix64(seed: 3)
         for _ in 0..<2_000 {

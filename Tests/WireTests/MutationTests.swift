@@ -1,10 +1,11 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Wire
 
-@Suite("Mutated frames")
+@Suite("Mutated frames", .slow)
 struct MutationTests {
     let house: House
 

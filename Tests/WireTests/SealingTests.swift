@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Wire
@@ -40,7 +41,7 @@ struct SealingTests {
         }
     }
 
-    @Test("Every packet with one bit changed is refused")
+    @Test("Every packet with one bit changed is refused", .slow)
     func bitFlips() throws {
         let sealer = sealer()
         let packet = try sealer.seal(payload)

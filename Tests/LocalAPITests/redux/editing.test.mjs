@@ -7,7 +7,7 @@ import { createByline, startEditingArticle as start, stopEditingArticle as stop 
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
 import { FakeLockManager } from "./fake-locks.mjs";
-import { endAll, eventually, openStore, redux } from "./support.mjs";
+import { endAll, eventually, openStore, redux, timed } from "./support.mjs";
 
 afterEach(endAll);
 
@@ -66,7 +66,7 @@ test("a refused or lost start needs no stop, and is not claimed later", async ()
   assert.ok(grace.claim("budget"));
 });
 
-test("a start while the daemon is down fails in time, and is claimed when the daemon is back", async () => {
+test("a start while the daemon is down fails in time, and is claimed when the daemon is back", timed, async () => {
   const { tab, ada } = await open({ timeout: 100 });
   ada.break();
   const { outcome, text } = await tab.dispatch(start("budget"));
@@ -272,7 +272,7 @@ test("a refused tab does not show the article as its own when another tab gets i
   await eventually("a stop forgets the refusal", () => statusIn(tab) === undefined);
 });
 
-test("of two tabs that save at once, the second is refused", async () => {
+test("of two tabs that save at once, the second is refused", timed, async () => {
   const [locks, ada] = [new FakeLockManager(), createTestNewsroom().join("Ada")];
   const tabs = [await openStore(ada, {}, { locks: locks.client() }), await openStore(ada, {}, { locks: locks.client() })];
   for (const tab of tabs) await tab.dispatch(start("budget", { revision: 1 }));

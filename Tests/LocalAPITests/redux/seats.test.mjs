@@ -5,7 +5,7 @@ import { afterEach, test } from "node:test";
 import { createByline, signIn, startEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
-import { endAll, eventually, openStore } from "./support.mjs";
+import { endAll, eventually, openStore, timed } from "./support.mjs";
 
 const [local, gateway, site] = ["http://127.0.0.1:7948", "https://office.example:7958", "https://cms.example/#/front"];
 const realFetch = globalThis.fetch;
@@ -73,7 +73,7 @@ test("an editor with a daemon stays on it, even after a link with a seat's code,
   assert.deepEqual(await signIn({ gateway }), own);
 });
 
-test("a guest whose gateway fails is never told to start bylined", async () => {
+test("a guest whose gateway fails is never told to start bylined", timed, async () => {
   const mia = breakable(createTestNewsroom().join("Mia"));
   const fetch = (url, options) => mia.fetch(url.slice(gateway.length), options);
   const tab = await openStore(mia, {}, { url: gateway, fetch, timeout: 1000 });

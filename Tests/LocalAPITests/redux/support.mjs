@@ -14,9 +14,17 @@ export const redux = createRequire(import.meta.url)("/usr/share/nodejs/redux/dis
 const thunk = (api) => (next) => (action) =>
   typeof action === "function" ? action(api.dispatch, api.getState) : next(action);
 
+const runsTimedTests = "BYLINE_TIMED_TESTS" in process.env;
+
+/** The options of a test that races a timer of the module, so that a busy machine can fail it. */
+export const timed = { skip: !runsTimedTests && "runs in scripts/test --lab" };
+
+/** The short limit also verifies that no step waits for the module's request timeout of 10 s. */
+const waitLimit = runsTimedTests ? 5000 : 60_000;
+
 /** Waits until something holds, as each step may take some turns of the event loop. */
 export async function eventually(what, condition) {
-  const end = Date.now() + 5000;
+  const end = Date.now() + waitLimit;
   while (!condition()) {
     if (Date.now() > end) throw new Error(`this did not come to hold: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 1));

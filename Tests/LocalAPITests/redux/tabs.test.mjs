@@ -6,7 +6,7 @@ import { emitAction, events, matchers, startEditingArticle, stopEditingArticle }
   from "../../../Sources/Web/redux/byline-redux.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { FakeLockManager } from "./fake-locks.mjs";
-import { endAll, eventually, openStore } from "./support.mjs";
+import { endAll, eventually, openStore, timed } from "./support.mjs";
 
 afterEach(endAll);
 
@@ -63,7 +63,7 @@ class Browser {
 const counted = (state = 0, action) => (action.type === "cms/counted" ? state + 1 : state);
 const count = emitAction(() => ({ type: "cms/counted" }));
 
-test("ten tabs share one stream, and each is told all once", async () => {
+test("ten tabs share one stream, and each is told all once", timed, async () => {
   const newsroom = createTestNewsroom();
   const [browser, grace] = [new Browser(newsroom.join("Ada")), newsroom.join("Grace")];
   const tabs = [];
@@ -82,7 +82,7 @@ test("ten tabs share one stream, and each is told all once", async () => {
   assert.equal(browser.streams, 1);
 });
 
-test("when the tab that reads the stream is killed another goes on, and nobody sees a break", async () => {
+test("when the tab that reads the stream is killed another goes on, and nobody sees a break", timed, async () => {
   const newsroom = createTestNewsroom();
   const [browser, grace] = [new Browser(newsroom.join("Ada")), newsroom.join("Grace")];
   const [first, ...others] = [await browser.open({ counted }), await browser.open({ counted }), await browser.open({ counted })];
@@ -101,7 +101,7 @@ test("when the tab that reads the stream is killed another goes on, and nobody s
   }
 });
 
-test("a tab that lost the lead follows again, and is told nothing twice", async () => {
+test("a tab that lost the lead follows again, and is told nothing twice", timed, async () => {
   const newsroom = createTestNewsroom();
   const [browser, grace] = [new Browser(newsroom.join("Ada")), newsroom.join("Grace")];
   const tabs = [await browser.open({ counted }), await browser.open({ counted })];
@@ -114,7 +114,7 @@ test("a tab that lost the lead follows again, and is told nothing twice", async 
   for (const tab of tabs) assert.equal(tab.dispatched.filter(events.articleLocked.match).length, 6);
 });
 
-test("the articles of a killed tab are free after its grace, and those of the others stay", async () => {
+test("the articles of a killed tab are free after its grace, and those of the others stay", timed, async () => {
   const newsroom = createTestNewsroom({ grace: 200 });
   const [browser, grace] = [new Browser(newsroom.join("Ada")), newsroom.join("Grace")];
   const tabs = [await browser.open(), await browser.open(), await browser.open()];

@@ -1,0 +1,20 @@
+internal import Foundation
+public import Testing
+
+extension Trait where Self == ConditionTrait {
+    /// Marks a test that a busy machine can fail, or that waits many seconds for a real timer. It
+    /// runs only if `BYLINE_TIMED_TESTS` is set.
+    public static var timed: Self {
+        .enabled(if: isSet("BYLINE_TIMED_TESTS"), "runs in scripts/test --lab")
+    }
+
+    /// Marks a test that takes many seconds in a debug build. It runs only if `BYLINE_SLOW_TESTS`
+    /// is set.
+    public static var slow: Self {
+        .enabled(if: isSet("BYLINE_SLOW_TESTS"), "too slow for a debug build; scripts/test runs it")
+    }
+}
+
+private func isSet(_ variable: String) -> Bool {
+    ProcessInfo.processInfo.environment[variable] != nil
+}

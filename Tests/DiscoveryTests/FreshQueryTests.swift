@@ -121,6 +121,9 @@ struct FreshQueryTests {
             let tags = (1...8).map { "0123456789abcde\($0)" }
             for tag in tags { _ = try hosts[2].node(.avahi, member: tag) }
             try await asker.awaitServices("all") { $0.count == tags.count + 2 }
+            // Avahi's unicast answer holds only four services, and the browser's queries could
+            // suppress the multicast answer.
+            asker.discovery.stop()
             #expect(try responders(hosts[0], among: tags) == tags)
         }
     }

@@ -116,6 +116,36 @@ struct FreshQueryTests {
         }
     }
 
+    @Test func `a daemon that suppresses its first two multicast answers is found`() async throws {
+        try await withBothBackends { hosts, asker in
+            let service = asker.seen.values.first { $0.memberTag == "m3" }
+            let name = try #require(service).name
+            asker.discovery.stop()
+            try drop("udp dport != 5353", on: hosts[0])
+            let thread = hosts[0].thread
+            let opened = try thread.run { () -> QuerySocket? in
+                let source = LocalAddress.current(on: ["eth0"]).first { !$0.isIPv6 }
+                return source.flatMap { QuerySocket(from: $0, joinsGroup: true) }
+            }
+            let browser = try #require(opened)
+            // A query that lists the service as a known answer (RFC 6762, section 7.1).
+            let length = UInt8(name.utf8.count)
+            var query = DNSMessage.query
+            query[7] = 1
+            query += [0xc0, 12, 0, 12, 0, 1, 0, 0, 0x11, 0x94, 0, length + 3, length]
+            query += Array(name.utf8)
+            query += [0xc0, 12]
+            browser.send(query)
+            async let answered = thread.run { FreshQuery.responders(among: ["m3"], on: ["eth0"]) }
+            try await steadily("the browser repeats its query", for: .milliseconds(400)) {
+                browser.send(query)
+                return true
+            }
+            let found = try await answered
+            #expect(found == ["m3"])
+        }
+    }
+
     @Test func `each of many daemons on one machine is found`() async throws {
         try await withBothBackends { hosts, asker in
             let tags = (1...8).map { "0123456789abcde\($0)" }

@@ -11,13 +11,17 @@ public enum FreshQuery {
     /// Returns the `memberTags` whose services answer. Blocks for `DiscoveryLimits.queryTime`, and
     /// works in the network namespace of the calling thread. Anyone on the LAN can forge an answer.
     ///
+    /// If none answers, it queries a third time, which takes `DiscoveryLimits.queryRepeat` longer.
+    /// Avahi can suppress two multicast answers in a row, and the office would then seem empty.
+    ///
     /// - Parameter interfaces: The interfaces to query. Each uses IPv4, or IPv6 if it has no IPv4
     ///   address.
     public static func responders(among memberTags: [String], on interfaces: [String]) -> [String] {
         guard !memberTags.isEmpty else { return [] }
         let wanted = Set(memberTags.map(InstanceNames.prefix(memberTag:)))
         var answered: Set<String> = []
-        ask(on: interfaces) { datagram, _ in
+        let isUnanswered = { answered.isEmpty }
+        ask(on: interfaces, againIf: isUnanswered) { datagram, _ in
             let instances = DNSMessage.instances(in: datagram.message)
             answered.formUnion(
                 instances.map(InstanceNames.prefix(ofInstance:)).filter(wanted.contains))
@@ -26,10 +30,10 @@ public enum FreshQuery {
     }
 
     /// Returns the daemons of all newsrooms that answer, including those on this machine. It blocks
-    /// like ``responders(among:on:)``.
+    /// for `DiscoveryLimits.queryTime`.
     public static func sightings(on interfaces: [String]) -> Set<QueryAnswer> {
         var answers: Set<QueryAnswer> = []
-        ask(on: interfaces) { datagram, socket in
+        ask(on: interfaces, againIf: nil) { datagram, socket in
             let response = DNSMessage.response(datagram.message)
             // A reflector repeats the answers of another network under its own address.
             let addresses = response.addresses.filter { $0.count == datagram.address.count }
@@ -45,7 +49,8 @@ public enum FreshQuery {
     }
 
     private static func ask(
-        on interfaces: [String], _ received: (QuerySocket.Datagram, QuerySocket) -> Void
+        on interfaces: [String], againIf isUnanswered: (() -> Bool)?,
+        _ received: (QuerySocket.Datagram, QuerySocket) -> Void
     ) {
         let sources = interfaces.compactMap { name in
             LocalAddress.current(on: [name]).min { $0.bytes.count < $1.bytes.count }
@@ -57,6 +62,12 @@ public enum FreshQuery {
         for (senders, time) in [(all, DiscoveryLimits.queryRepeat), (ordinary, rest)] {
             for socket in senders { socket.send(DNSMessage.query) }
             receive(on: all, until: .now + time, received)
+        }
+        if isUnanswered?() == true {
+            let pause = DiscoveryLimits.queryRepeat - rest
+            receive(on: all, until: .now + pause, received)
+            for socket in ordinary { socket.send(DNSMessage.query) }
+            receive(on: all, until: .now + rest, received)
         }
         // A busy machine may not have read the answers that came in time.
         for socket in all {

@@ -57,7 +57,8 @@ import Testing
 
 /// Real responders on a LAN of namespaces.
 @Suite(
-    .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
+    .serialized, .timed, .needsNetworkNamespaces,
+    .enabled(if: LAN.obstacle == nil, "needs avahi-daemon, avahi-utils and dbus"),
     .timeLimit(.minutes(3)))
 struct FreshQueryTests {
     private func responders(_ host: LANHost, among tags: [String] = ["m2", "m3", "m"]) throws
@@ -115,11 +116,44 @@ struct FreshQueryTests {
         }
     }
 
+    @Test func `a daemon that suppresses its first two multicast answers is found`() async throws {
+        try await withBothBackends { hosts, asker in
+            let service = asker.seen.values.first { $0.memberTag == "m3" }
+            let name = try #require(service).name
+            asker.discovery.stop()
+            try drop("udp dport != 5353", on: hosts[0])
+            let thread = hosts[0].thread
+            let opened = try thread.run { () -> QuerySocket? in
+                let source = LocalAddress.current(on: ["eth0"]).first { !$0.isIPv6 }
+                return source.flatMap { QuerySocket(from: $0, joinsGroup: true) }
+            }
+            let browser = try #require(opened)
+            // A query that lists the service as a known answer (RFC 6762, section 7.1).
+            let length = UInt8(name.utf8.count)
+            var query = DNSMessage.query
+            query[7] = 1
+            query += [0xc0, 12, 0, 12, 0, 1, 0, 0, 0x11, 0x94, 0, length + 3, length]
+            query += Array(name.utf8)
+            query += [0xc0, 12]
+            browser.send(query)
+            async let answered = thread.run { FreshQuery.responders(among: ["m3"], on: ["eth0"]) }
+            try await steadily("the browser repeats its query", for: .milliseconds(400)) {
+                browser.send(query)
+                return true
+            }
+            let found = try await answered
+            #expect(found == ["m3"])
+        }
+    }
+
     @Test func `each of many daemons on one machine is found`() async throws {
         try await withBothBackends { hosts, asker in
             let tags = (1...8).map { "0123456789abcde\($0)" }
             for tag in tags { _ = try hosts[2].node(.avahi, member: tag) }
             try await asker.awaitServices("all") { $0.count == tags.count + 2 }
+            // Avahi's unicast answer holds only four services, and the browser's queries could
+            // suppress the multicast answer.
+            asker.discovery.stop()
             #expect(try responders(hosts[0], among: tags) == tags)
         }
     }

@@ -7,7 +7,7 @@ import Testing
 @testable import Folders
 
 @Suite struct RootProbeTests {
-    @Test func `each reading waits for its own answer`() async throws {
+    @Test func `each probe of a network folder returns its current name`() async throws {
         let scratch = try Scratch()
         let probe = RootProbe(root: scratch.root, isOnNetwork: true)
         for name in ["Articles", "Photos"] {
@@ -31,6 +31,8 @@ import Testing
             #expect(outage?.isHung == true)
         }
         server.signal()
-        try await eventually("it is back") { try await probe.read().get().name == "Articles" }
+        try await eventually("it is back", within: .generous) {
+            try await probe.read().get().name == "Articles"
+        }
     }
 }

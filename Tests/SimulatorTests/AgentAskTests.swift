@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -26,7 +27,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `a person's ask is granted after the yield deadline`(policy: LockPolicy) {
+    func `a person's ask for an agent's article is granted after the yield deadline`(
+        policy: LockPolicy
+    ) {
         let cluster = heldByAgent(policy)
         cluster[2].ask(for: article, in: cluster[2].openAgent(2))
         cluster.run(.seconds(1))
@@ -48,7 +51,7 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `an agent's ask has the ordinary time to answer`(policy: LockPolicy) {
+    func `an agent that another agent asks has the ordinary time to answer`(policy: LockPolicy) {
         let cluster = heldByAgent(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(2))
         cluster.run(.seconds(20))
@@ -63,7 +66,7 @@ import Testing
         #expect(cluster[0].holds(article) && cluster[0].state.locking.allOpenAsks.count == 1)
     }
 
-    @Test(arguments: policies, [false, true])
+    @Test(.slow, arguments: policies, [false, true])
     func `an idle person keeps her lock when an agent asks`(policy: LockPolicy, isExclusive: Bool) {
         let cluster = heldByIdlePerson(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(isExclusive: isExclusive))
@@ -77,8 +80,10 @@ import Testing
         #expect(cluster[1].holds(article) && cluster[1].lock(article)?.claim.agent == nil)
     }
 
-    @Test(arguments: policies, [false, true])
-    func `an agent cannot ask from its editor's place`(policy: LockPolicy, isExclusive: Bool) {
+    @Test(.slow, arguments: policies, [false, true])
+    func `an agent cannot ask for an article that its editor is waiting for`(
+        policy: LockPolicy, isExclusive: Bool
+    ) {
         let cluster = heldByIdlePerson(policy)
         cluster[1].wait(for: article)
         let agent = cluster[1].openAgent(isExclusive: isExclusive)

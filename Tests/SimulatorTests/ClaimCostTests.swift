@@ -1,4 +1,5 @@
 import Newsroom
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -6,8 +7,8 @@ import Testing
 /// The cost of a claim, in counts that do not depend on the machine, to catch regressions.
 @Suite struct ClaimCostTests {
     /// Only three of the thousand members run. Each does the same work, and the test stays short.
-    @Test(arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
-    func aClaimCostsEachOtherMemberTwoVerificationsHoweverManyThereAre(
+    @Test(.slow, arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
+    func `a claim costs each colleague two verifications in a newsroom of any size`(
         members: Int, running: Int
     ) throws {
         let cost = try ScaleRun(nodes: members, running: running).measureClaim()
@@ -22,7 +23,9 @@ import Testing
 
     /// With so few members, each has a link to the claimant. With more, some acks are relayed.
     @Test(arguments: [3, 8])
-    func underQuorumLinksCarryOnlyTheAcks(members: Int) throws {
+    func `under quorum, a claim sends at most one frame per colleague over links`(members: Int)
+        throws
+    {
         let cost = try ScaleRun(nodes: members, policy: .quorum).measureClaim()
         #expect(cost.signatures == members + 1, "the claim, the others' acks, the certified claim")
         #expect(cost.verifications == 2 + members / 2 + 1, "\(cost)")

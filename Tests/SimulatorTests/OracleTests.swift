@@ -1,4 +1,5 @@
 import Replication
+import TestSupport
 import Testing
 
 @testable import Newsroom
@@ -40,8 +41,10 @@ import Testing
         article = try ArticleID("a")
     }
 
-    @Test(arguments: [LockPolicy.advisory, .quorum])
-    func itAgreesWithTheRuleOnEverySetOfUpToThreeClaims(policy: LockPolicy) {
+    @Test(.slow, arguments: [LockPolicy.advisory, .quorum])
+    func `the policy and the oracle pick the same winner among up to three claims`(
+        policy: LockPolicy
+    ) {
         let cases = members.map { [nil] + claims(of: $0, under: policy) }
         let oracle = Oracle(policy: policy, members: members)
         var sets = 0

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -102,8 +103,10 @@ private struct RandomRemovals {
 }
 
 @Suite struct RandomRemovalTests {
-    @Test(arguments: Seeds.of(1...12))
-    func whoeverIsLeftAgreesOnRosterLocksAndKey(seed: UInt64) throws {
+    @Test(.slow, arguments: Seeds.of(1...12))
+    func `after random removals, the remaining members agree on roster, locks and key`(seed: UInt64)
+        throws
+    {
         var run = try RandomRemovals(seed: seed)
         let faults = run.play()
         #expect(faults.isEmpty, "seed \(seed): \(run.script.joined(separator: "; "))")

@@ -1,5 +1,6 @@
 import Foundation
 import Newsroom
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -11,9 +12,9 @@ import Testing
     private static let names =
         ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? []).sorted()
 
-    @Test func `there are scripts`() { #expect(!Self.names.isEmpty) }
+    @Test func `the folder of regression scripts is not empty`() { #expect(!Self.names.isEmpty) }
 
-    @Test(arguments: names)
+    @Test(.slow, arguments: names)
     func `a script passes, and still reaches its fault`(name: String) throws {
         let text = try String(contentsOf: Self.directory.appending(path: name), encoding: .utf8)
         let scripts = try Self.variants(of: Script(text))

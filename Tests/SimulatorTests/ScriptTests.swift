@@ -1,11 +1,12 @@
 import Newsroom
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 @Suite struct ScriptTests {
-    @Test(arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
-    func `a seed's script survives as text, and gives the same steps again`(
+    @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
+    func `a seed's script can be printed, parsed and replayed with the same steps`(
         seed: UInt64, policy: LockPolicy
     ) throws {
         var options = Options(seed: seed, policy: policy)
@@ -18,7 +19,8 @@ import Testing
         #expect(again.milliseconds == outcome.milliseconds)
     }
 
-    @Test func `a failing run shrinks to a few steps that fail in the same way`() throws {
+    @Test(.slow)
+    func `a failing run shrinks to a few steps that fail in the same way`() throws {
         let bug = PlantedBug.noticeNotSent
         let seed = try #require(PlantedSearch.find(bug, seeds: 1...20)).seed
         var options = Options(seed: seed, faults: bug.faults)
@@ -43,7 +45,7 @@ import Testing
         #expect(error?.description.contains(cause) == true)
     }
 
-    @Test func `steps that cannot happen do nothing`() throws {
+    @Test func `a script with impossible steps runs without a violation`() throws {
         let text = """
             0 options
             0 found members=2

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -31,8 +32,8 @@ import Testing
         .seconds(60), .seconds(3_600), .days(1), .days(6), .days(8), .days(30),
     ]
 
-    @Test(arguments: spans)
-    func itKeepsWhatStillDecidesAndDropsWhatIsBeyondTheHorizon(span: Span) {
+    @Test(.slow, arguments: spans)
+    func `a sleeping laptop keeps an uncontested lock for up to a week`(span: Span) {
         closeTheLid(for: span) { cluster.partition([0, 1], [2]) }
         let isKept = span < NewsroomLimits.horizon
         #expect(cluster[2].lock(article)?.condition == (isKept ? .unverified : nil))
@@ -42,8 +43,8 @@ import Testing
         #expect(cluster[2].losses.map(\.reason) == (isKept ? [] : [.expired]))
     }
 
-    @Test(arguments: spans)
-    func itIsToldOnceOfWhatItLostAndToWhom(span: Span) {
+    @Test(.slow, arguments: spans)
+    func `a laptop that lost its lock while asleep gets one notice with the reason`(span: Span) {
         closeTheLid(for: span) { cluster[0].claim(article) }
         cluster.settle()
         let isKept = span < NewsroomLimits.horizon
@@ -54,8 +55,8 @@ import Testing
         #expect(cluster[2].lock(article)?.claim.member == cluster[0].member)
     }
 
-    @Test(arguments: spans)
-    func aMachineThatWasOffFindsTheSameAsOneThatSlept(span: Span) {
+    @Test(.slow, arguments: spans)
+    func `a machine that lost its lock while it was off gets one notice`(span: Span) {
         cluster.crash(2)
         cluster.run(.seconds(25))
         cluster[0].claim(article)
@@ -68,7 +69,7 @@ import Testing
         #expect(cluster[2].losses.first?.article == article)
     }
 
-    @Test func aNoticeThatNobodySawOutlivesRestartsAndOneThatWasSeenDoesNot() throws {
+    @Test func `a notice survives restarts until it is marked as seen`() throws {
         cluster.leaveNoticesUnseen()
         closeTheLid(for: .days(8))
         let lost = try #require(cluster[2].losses.first)

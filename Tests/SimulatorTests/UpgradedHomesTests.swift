@@ -37,8 +37,10 @@ import Wire
         return (simulation, boots)
     }
 
-    @Test(arguments: ["advisory", "quorum", "eventful"], orders)
-    func theyMeetKeepTheirTokensAndCanClaim(archive: String, order: [Int]) throws {
+    @Test(.slow, arguments: ["advisory", "quorum", "eventful"], orders)
+    func `upgraded homes connect in any order, keep their tokens and can claim`(
+        archive: String, order: [Int]
+    ) throws {
         let (simulation, boots) = try machines(archive)
         let hosts = order.map { simulation.hosts[$0] }
         let fresh = try ArticleID("fresh")

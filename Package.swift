@@ -136,7 +136,8 @@ let daemon: [Target] = [
         on: nio + subprocess + [
             "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "Hooks", "LocalAPI",
             "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
-            "Seats", "StandardStreams", "Storage", "Transport", "Wire", argumentParser, logging,
+            "Seats", "StandardStreams", "Storage", "Transport", "TypedNames", "Wire",
+            argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
         ]),
 ]
@@ -144,11 +145,13 @@ let daemon: [Target] = [
 let clients: [Target] = [
     module(
         "Client/BylineClient", on: nio + ["PrivateFiles", http], exclude: ["BylineClient.docc"]),
+    module("Client/TypedNames", on: ["BylineClient", "Vocabulary"]),
     program(
         "Client/byline",
         on: [
-            "Agents", "BylineClient", "CStartup", "Comparison", "DocumentIO", "Documents",
-            "Folders", "JSONRPC", "LanguageServer", "QRCodes", "StandardStreams", "Vocabulary",
+            "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
+            "Folders", "JSONRPC", "LanguageServer", "QRCodes", "StandardStreams", "TypedNames",
+            "Vocabulary",
             argumentParser, signals,
         ]),
     module(
@@ -166,7 +169,7 @@ let editing: [Target] = [
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC"]),
     module("Editing/Agents", on: documentShell + ["JSONRPC"]),
-    module("Editing/Comparison", plugins: ["EmbedFiles"]),
+    module("Editing/EditorActions", on: documentShell + subprocess + ["Folders"]),
 ]
 
 let simulation: [Target] = [
@@ -204,9 +207,9 @@ let testTargets: [Target] = [
         path: "Tests/TestSupport", swiftSettings: strict),
     tests("ReduxTests", on: ["Redux"]),
     tests("VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
-    tests("ReplicationTests", on: ["Newsroom", "Replication"]),
-    tests("NewsroomTests", on: ["Newsroom", "Redux", "Replication", "Wire"]),
-    tests("WireTests", on: ["Newsroom", "Replication", "Wire", crypto]),
+    tests("ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
+    tests("NewsroomTests", on: ["Newsroom", "Redux", "Replication", "TestSupport", "Wire"]),
+    tests("WireTests", on: ["Newsroom", "Replication", "TestSupport", "Wire", crypto]),
     tests("DiscoveryTests", on: ["Discovery", "TestSupport", logging]),
     tests(
         "TransportTests",
@@ -223,8 +226,13 @@ let testTargets: [Target] = [
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
     tests(
         "FoldersTests",
-        on: ["Agents", "BylineClient", "DocumentIO", "Documents", "Folders", "TestSupport"]),
-    tests("LanguageServerTests", on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom"]),
+        on: [
+            "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
+            "TestSupport",
+        ]),
+    tests(
+        "LanguageServerTests",
+        on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom", "TestSupport"]),
     tests("LogindTests", on: ["Logind", "TestSupport", logging]),
     tests("DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "Transport"]),
     tests(
@@ -237,12 +245,8 @@ let testTargets: [Target] = [
         "ReleaseTests",
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
     tests("TidyTests"),
-]
-
-/// The lab and the simulations, which take hours in a debug build. `scripts/test` asks for them.
-let slowTests: [Target] = [
     tests(
-        "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents"],
+        "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],
         exclude: ["file-events.txt"]),
     tests(
         "SimulatorTests",
@@ -250,9 +254,13 @@ let slowTests: [Target] = [
             "Newsroom", "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
             "simulate",
         ], exclude: ["Regressions"]),
+]
+
+/// The lab takes hours in a debug build. `scripts/test` asks for it.
+let slowTests: [Target] = [
     tests(
         "LabTests", on: ["TestSupport"],
-        exclude: ["cms", "editors", "firefox.py", "integrations", "node", "redux", "rogue"]),
+        exclude: ["cms", "editors", "firefox.py", "integrations", "node", "redux", "rogue"])
 ]
 let wantsSlowTests = Context.environment["BYLINE_SLOW_TESTS"] != nil
 

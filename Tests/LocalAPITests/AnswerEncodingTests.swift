@@ -35,6 +35,7 @@ import Testing
             ($0.sessions, $0.hosts, $0.undoUntil) = (["j"], ["k"], noon)
             ($0.line, $0.presence, $0.locks, $0.actions) = ([], [], [], [])
             ($0.saves, $0.conflict, $0.editorText) = ([], true, "Text.")
+            ($0.ifUnanswered, $0.changes, $0.savedBy, $0.takenBack) = (.kept, .saved, $0.by, true)
             $0.action = EmittedAction("a/b", emission, saying: Data("{}".utf8))
             $0.daemon = DaemonSummary(
                 name: "l", policy: "m", cutOff: false, version: "n", instance: "o", warnings: [])

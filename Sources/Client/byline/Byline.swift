@@ -92,6 +92,8 @@ struct Byline: AsyncParsableCommand {
             }
         } catch let failure as Failure {
             end(failure)
+        } catch let problem as Problem {
+            end(Failure(problem))
         } catch let obstacle as Obstacle {
             end(Failure(.usage, obstacle.description))
         } catch {

@@ -34,15 +34,6 @@ enum CommandLimits {
     static let daemonStart = Duration.seconds(15)
     /// How long to wait for another process's daemon after this one's has ended.
     static let rivalStart = Duration.seconds(2)
-    /// The documents of one folder that the board's search covers, and the time to list them.
-    static let listedDocuments = 50_000
-    static let documentListing = Duration.seconds(10)
-    /// The places that are searched for a folder, the time for each, and the results offered.
-    static let searchedPlaces = 12
-    static let folderSearch = Duration.seconds(1)
-    static let suggestedFolders = 5
-    /// How long to wait for xdg-open to fail before assuming that it succeeded.
-    static let opener = Duration.seconds(3)
     /// How long a lock may take to move after a yield starts: the yield's deadline plus a margin.
     static let handover = Duration.seconds(7)
 }

@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import DocumentIO
+internal import EditorActions
 
 /// The output of `byline` without a command: setup instructions, or who is here, the editor's
 /// locks, and pending requests and notices.

@@ -6,12 +6,10 @@ public struct NotificationButton: Hashable, Sendable {
     public enum Action: Hashable, Sendable {
         /// Sends a request about the article's lock.
         case request(LockRequest.Verb, LockRequest)
-        /// Runs `byline compare`.
+        /// Opens both texts in LibreOffice.
         case compare
-        /// Shows what a merge would change.
+        /// Opens the board at the merged text.
         case merge
-        /// Merges a text of the conflict into the file, if that still has this revision.
-        case accept(text: String, revision: String)
         /// Ends a text of the article's conflict.
         case resolve(text: String)
     }
@@ -32,14 +30,6 @@ public struct NotificationButton: Hashable, Sendable {
     /// The button that shows a possible merge.
     public static func merging(_ article: String) -> Self {
         Self(key: "merge", label: "Merge", article: article, action: .merge)
-    }
-
-    /// The button that accepts a merge.
-    public static func accepting(_ text: String, into revision: String, of article: String) -> Self
-    {
-        Self(
-            key: "accept", label: "Use this text", article: article,
-            action: .accept(text: text, revision: revision))
     }
 
     /// The button that ends a text of a conflict.

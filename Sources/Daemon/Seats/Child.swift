@@ -47,11 +47,10 @@ package enum Child {
         let result = try await Subprocess.run(
             configuration(arguments), input: .string(input + "\n"),
             output: .bytes(limit: SeatLimits.messageBytes),
-            error: .bytes(limit: SeatLimits.messageBytes))
+            error: .discarded)
         guard result.terminationStatus.isSuccess else {
-            let lines = String(decoding: result.standardError, as: UTF8.self).split(separator: "\n")
-            throw APIError(
-                .failed, String(lines.last?.trimmingPrefix("byline: ") ?? "it has failed"))
+            throw (try? APICoding.decode(APIError.self, from: Data(result.standardOutput)))
+                ?? APIError(.failed, "the seat's program ended unexpectedly; try again")
         }
         return try APICoding.decode(Answer.self, from: Data(result.standardOutput))
     }

@@ -115,7 +115,7 @@ struct Daemon {
         // its goodbye, and last discovery, which may block on avahi-daemon.
         let refresher = Refresher(newsroom: newsroom)
         let buttons = notifier.map {
-            ButtonService(notifier: $0, home: location, newsroom: newsroom)
+            ButtonService(notifier: $0, home: location)
         }
         let exporter = metrics.map { MetricsService(server: $0, newsroom: newsroom) }
         try await run(

@@ -2,10 +2,18 @@ internal import Glibc
 
 /// Why something cannot be done with a folder or file.
 public struct FolderError: Error, Hashable, CustomStringConvertible {
-    /// The thing, the cause and the next step, without capital and period.
-    public let description: String
+    /// The thing, the cause and any next step that needs no command.
+    package let cause: String
+    /// The next step at a terminal.
+    package private(set) var command: String?
 
-    package init(_ description: String) { self.description = description }
+    /// The whole message, without capital and period.
+    public var description: String { cause + (command.map { "; " + $0 } ?? "") }
+
+    package init(_ cause: String, command: String? = nil) {
+        self.cause = cause
+        self.command = command
+    }
 
     /// A system call's failure, such as "cannot read /a: Permission denied; check its permissions".
     package init(cannot action: String) {
@@ -18,6 +26,6 @@ public struct FolderError: Error, Hashable, CustomStringConvertible {
             case ENOENT, ENOTDIR: "check the path"
             default: "check the disk or the share"
             }
-        description = "cannot \(action): \(String(cString: strerror(code))); \(remedy)"
+        cause = "cannot \(action): \(String(cString: strerror(code))); \(remedy)"
     }
 }

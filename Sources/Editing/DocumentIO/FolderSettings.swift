@@ -62,7 +62,8 @@ public struct FolderSettings: Codable, Hashable, Sendable {
             settings.folders.allSatisfy({ $0.path.hasPrefix("/") })
         else {
             throw FolderError(
-                "\(path) is damaged; delete it, and add your folders again with `byline folder add`"
+                "\(path) is damaged",
+                command: "delete it, and add your folders again with `byline folder add`"
             )
         }
         return settings
@@ -91,8 +92,8 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         let others = folders.filter { $0.path != root }
         guard others.count < FolderLimits.folders else {
             throw FolderError(
-                "this machine has \(others.count) folders, which is the limit; remove one with "
-                    + "`byline folder remove`")
+                "this machine has \(others.count) folders, which is the limit",
+                command: "remove one with `byline folder remove`")
         }
         guard let twin = others.first(where: { $0.folder?.name == name }) else {
             return

@@ -7,9 +7,15 @@ public struct APIError: StatusReply, Error {
 
     /// The name of the invalid request field, if the error concerns one.
     public let field: String?
+    /// For an action on a file: a more specific code, such as `noConflict`. Nil before 0.11.0.
+    public var cause: String?
+    /// The article or the path that ``cause`` is about.
+    public var subject: String?
+    /// The message for an editor, as whole sentences without a command; nil if ``message`` serves.
+    public var editorText: String?
 
     private enum CodingKeys: String, CodingKey {
-        case error, status, detail, message, field
+        case error, status, detail, message, field, cause, subject, editorText
     }
 
     /// A machine-readable error code.
@@ -28,6 +34,9 @@ public struct APIError: StatusReply, Error {
         error = try container.decode(Code.self, forKey: .error)
         message = try container.decode(String.self, forKey: .detail)
         field = try container.decodeIfPresent(String.self, forKey: .field)
+        cause = try container.decodeIfPresent(String.self, forKey: .cause)
+        subject = try container.decodeIfPresent(String.self, forKey: .subject)
+        editorText = try container.decodeIfPresent(String.self, forKey: .editorText)
     }
 
     /// Encodes the error with its HTTP status. The message appears in both `detail` and `message`.
@@ -38,6 +47,9 @@ public struct APIError: StatusReply, Error {
         try container.encode(message, forKey: .detail)
         try container.encode(message, forKey: .message)
         try container.encodeIfPresent(field, forKey: .field)
+        try container.encodeIfPresent(cause, forKey: .cause)
+        try container.encodeIfPresent(subject, forKey: .subject)
+        try container.encodeIfPresent(editorText, forKey: .editorText)
     }
 
     /// The HTTP status that corresponds to the error code.

@@ -10,6 +10,8 @@ public struct DaemonWarning: Codable, Hashable, Sendable {
     public var hosts: [String]?
     /// For `cutOff` and `unknownNetwork`: the cause alone, for people.
     public var cause: String?
+    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    public var editorText: String?
 
     /// Creates a warning.
     public init(_ code: WarningCode, _ text: String, member: String? = nil) {

@@ -31,6 +31,8 @@ package struct DoctorReport: Codable, Equatable, Sendable {
         package let commands: [String]
         /// The share of multicast that is lost, for the code `multicast-lost`.
         package var lossPercent: Int?
+        /// What the finding means for an editor, without a command.
+        package var editorText: String?
 
         package init(
             code: String, severity: Level, machines: [String], cause: String, fix: String,

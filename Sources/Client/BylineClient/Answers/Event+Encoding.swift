@@ -46,6 +46,10 @@ extension Event {
         try write(conflict, .conflict)
         try write(textTime, .textTime)
         try write(editorText, .editorText)
+        try write(ifUnanswered, .ifUnanswered)
+        try write(changes, .changes)
+        try write(savedBy, .savedBy)
+        try write(takenBack, .takenBack)
     }
 
     /// The keys that released versions wrote even without a value. Scripts index them directly.

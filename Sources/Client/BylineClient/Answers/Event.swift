@@ -23,7 +23,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var to: Holder?
     /// The members who are now waiting for the article, in order.
     public var line: [Waiter]?
-    /// Why an article was lost.
+    /// Why an article was lost. For `given`, it is `unanswered` if the holder did not answer.
     public var reason: LossReason?
     /// The reason given for a take-over or a removal, or why a lock is unverified.
     public var why: String?
@@ -79,6 +79,14 @@ public struct Event: Codable, Hashable, Sendable {
     /// For a personal event: whole sentences for an editor, which name no command and a machine
     /// only if its editor has two. Nil before 0.10.0.
     public var editorText: String?
+    /// For `asked`: what happens if the holder does not answer. Nil before 0.11.0.
+    public var ifUnanswered: AskOutlook?
+    /// For `lost`: the state of this editor's text at that time, if a program had reported it.
+    public var changes: ChangeState?
+    /// For `lost`: the colleague who has saved the article since.
+    public var savedBy: Holder?
+    /// For `lost`: true if its previous holder has taken the article back.
+    public var takenBack: Bool?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"
@@ -86,6 +94,7 @@ public struct Event: Codable, Hashable, Sendable {
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,
             presence
         case locks, daemon, action, actions, gap, undoUntil, saves, conflict, textTime, editorText
+        case ifUnanswered, changes, savedBy, takenBack
     }
 
     /// Creates an event. Its text may quote other members, so control characters are replaced.

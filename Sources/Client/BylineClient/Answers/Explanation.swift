@@ -56,6 +56,8 @@ public struct Explanation: Codable, Hashable, Sendable {
     public let maySave: Bool
     /// Where a sentence names a time of day; nil before 0.9.0.
     public var textTime: TextTime?
+    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    public var editorText: String?
 
     /// Creates an explanation.
     public init(

@@ -47,26 +47,30 @@ public struct HandoverReport: Codable, Hashable, Sendable {
     /// The holder's note.
     public let note: String?
     /// The report as a sentence, without initial capital or final period.
-    public let text: String
+    public private(set) var text = ""
 
     /// Creates a report; `changes` is nil if they are unknown.
     public init(from: Holder, changes: ChangeStatus?, note: String?) {
         self.from = from
         (state, since, revision) = (changes?.state ?? .unknown, changes?.since, changes?.revision)
         self.note = note
+        text = Wording.terminal.join(clauses(.terminal)).withoutControls
+    }
+
+    package func clauses(_ wording: Wording) -> [String?] {
+        let who = wording.name(from)
         let result =
             switch state {
             case .saved:
-                "\(from) saved it"
+                "\(who) saved it"
                     + (revision.map { $0.isFileRevision ? "" : " as revision \($0)" } ?? "")
-            case .unchanged: "\(from) had nothing to save"
+            case .unchanged: "\(who) had nothing to save"
             case .unsaved: "unsaved changes by \(from.editor) remain on \(from.device)"
             case .possiblyUnsaved: "unsaved changes by \(from.editor) may remain on \(from.device)"
-            default: "it is unknown whether \(from) had unsaved changes"
+            default: "it is unknown whether \(who) had unsaved changes"
             }
-        let quoted = note.map { "\(from) left a note: \"\($0)\"" }
-        let parts = [quoted, quoted != nil && state == .unknown ? nil : result]
-        text = parts.compactMap(\.self).joined(separator: "; ").withoutControls
+        let quoted = note.map { "\(who) left a note: \"\($0)\"" }
+        return [quoted, quoted != nil && state == .unknown ? nil : result]
     }
 }
 

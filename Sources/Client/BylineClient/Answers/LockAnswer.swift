@@ -113,6 +113,10 @@ public struct LockAnswer: StatusReply {
     public var article: String?
     /// Where the text names a time of day; nil before 0.9.0.
     public var textTime: TextTime?
+    /// For `asked`: what happens if the holder does not answer. Nil before 0.11.0.
+    public var ifUnanswered: AskOutlook?
+    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    public var editorText: String?
 
     /// Creates a response. Its texts may quote other members, so control characters are replaced.
     public init(
@@ -138,7 +142,7 @@ public struct LockAnswer: StatusReply {
 
     private enum EncodingKeys: String, CodingKey {
         case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
-        case article, textTime
+        case article, textTime, ifUnanswered, editorText
     }
 
     /// Encodes the response, including ``message``, with `null` for a missing lock.
@@ -157,5 +161,7 @@ public struct LockAnswer: StatusReply {
         try container.encodeIfPresent(seconds, forKey: .seconds)
         try container.encodeIfPresent(more, forKey: .more)
         try container.encodeIfPresent(article, forKey: .article)
+        try container.encodeIfPresent(ifUnanswered, forKey: .ifUnanswered)
+        try container.encodeIfPresent(editorText, forKey: .editorText)
     }
 }

@@ -135,6 +135,8 @@ public struct FileAlert: Codable, Hashable, Sendable {
     public let session: String?
     /// Whether the notification offers to compare two texts.
     public var conflict: Bool?
+    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    public var editorText: String?
 
     /// Creates an alert.
     public init(_ event: EventName, article: String, text: String, session: String? = nil) {

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
+internal import TypedNames
 
 /// The options of `byline daemon install`.
 struct AlwaysOnOptions: ParsableArguments {
@@ -43,7 +44,7 @@ struct AlwaysOnOptions: ParsableArguments {
     var joinArguments: [String] {
         get throws(Obstacle) {
             let host = ProcessInfo.processInfo.hostName.prefix { $0 != "." }
-            let name = try NameOptions.checked(name ?? String(host), "the member's name")
+            let name = try TypedName.checked(name ?? String(host), "the member's name")
             return ["--agent", "--name=\(name)", "--timeout=\(timeout ?? .joining)"]
                 + peer.map { "--peer=\($0)" } + interface.map { "--interface=\($0)" }
         }

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import EditorActions
 internal import Glibc
 
 /// The system user that runs the always-on member, and owns its home.

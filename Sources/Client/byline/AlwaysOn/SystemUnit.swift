@@ -1,3 +1,4 @@
+internal import EditorActions
 internal import Glibc
 
 /// The systemd system unit that runs the always-on member.

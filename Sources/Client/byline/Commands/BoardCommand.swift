@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import EditorActions
 
 struct BoardCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

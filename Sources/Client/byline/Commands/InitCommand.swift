@@ -1,5 +1,6 @@
 public import ArgumentParser
 internal import BylineClient
+internal import TypedNames
 public import Vocabulary
 
 struct InitCommand: AsyncParsableCommand {
@@ -41,7 +42,7 @@ struct InitCommand: AsyncParsableCommand {
         let membership: Membership = try await DaemonProgram.ask([
             "init", "--home=\(daemon.home.location().state)", "--name=\(names.editor)",
             "--device=\(names.device)", "--policy=\(policy.rawValue)", "--",
-            "\(NameOptions.checked(newsroom, "the newsroom's name"))",
+            "\(TypedName.checked(newsroom, "the newsroom's name"))",
         ])
         try membership.printSummary(
             "Created the newsroom \(membership.name), policy \(policy.rawValue).",

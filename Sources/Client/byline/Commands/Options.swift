@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
+internal import TypedNames
 internal import Vocabulary
 
 /// The `--desk` option, which limits a list to one desk.

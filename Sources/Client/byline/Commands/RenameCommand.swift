@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import TypedNames
 internal import Vocabulary
 
 struct RenameCommand: AsyncParsableCommand {
@@ -29,8 +30,8 @@ struct RenameCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let editor = try name.map { try NameOptions.checked($0, "the editor's name").description }
-        let device = try device.map { try NameOptions.checked($0, "the device's name").description }
+        let editor = try name.map { try TypedName.checked($0, "the editor's name").description }
+        let device = try device.map { try TypedName.checked($0, "the device's name").description }
         try await daemon.change(.rename, nil) {
             $0.editor = editor
             $0.device = device

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import DocumentIO
-internal import Documents
+internal import EditorActions
 internal import FoundationEssentials
 
 struct CompareCommand: AsyncParsableCommand {
@@ -18,7 +18,7 @@ struct CompareCommand: AsyncParsableCommand {
               byline compare budget.odt 1a2b3c4d
             """)
 
-    @OptionGroup var texts: TextPair
+    @OptionGroup var texts: TextArguments
     @OptionGroup var home: HomeOption
 
     /// The program behind the window starts this command again, to hold and replace the article.
@@ -26,57 +26,44 @@ struct CompareCommand: AsyncParsableCommand {
     var resolver = false
 
     func run() async throws {
-        let location = try home.location()
-        let found = try await texts.sides(in: location)
-        var options = ["--article", found.article ?? found.file.label]
-        if let (dispute, rival) = found.conflict {
-            if resolver { return try await resolve(rival, of: dispute, in: location) }
-            let command =
-                [Files.target(of: "/proc/self/exe") ?? "byline", "compare", "--resolver"]
-                + (location.named == nil ? [] : ["--home", location.state])
-                + ["--", dispute.article, rival.key]
-            options += ["--resolver", try Output.compact(command)]
-            options += dispute.position(of: rival).map { ["--position", $0] } ?? []
-        }
-        guard !resolver else { throw Failure(.other, "the conflict has just ended") }
-        throw ExitCode(
-            try await PythonRun().run("office_compare", options, [found.file, found.other]))
+        if resolver { return try await serveWindow() }
+        try Output.write(await texts.pair(in: home.location()).compare())
+    }
+
+    private struct Line: Codable {
+        var mayUse: Bool?
+        var reason, use, used, refused: String?
+
+        func send() throws { _ = try Output.writeStreamLine(Output.compact(self)) }
     }
 
     /// Answers the window in lines of JSON, until it closes or its text is used.
-    private func resolve(_ rival: ConflictText, of dispute: Dispute, in location: HomeLocation)
-        async throws
-    {
-        struct Line: Codable {
-            var mayUse: Bool?
-            var reason, use, used, refused: String?
-        }
-        func say(_ line: Line) throws { _ = try Output.writeStreamLine(Output.compact(line)) }
-        func cause(_ error: any Error) -> String { (error as? Failure)?.message ?? "\(error)" }
+    private func serveWindow() async throws {
         do {
-            _ = try await home.ask { client in
-                try await SessionKeeper(client: client).run { session, _, _ in
-                    let edit = try await ConflictEdit(
-                        dispute, rival: rival, in: session, home: location, client: client)
-                    await edit.report(.possiblyUnsaved)
-                    try say(Line(mayUse: true))
-                    while let text = await Prompt.line(),
-                        let path = try APICoding.decode(Line.self, from: Data(text.utf8)).use
-                    {
-                        do {
-                            try say(Line(used: try await edit.accept(path).asSentence))
-                            break
-                        } catch {
-                            await edit.report(.possiblyUnsaved)
-                            try say(Line(refused: cause(error).withoutControls.asSentence))
-                        }
-                    }
-                    await edit.report(.unchanged)
-                    return 0
-                }
+            let conflict = try await LocalConflict.required(texts.file.file, in: home.location())
+            try await home.ask { _ in
+                try await ConflictEdit.holding(conflict, rival: conflict.rival(texts.other), answer)
             }
         } catch {
-            try say(Line(mayUse: false, reason: "you can only look: \(cause(error))"))
+            try Line(mayUse: false, reason: "You can only look. " + Problem(error).editorText)
+                .send()
         }
+    }
+
+    private func answer(for edit: ConflictEdit) async throws {
+        await edit.report(.possiblyUnsaved)
+        try Line(mayUse: true).send()
+        while let line = await Prompt.line(),
+            let path = try APICoding.decode(Line.self, from: Data(line.utf8)).use
+        {
+            do {
+                try Line(used: await edit.accept(Files.read(path, limit: .max)).asSentence).send()
+                break
+            } catch {
+                await edit.report(.possiblyUnsaved)
+                try Line(refused: Problem(error).editorText).send()
+            }
+        }
+        await edit.report(.unchanged)
     }
 }

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import DocumentIO
 internal import Documents
+internal import EditorActions
 
 struct ConflictsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -37,22 +37,41 @@ struct ConflictsCommand: AsyncParsableCommand {
         let home = try daemon.home.location()
         var outcome: String?
         if let resolved {
-            let dispute = try await Dispute.required(resolved, in: home)
-            let text = try dispute.rival(rival.text)
+            let conflict = try await LocalConflict.required(resolved, in: home)
+            let text = try conflict.rival(rival.text)
             outcome =
-                try await dispute.resolve(text).map {
+                try await conflict.discard(text).map {
                     "\(text.label(now: .now)) is resolved, but \($0)"
-                } ?? "the conflict of \(dispute.article) is resolved"
+                } ?? "the conflict of \(conflict.article) is resolved"
         }
-        let disputes = try await Dispute.all(in: home)
-        if daemon.json { return try Output.json(disputes.map(ConflictListing.init)) }
+        let conflicts = try await LocalConflict.all(in: home)
+        if daemon.json { return try Output.json(conflicts.map(ConflictListing.init)) }
         if let outcome { return try Output.lines([outcome.asSentence]) }
-        guard !disputes.isEmpty else {
+        guard !conflicts.isEmpty else {
             return try Output.lines(["This machine knows of no conflict."])
         }
         try Output.lines(
-            disputes.flatMap(ConflictListing.lines)
+            conflicts.flatMap(Self.lines)
                 + ["To resolve a text: `byline merge FILE` or `byline compare FILE`."])
+    }
+
+    private static func lines(of conflict: LocalConflict) -> [String] {
+        let rivals = conflict.view.rivals.map { text in
+            let position = conflict.view.position(of: text).map { "\($0), " } ?? ""
+            return "  \(position)\(text.label(now: .now)): \(place(of: text, in: conflict))"
+        }
+        return
+            ([conflict.article, "  \(conflict.view.current.label(now: .now)): in the file"]
+            + rivals).map(\.withoutControls)
+    }
+
+    private static func place(of text: ConflictText, in conflict: LocalConflict) -> String {
+        switch conflict.place(of: text) {
+        case .file: "in the file"
+        case .conflictFile: "in \(text.file ?? "")"
+        case .version: "kept as version \(text.revision ?? "")"
+        case .colleague: text.isOwn ? "not kept on this machine" : "only on a colleague's machine"
+        }
     }
 }
 

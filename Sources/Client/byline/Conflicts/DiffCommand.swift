@@ -1,4 +1,6 @@
 internal import ArgumentParser
+internal import DocumentIO
+internal import EditorActions
 
 struct DiffCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,12 +16,13 @@ struct DiffCommand: AsyncParsableCommand {
               byline diff budget.odt draft.docx
             """)
 
-    @OptionGroup var texts: TextPair
+    @OptionGroup var texts: TextArguments
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let sides = try await texts.sides(in: daemon.home.location())
-        let options = daemon.json ? ["--json"] : Terminal.hasColours ? ["--color"] : []
-        throw ExitCode(try await PythonRun().run("word_diff", options, [sides.other, sides.file]))
+        let pair = try await texts.pair(in: daemon.home.location())
+        if daemon.json { return try Output.json(await pair.differences()) }
+        _ = try Output.writeStreamLine(
+            await pair.markedDifferences(hasColours: Terminal.hasColours).trimmed)
     }
 }

@@ -1,3 +1,6 @@
+internal import BylineClient
+internal import DocumentIO
+
 /// The exit statuses of `byline`.
 enum ExitStatus: Int32 {
     case other = 1
@@ -22,5 +25,39 @@ struct Failure: Error {
     init(_ status: ExitStatus, _ message: String?) {
         self.status = status
         self.message = message
+    }
+}
+
+extension Failure {
+    init(_ problem: Problem) {
+        let status: ExitStatus =
+            switch problem.code {
+            case .notHeld: .notHeld
+            case .pending: .pending
+            default: APIError(problem).error == .badRequest ? .usage : .other
+            }
+        self.init(status, problem.description)
+    }
+}
+
+extension Problem {
+    /// Converts any error of a command, for a page or a window.
+    init(_ error: any Error) {
+        let notRunning = "Byline is not running. Choose Byline in the application menu."
+        switch error {
+        case let problem as Problem: self = problem
+        case let obstacle as Obstacle: self.init(.invalid, detail: obstacle.description)
+        case let error as FolderError:
+            self.init(.failed, detail: error.description, forEditor: error.cause.asSentence)
+        case let error as ClientError:
+            self.init(
+                .failed, detail: error.description,
+                forEditor: error.isDaemonUnavailable ? notRunning : nil)
+        case let failure as Failure:
+            self.init(
+                .failed, detail: failure.message ?? "",
+                forEditor: failure.status == .noDaemon ? notRunning : nil)
+        default: self.init(.failed, detail: "\(error)")
+        }
     }
 }

@@ -9,10 +9,14 @@ extension HomeLocation {
         return try? await DaemonProgram.ask(["standing", "--home=" + state])
     }
 
-    /// Stops the daemon, moves its key and its newsroom aside, and returns where they are.
-    func setAside() async throws -> String {
+    func stopDaemon() async {
         if hasUnit { _ = await UserUnit.control("stop") }
         if let pid = try? await DaemonClient(socketPath: socket).status().pid { kill(pid, SIGTERM) }
+    }
+
+    /// Stops the daemon, moves its key and its newsroom aside, and returns where they are.
+    func setAside() async throws -> String {
+        await stopDaemon()
         return try await DaemonProgram.ask(["set-aside", "--home=" + state])
     }
 }

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import EditorActions
 internal import Glibc
 
 /// Runs the command of `byline edit --on-yield` when the lock is about to move.

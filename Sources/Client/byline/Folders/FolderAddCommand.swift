@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import DocumentIO
+internal import EditorActions
 internal import Folders
 
 struct FolderAddCommand: AsyncParsableCommand {
@@ -89,60 +90,20 @@ struct FolderAddCommand: AsyncParsableCommand {
     func run() async throws {
         let location = try home.location()
         guard location.hasNewsroom else { throw Failure(.noDaemon, location.noNewsroomMessage) }
-        var settings = try FolderSettings.load(from: location)
-        let candidate = try FolderCandidate(directory)
-        var entry = try entry(for: candidate, replacing: settings.entry(of: candidate.root))
-        let colleagues = (try? await home.ask { try await $0.presence() }) ?? []
-        let naming = FolderNaming(candidate: candidate, members: colleagues, settings: settings)
-        // A folder that has lost its .byline gets its old name back.
-        let name = try naming.choose(given: name ?? (candidate.existing == nil ? entry.name : nil))
-        try settings.checkRoom(for: candidate.root, named: name)
-        var lines: [String] = []
-        if candidate.existing == nil {
-            _ = try Folder.create(at: candidate.root, name: name)
-            lines.append("Wrote \(candidate.root)/\(Folder.nameFile).")
+        let request = FolderRequest(
+            path: directory, name: name, mode: mode.map { FolderMode(rawValue: $0.rawValue) },
+            writesIgnores: writeIgnores)
+        let members = (try? await home.ask { try await $0.presence() }) ?? []
+        let folders = WatchedFolders(
+            in: location, dialogue: Dialogue(ask: Prompt.ask) { try Output.lines($0) })
+        let added = try folders.add(request, among: members) { entry, versions in
+            entry.markersExcluded = markersExcluded ?? entry.markersExcluded
+            entry.poll = poll ?? entry.poll
+            entry.quietSeconds = quietTime?.seconds ?? entry.quietSeconds
+            versions = limits(from: versions)
         }
-        entry.name = name
-        lines += try SyncSetup(candidate: candidate, writesIgnores: writeIgnores).run(for: &entry)
-        settings.set(entry)
-        settings.versions = limits(from: settings.versions)
-        try settings.save(in: location)
-        lines.append("Added \(candidate.root) as the folder \(name), a \(entry.mode.rawValue).")
-        try Output.lines(lines + [await startWatcher(at: location)])
-        for warning in [
-            naming.nameWarning(about: name), modeWarning(about: entry.mode, of: candidate),
-        ] {
-            if let warning { Output.error("byline: warning: \(warning)") }
-        }
-    }
-
-    private func entry(
-        for candidate: FolderCandidate, replacing old: FolderSettings.Entry?
-    ) throws -> FolderSettings.Entry {
-        let mode =
-            try mode.map { FolderMode(rawValue: $0.rawValue) } ?? old?.mode ?? candidate
-            .recognizedMode ?? askForMode()
-        var entry = old ?? FolderSettings.Entry(path: candidate.root, mode: mode)
-        entry.mode = mode
-        entry.markersExcluded = markersExcluded ?? entry.markersExcluded
-        entry.poll = poll ?? entry.poll
-        entry.quietSeconds = quietTime?.seconds ?? entry.quietSeconds
-        return entry
-    }
-
-    private func askForMode() throws(Failure) -> FolderMode {
-        let choice =
-            "all editors open the same files (share), or does each machine have its own, synced "
-            + "by a tool or git (copy)"
-        guard let answer = Prompt.ask("Do \(choice)? [share/copy]")?.lowercased() else {
-            throw Failure(.usage, "do \(choice)? Specify --share or --copy")
-        }
-        guard
-            let mode = Mode.allCases.first(where: {
-                !answer.isEmpty && $0.rawValue.hasPrefix(answer)
-            })
-        else { throw Failure(.usage, "nothing was added; answer share or copy") }
-        return FolderMode(rawValue: mode.rawValue)
+        try Output.lines(added.steps + [await startWatcher(at: location)])
+        for warning in added.warnings { Output.error("byline: warning: \(warning)") }
     }
 
     private func limits(from old: VersionStore.Limits?) -> VersionStore.Limits? {
@@ -152,17 +113,6 @@ struct FolderAddCommand: AsyncParsableCommand {
         limits.totalMiB = keepMib.map(Int.init) ?? limits.totalMiB
         limits.fileMiB = keepFileMib.map(Int.init) ?? limits.fileMiB
         return limits
-    }
-
-    private func modeWarning(about mode: FolderMode, of candidate: FolderCandidate) -> String? {
-        let tool = SyncTool.carrying(candidate.root).first { $0.kind != .git }
-        if mode == .share, let tool {
-            return "\(tool.kind.rawValue) syncs this directory; if every machine has its own "
-                + "files, add it again with --copy"
-        }
-        guard mode == .copy, tool == nil, candidate.isOnNetwork else { return nil }
-        return "this directory is on a network file system; if colleagues open the same files, add "
-            + "it again with --share"
     }
 
     /// Starts the watcher through systemd if possible, and returns a status message for the editor.

@@ -1,7 +1,5 @@
 internal import ArgumentParser
-internal import BylineClient
-internal import DocumentIO
-internal import Folders
+internal import EditorActions
 
 struct FolderRemoveCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -21,18 +19,7 @@ struct FolderRemoveCommand: ParsableCommand {
     @OptionGroup var home: HomeOption
 
     func run() throws {
-        let location = try home.location()
-        var settings = try FolderSettings.load(from: location)
-        guard let entry = settings.entry(of: directory) else {
-            throw Failure(
-                .other, "\(directory) is not one of your folders; `byline folder list` shows them")
-        }
-        // A running watcher removes the markers itself.
-        if !WatcherLock.isTaken(home: location) {
-            try FolderWatcher(home: location) { _ in }.cleanUp(entry.path)
-        }
-        settings.remove(entry)
-        try settings.save(in: location)
-        try Output.lines(["\(entry.path) is no longer watched."])
+        let path = try WatchedFolders(in: home.location()).remove(directory)
+        try Output.lines(["\(path) is no longer watched."])
     }
 }

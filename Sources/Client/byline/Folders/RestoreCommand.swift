@@ -1,7 +1,5 @@
 internal import ArgumentParser
-internal import BylineClient
-internal import DocumentIO
-internal import FoundationEssentials
+internal import EditorActions
 
 struct RestoreCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -24,29 +22,8 @@ struct RestoreCommand: ParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() throws {
-        let location = try daemon.home.location()
-        let (article, folder, given) = try file.resolved(in: location)
-        let store = VersionStore(in: location.state)
-        let found = try store.versions(of: article).version(version, of: article)
-        let document = folder?.isAvailable == true ? given ?? folder?.path(ofArticle: article) : nil
-        let home = ProcessInfo.processInfo.environment["HOME"] ?? location.state
-        let name = (given ?? article).split(separator: "/").last ?? ""
-        let path = try store.restore(found, beside: document ?? "\(home)/\(name)")
-        if daemon.json { return try Output.json(["path": path, "revision": found.revision]) }
-        try Output.lines(["Wrote version \(found.revision) to \(path)"])
-    }
-}
-
-extension [VersionStore.Version] {
-    /// The version whose id begins with `prefix`.
-    func version(_ prefix: String, of article: String) throws -> Element {
-        let matches = filter { !prefix.isEmpty && $0.revision.hasPrefix(prefix.lowercased()) }
-        guard let found = matches.last, Set(matches.map(\.revision)).count == 1 else {
-            let cause = matches.isEmpty ? "no version" : "more than one version"
-            throw Failure(
-                .other,
-                "\(cause) of \(article) begins with \"\(prefix)\"; `byline versions` lists them")
-        }
-        return found
+        let copy = try KeptVersions(of: file.file, in: daemon.home.location()).restore(version)
+        if daemon.json { return try Output.json(copy) }
+        try Output.lines(["Wrote version \(copy.revision) to \(copy.path)"])
     }
 }

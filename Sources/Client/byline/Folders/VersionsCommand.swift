@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BylineClient
 internal import DocumentIO
 internal import Documents
+internal import EditorActions
 
 struct VersionsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -22,12 +23,11 @@ struct VersionsCommand: ParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() throws {
-        let location = try daemon.home.location()
-        let article = try file.resolved(in: location).article
-        let versions = VersionStore(in: location.state).versions(of: article)
+        let kept = try KeptVersions(of: file.file, in: daemon.home.location())
+        let versions = kept.all
         if daemon.json { return try Output.json(versions) }
         guard !versions.isEmpty else {
-            return try Output.lines(["This machine has kept no version of \(article)."])
+            return try Output.lines(["This machine has kept no version of \(kept.article)."])
         }
         let now = Clock.now()
         try Output.table(
@@ -35,9 +35,16 @@ struct VersionsCommand: ParsableCommand {
             versions.map {
                 [
                     Cell($0.revision, .strong), Cell(Clock.since($0.at, now: now)),
-                    Cell("\($0.bytes)"), Cell(Self.explain($0.reason)),
+                    Cell("\($0.bytes)"), Cell(Self.explain($0)),
                 ]
             })
+    }
+
+    private static func explain(_ version: VersionStore.Version) -> String {
+        guard let author = version.author else { return explain(version.reason) }
+        if version.merged == true { return "\(author) merged two texts into it" }
+        return (author == ConflictText.you ? "your text" : "the text of \(author)")
+            + " in a conflict"
     }
 
     private static func explain(_ reason: VersionReason) -> String {
@@ -55,28 +62,4 @@ struct VersionsCommand: ParsableCommand {
 struct FileArgument: ParsableArguments {
     @Argument(help: "The file's path, or its article's id.", completion: .file())
     var file: String
-
-    /// Returns the article's id, its folder, and its path if that was given. The file may have been
-    /// deleted, and its server may be away.
-    func resolved(in home: HomeLocation) throws -> (article: String, folder: Folder?, path: String?)
-    {
-        let id = try? ArticleName.normalized(file)
-        let isKept = id.map { !VersionStore(in: home.state).versions(of: $0).isEmpty } ?? false
-        if !isKept, let found = try FolderFile.named(file, in: home) {
-            return (found.article, found.folder, found.path)
-        }
-        let folder = try FolderSettings.load(from: home).folders.lazy.compactMap(\.folder)
-            .first { file.hasPrefix($0.name + "/") }
-        if let id, folder != nil || isKept {
-            return (id, folder, nil)
-        }
-        // A deleted file whose name has no extension.
-        guard let found = try FolderFile.named("./" + file, in: home), !file.hasPrefix("/") else {
-            throw Failure(
-                .other,
-                "\(file) is not in a folder, so no versions of it are kept; `byline folder list` "
-                    + "shows your folders")
-        }
-        return (found.article, found.folder, found.path)
-    }
 }

@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import DocumentIO
+internal import EditorActions
 internal import FoundationEssentials
 
 /// Starts Byline's programs for an editor who has no terminal.
@@ -32,7 +33,7 @@ struct Startup {
             // systemd refuses to start a unit that has failed repeatedly.
             if home.hasUnit { _ = await UserUnit.control("reset-failed") }
             guard await DaemonProgram.start(at: home) else {
-                throw Failure(.noDaemon, "Byline could not start")
+                throw Problem(.failed, detail: "Byline could not start")
             }
         }
         await startWatcher()
@@ -43,7 +44,9 @@ struct Startup {
     func setup() async throws -> BoardLink {
         try Files.makeDirectory(home.state)
         guard await DaemonProgram.launch(["setup"] + options, serving: home.setupSocket) else {
-            throw Failure(.other, "the set-up page cannot be served; run `byline doctor`")
+            throw Problem(
+                .failed, detail: "the set-up page cannot be served; run `byline doctor`",
+                forEditor: "The set-up page cannot be opened.")
         }
         return try await DaemonClient(socketPath: home.setupSocket).boardLink()
     }

@@ -102,14 +102,6 @@ final class ChildProcess: Sendable {
         }
     }
 
-    /// Waits for the child's exit code. Returns nil if the task is cancelled; the child keeps
-    /// running.
-    func waitForExit() async -> Int32? {
-        let (ends, end) = AsyncStream<Int32>.makeStream()
-        DispatchQueue.global().async { end.yield(self.reap()) }
-        return await ends.first { _ in true }
-    }
-
     private func reap() -> Int32 {
         var info = siginfo_t()
         // Wait without reaping, then reap under the lock, so that no signal is sent to a reused

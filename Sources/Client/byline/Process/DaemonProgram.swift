@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
 

@@ -59,9 +59,11 @@ extension Diagnosis {
             !folderWarnings.contains(warning.text) && !Self.symptoms.contains(warning.code)
                 && !Self.covered[warning.code, default: []].contains { findings.has($0) }
         }.map {
-            Finding(
+            var finding = Finding(
                 .daemonWarning, Self.harmless.contains($0.code) ? .note : .problem, quoting: $0.text
             )
+            finding.editorText = $0.editorText ?? finding.editorText
+            return finding
         }
     }
 

@@ -44,6 +44,7 @@ extension Finding {
         self.init(
             code: code.rawValue, severity: severity, machines: machines, cause: cause, fix: fix,
             commands: commands)
+        editorText = code.editorText(about: machines.listed) ?? cause
     }
 
     /// Whether it concerns only multicast or mDNS, which links can replace.

@@ -45,6 +45,8 @@ extension LocalNewsroom {
         guard let text = try text("text", alert.text, NewsroomAPILimits.fileAlertBytes) else {
             throw .badRequest("the alert has no text; add one", field: "text")
         }
+        let editorText = try self.text(
+            "editorText", alert.editorText, NewsroomAPILimits.fileAlertBytes)
         let (article, session) = (try id(alert.article), try sessionID(alert.session))
         return await node.read { state in
             let views = Views(state: state)
@@ -52,7 +54,7 @@ extension LocalNewsroom {
                 $0.lock = views.lock(of: article)
                 ($0.session, $0.conflict) = (session?.description, alert.conflict)
                 $0.at = views.timestamp(state.now.wall)
-                $0.editorText = views.editorText($0.text, about: $0.article)
+                $0.editorText = editorText?.description.withoutControls ?? $0.text.asSentence
             }
             folders.add(event)
             hub.publish(event)

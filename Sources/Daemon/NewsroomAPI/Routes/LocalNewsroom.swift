@@ -127,7 +127,7 @@ public struct LocalNewsroom: Sendable {
             pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.node.port),
             board: board.status, warnings: summary.warnings,
             counters: await counters(state))
-        status.warningDetails = warnings
+        status.warningDetails = warnings.map(Views(state: state).withEditorText)
         status.peerVersions = views.peerVersions
         status.connectivity = views.connectivity
         status.cutOffReason = state.peers.connectivity.cutOffReason.map { .init($0) }
@@ -158,13 +158,8 @@ public struct LocalNewsroom: Sendable {
             warnings: warnings.map(\.text))
         summary.connectivity = Views(state: state).connectivity
         summary.foldersVersion = folders.version(in: state)
-        summary.warningDetails = warnings
+        summary.warningDetails = warnings.map(Views(state: state).withEditorText)
         return summary
-    }
-
-    /// Returns a message about an article in the words of ``BylineClient/Event/editorText``.
-    public func editorText(_ text: String, about article: String) async -> String {
-        await node.read { Views(state: $0).editorText(text, about: article) }
     }
 
     var journal: Journal? { try? history.get() }

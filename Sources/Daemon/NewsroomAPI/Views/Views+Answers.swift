@@ -10,6 +10,14 @@ extension Views {
         to command: Command, _ reply: Reply, having revision: Text? = nil
     ) throws(APIError) -> LockAnswer {
         let article = command.requirements.article.map { "\($0)" } ?? "the article"
+        var answer = try basicAnswer(to: command, about: article, reply, having: revision)
+        answer.editorText = wording(about: article).text(of: answer)
+        return answer
+    }
+
+    private func basicAnswer(
+        to command: Command, about article: String, _ reply: Reply, having revision: Text?
+    ) throws(APIError) -> LockAnswer {
         switch reply {
         case .held(let claim): return held(claim, having: revision)
         case .pending(let claim): return pending(claim, having: revision)
@@ -184,23 +192,17 @@ extension Views {
         let (article, lock) = (claim.article, lock(claim))
         let ask = state.locking.waitQueue.waits[article]?.wish.ask
         let seconds = ask.map { Int($0.within.milliseconds / 1_000) }
-        let time = seconds.map(Self.length(seconds:)) ?? "some time"
-        let isByAgent =
-            state.locking.waitQueue.waits[article].map { state.locking.isAgentRequest($0.wish) }
-            == true
-        let outlook =
-            isByAgent && !state.locking.isAgentClaim(claim)
-            ? "a person keeps the lock unless they give it to the agent"
-            : claim.isUnsaved
-                ? "they may have unsaved changes, so without an answer they keep the lock until "
-                    + "those are saved"
-                : "if they don't and have been idle for two minutes, the lock passes to you"
-        return LockAnswer(
+        let time = seconds.map(Wording.length(seconds:)) ?? "some time"
+        let outlook = state.locking.waitQueue.waits[article].map { self.outlook(for: $0.wish) }
+        var answer = LockAnswer(
             .asked,
-            "you asked \(lock.holder) for \(article); they have \(time) to answer; \(outlook)",
+            "you asked \(lock.holder) for \(article); they have \(time) to answer; "
+                + Wording.terminal.outlook(forAsker: outlook),
             lock: lock, place: state.locking.place(of: state.member, for: article),
             question: ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
             seconds: seconds)
+        answer.ifUnanswered = outlook
+        return answer
     }
 
     // MARK: Refusals

@@ -187,38 +187,51 @@ extension Views {
 
     private func gift(_ claim: Claim, by giver: MemberID?) -> Event {
         let contenders = state.locking.lockTable.contests[claim.article]?.contenders
+        let isUnanswered = giver.flatMap { contenders?[$0] }?.claim.loss?.reason == .unanswered
         let text = giver.map {
-            contenders?[$0]?.claim.loss?.reason == .unanswered
+            isUnanswered
                 ? "\(holder($0)) did not answer, so \(claim.article) is yours"
                 : "\(holder($0)) handed \(claim.article) over to you"
         }
         let turn = "you waited for \(claim.article), and it is your turn"
         return event(.given, (text ?? turn) + handoverRemark(claim), of: claim) {
             $0.by = giver.map { holder($0) }
+            $0.reason = isUnanswered ? .unanswered : nil
         }
     }
 
     // MARK: Asks
+
+    /// What happens if nobody answers an ask. The asker and the holder are both told this.
+    func outlook(for wish: WaitEntry) -> AskOutlook {
+        guard let claim = state.locking.lock(of: wish.article)?.claim else { return .passesIfIdle }
+        if state.locking.yieldsToPerson(wish) { return .passes }
+        // Only the holder's machine knows for sure. A program that opens a file adds a context.
+        let isByHand =
+            claim.member == state.member
+            ? state.locking.isFileClaimedByHand(claim, askedBy: wish.member)
+            : claim.context == nil
+                && state.locking.isFile(claim.article, watchedBy: claim.member, wish.member)
+        if !state.locking.isAgentClaim(claim), isByHand || state.locking.isAgentRequest(wish) {
+            return .kept
+        }
+        return claim.isUnsaved ? .keptWhileUnsaved : .passesIfIdle
+    }
 
     private func question(_ wish: WaitEntry) -> Event {
         let asker = holder(wish.member, agent: wish.agent?.description)
         let isYielded = state.locking.yieldsToPerson(wish)
         let time = isYielded ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: wish)
         let seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
-        let within = seconds.map { " within \(Self.length(seconds: $0))" } ?? ""
+        let within = seconds.map { " within \(Wording.length(seconds: $0))" } ?? ""
         let request = "for \(wish.article)\(quoted(wish.ask?.message))"
-        let isFromPerson =
-            state.locking.lock(of: wish.article).map { !state.locking.isAgentClaim($0.claim) }
-            ?? true
-        let isByHand = state.locking.lock(of: wish.article).map {
-            state.locking.isFileClaimedByHand($0.claim, askedBy: wish.member)
-        }
+        let outlook = outlook(for: wish)
         let text =
             if isYielded {
                 "\(asker) asks your agent \(request); the lock passes to them\(within)"
-            } else if state.locking.isAgentRequest(wish) && isFromPerson || isByHand == true {
+            } else if outlook == .kept {
                 "\(asker) asks you \(request); you keep it unless you give it"
-            } else if state.locking.lock(of: wish.article)?.claim.isUnsaved == true {
+            } else if outlook == .keptWhileUnsaved {
                 "\(asker) asks you \(request); you keep it while you may have unsaved changes, "
                     + "so give it or close the document when you have finished"
             } else {
@@ -227,6 +240,7 @@ extension Views {
             }
         return Event(.asked, text, of: "\(wish.article)") {
             $0.by = asker
+            $0.ifUnanswered = outlook
             $0.message = wish.ask?.message?.description
             $0.seconds = seconds
             $0.lock = lock(of: wish.article)
@@ -253,7 +267,7 @@ extension Views {
             (word, text) = (.busy, "\(holder) is working on \(article) and is keeping it\(said)")
         case .later(let span):
             let count = Int(span.milliseconds / 1_000)
-            let time = Self.length(seconds: count)
+            let time = Wording.length(seconds: count)
             seconds = count
             let line =
                 state.locking.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"
@@ -284,8 +298,10 @@ extension Views {
         let own = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return Event(.lost, words.text + aftermath(of: notice), of: "\(notice.article)") {
             $0.textTime = words.time
-            $0.editorText = takeover(notice, by: who, at: since, ending: own)
-            if own?.id == notice.claim {
+            $0.takenBack = winner?.takesBack == true ? true : nil
+            if let own, own.id == notice.claim {
+                $0.changes = own.changes.map { .init($0.state) }
+                $0.savedBy = laterSave(than: own)?.by
                 $0.undoUntil = state.locking.undoDeadline(of: notice.article).map(timestamp)
             }
             $0.lock = lock(of: notice.article)
@@ -303,23 +319,10 @@ extension Views {
 
     /// Returns a loss message, such as "you lost budget-2025: Grace on host-2 took it over".
     private func text(of notice: Notice, to holder: Holder?) -> String {
-        let (article, who) = (notice.article, holder?.description ?? "someone")
-        let lost = "you lost \(article): "
-        switch notice.reason {
-        case .tie: return lost + "\(who) had claimed it first"
-        case .takenOver: return lost + "\(who) took it \(direction(of: notice.winner))"
-        case .away: return lost + "\(who) claimed it while you were away"
-        case .outvoted: return "your claim of \(article) lost to a claim by \(who)"
-        case .unanswered: return lost + "\(who) asked for it, and you did not answer"
-        case .continued:
-            return "\(article) has moved to \(holder?.device ?? "another of your devices")"
-        case .expired: return lost + "this machine was away for more than seven days"
-        case .unwritten:
-            return lost + "your claim is missing from this machine's database, after a crash or "
-                + "because the database was replaced; claim it again"
-        case .removed: return lost + "this machine is no longer a member of the newsroom"
-        case .undone: return "\(article) is released, as you requested before the daemon stopped"
-        }
+        let wording = Wording(terminalAbout: "\(notice.article)", now: timestamp(state.now.wall))
+        return wording.loss(.init(notice.reason), to: holder)
+            ?? "you lost \(notice.article): \(wording.name(holder)) took it "
+            + "\(direction(of: notice.winner))"
     }
 
     /// Returns the member to whom this daemon handed the article after an unanswered ask.
@@ -355,13 +358,4 @@ extension Views {
     func saying(_ reason: Text?) -> String { reason.map { ", saying \"\($0)\"" } ?? "" }
 
     private func quoted(_ message: Text?) -> String { message.map { ", \"\($0)\"" } ?? "" }
-
-    /// Formats a duration, such as "30 s", "20 min" or "2 h".
-    static func length(seconds count: Int) -> String {
-        switch count {
-        case ..<120: "\(count) s"
-        case ..<7_200: "\(count / 60) min"
-        default: "\(count / 3_600) h"
-        }
-    }
 }

@@ -32,6 +32,7 @@ extension Views {
             explanation.textTime = unsaved.time
             explanation.textTime?.sentence = index
         }
+        explanation.editorText = wording(about: "\(article)").text(of: explanation)
         return explanation
     }
 

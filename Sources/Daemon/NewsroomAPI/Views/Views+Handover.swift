@@ -63,22 +63,26 @@ extension Views {
         let contenders = state.locking.lockTable.contests[notice.article]?.contenders
         guard let mine = contenders?[state.member]?.claim, mine.id == notice.claim, !mine.isHeld
         else { return "" }
-        var saved: String?
-        if let last = state.locking.lastRevision(of: mine.article), last.member != state.member,
-            last != mine.revision
-        {
-            let what = "\(last.name)".isFileRevision ? "it" : "revision \(last.name)"
-            saved = "\(holder(last.member)) has saved \(what) since"
-        } else {
-            // order-free: a maximum
-            let last = contenders?.values.map(\.claim)
-                .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
-            saved = last.map { "\(holder($0.member)) has saved it since" }
-        }
+        let saved = laterSave(than: mine).map { "\($0.by) has saved \($0.what) since" }
         guard mine.isUnsaved else { return saved.map { "; " + $0 } ?? "" }
         let which = mine.changes?.state == .unsaved ? "your" : "any"
         return "; \(which) unsaved changes are only on this machine, and "
             + (saved ?? "no newer revision is recorded")
+    }
+
+    /// Returns the last save by a colleague since this member's claim ended.
+    func laterSave(than mine: Claim) -> (by: Holder, what: String)? {
+        if let last = state.locking.lastRevision(of: mine.article), last.member != state.member,
+            last != mine.revision
+        {
+            return (
+                holder(last.member), "\(last.name)".isFileRevision ? "it" : "revision \(last.name)"
+            )
+        }
+        // order-free: a maximum
+        let last = state.locking.lockTable.contests[mine.article]?.contenders.values.map(\.claim)
+            .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
+        return last.map { (holder($0.member), "it") }
     }
 
     // MARK: Events

@@ -4,7 +4,7 @@ internal import Foundation
 internal import StandardStreams
 
 /// Runs `make` on behalf of `byline`, which reads the result as JSON from a pipe. Errors are
-/// printed with the prefix `byline:`.
+/// printed for a person on standard error, and as an `APIError` in place of the result.
 func answer<Answer: Encodable>(_ make: () async throws -> Answer) async throws {
     do {
         try StandardStream.output.write(json: await make())
@@ -12,6 +12,7 @@ func answer<Answer: Encodable>(_ make: () async throws -> Answer) async throws {
         throw failure
     } catch {
         try StandardStream.error.write("byline: \(error)\n")
+        try StandardStream.output.write(json: APIError(.failed, "\(error)"))
         throw ExitCode.failure
     }
 }

@@ -1,8 +1,6 @@
 public import ArgumentParser
 internal import BylineClient
 public import Newsroom
-internal import Storage
-internal import Wire
 
 /// `bylined init`: the part of `byline init` that creates the home.
 struct InitCommand: AsyncParsableCommand {
@@ -18,18 +16,12 @@ struct InitCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await answer {
-            let home = try HomeLocation(home: daemon.home).state
-            let identity = try Home.prepareIdentity(at: home)
-            let founded = Founding.found(
-                name: try Text(newsroom, limit: VocabularyLimits.nameBytes), policy: policy,
-                names: Names(
-                    editor: try Text(name, limit: VocabularyLimits.nameBytes),
-                    device: try Text(device, limit: VocabularyLimits.nameBytes), isAgent: false),
-                identity: identity)
-            try Home.create(
-                at: home, identity: identity, newsroom: founded.newsroom,
-                records: [.fact(founded.genesis), .newsroomKey(founded.newsroomKey)])
-            return try Membership(of: home, recovery: founded.recovery)
+            try Membership.found(
+                Text(newsroom, limit: VocabularyLimits.nameBytes), policy: policy,
+                by: Names(
+                    editor: Text(name, limit: VocabularyLimits.nameBytes),
+                    device: Text(device, limit: VocabularyLimits.nameBytes), isAgent: false),
+                at: HomeLocation(home: daemon.home).state)
         }
     }
 }

@@ -4,6 +4,18 @@ internal import Storage
 internal import Wire
 
 extension Membership {
+    /// Creates a newsroom, and a home for its first member.
+    static func found(_ name: Text, policy: LockPolicy, by names: Names, at home: String) throws
+        -> Membership
+    {
+        let identity = try Home.prepareIdentity(at: home)
+        let founded = Founding.found(name: name, policy: policy, names: names, identity: identity)
+        try Home.create(
+            at: home, identity: identity, newsroom: founded.newsroom,
+            records: [.fact(founded.genesis), .newsroomKey(founded.newsroomKey)])
+        return try Membership(of: home, recovery: founded.recovery)
+    }
+
     /// Reads the membership of a home that has just created or joined a newsroom.
     init(of path: String, recovery: String? = nil) throws {
         let home = try Home.open(at: path)

@@ -23,7 +23,7 @@ struct JoinProblem: Encodable {
             case .met(let rejection?): text = Self.text(for: rejection.refusal)
             case .refused(let refusal, _): text = Self.text(for: refusal)
             }
-        case let error as APIError: text = error.message.asSentence
+        case let error as APIError: text = error.editorText ?? error.message.asSentence
         default: text = "\(error)".asSentence
         }
     }

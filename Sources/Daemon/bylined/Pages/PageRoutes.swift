@@ -1,84 +1,94 @@
 internal import BylineClient
-internal import Foundation
 internal import LocalAPI
 
-/// The routes that read files or start programs. `byline page` does their work, and enforces their
+/// The routes that read files or start programs. The helper does their work, and enforces their
 /// limits. No page of another origin reaches them, because of their first path segments.
 struct PageRoutes {
-    private struct Done: Encodable {}
-
     let home: HomeLocation
 
     var all: [Route] {
-        let document = "/v1/documents/{article}/"
-        return [
-            asking(.get, "/v1/documents", .documents), doing(document + "open", .open),
-            asking(.get, document + "versions", .versions), asking(.post, document + "diff", .diff),
-            asking(.post, document + "restore", .restore),
-            asking(.get, document + "merge", .proposal), asking(.post, document + "merge", .merge),
-            doing(document + "compare", .compare), doing(document + "resolve", .resolve), doctor,
-            asking(.get, "/v1/machine/suggestions", .suggestions),
-            asking(.post, "/v1/machine/browse", .browse),
-            doing("/v1/machine/folders/add", .addFolder),
-            doing("/v1/machine/folders/remove", .removeFolder), doing("/v1/machine/start", .start),
-            asking(.post, "/v1/machine/setup", .setup),
+        [
+            route(.get, "/v1/documents") { _ in .documents },
+            document(.post, "open") { _ in .open },
+            document(.get, "versions") { _ in .versions },
+            document(.post, "diff") { try .diff(revision: $0.version()) },
+            document(.post, "restore") { try .restore(revision: $0.version()) },
+            document(.get, "merge") { _ in .proposeMerge },
+            document(.post, "merge") { try .merge(text: $0.rival(), revision: $0.version()) },
+            document(.post, "compare") { _ in .compare },
+            document(.post, "resolve") { try .resolve(text: $0.rival()) },
+            doctor,
+            route(.get, "/v1/machine/suggestions") { _ in .suggestions },
+            route(.post, "/v1/machine/browse") {
+                try .browse(path: $0.path == nil ? nil : $0.directory())
+            },
+            route(.post, "/v1/machine/folders/add") { try .addFolder($0.folder()) },
+            route(.post, "/v1/machine/folders/remove") { try .removeFolder(path: $0.directory()) },
+            Route(.post, "/v1/machine/start") { _ in
+                try await Helper(home: home).ask(.start) as EmptyResult
+            },
+            route(.post, "/v1/machine/setup") { _ in .setup },
         ]
     }
 
-    var doctor: Route { asking(.get, "/v1/machine/doctor", .doctor) }
+    var doctor: Route {
+        Route(.get, "/v1/machine/doctor") { _ in try await Helper(home: home).examine() }
+    }
 
-    /// Returns what an action prints.
-    func answer<Answer: Decodable>(
-        to action: PageRequest.Action, _ request: PageRequest = PageRequest()
-    ) async throws -> Answer {
-        let argument = try Self.argument(request)
-        do {
-            return try await EditorsCommand(home: home).answer("page", action.rawValue, argument)
-        } catch {
-            throw APIError(error)
+    private func route(
+        _ method: Route.Method, _ path: String,
+        _ request: @escaping @Sendable (Body) throws -> HelperRequest
+    ) -> Route {
+        Route(method, path) {
+            try await Helper(home: home).ask(request($0.decode(Body.self))) as JSONValue
         }
     }
 
-    func perform(_ action: PageRequest.Action, _ request: PageRequest = PageRequest()) async throws
-    {
-        let argument = try Self.argument(request)
-        do {
-            try await EditorsCommand(home: home).run("page", action.rawValue, argument)
-        } catch {
-            throw APIError(error)
+    private func document(
+        _ method: Route.Method, _ verb: String,
+        _ action: @escaping @Sendable (Body) throws -> HelperRequest.Action
+    ) -> Route {
+        Route(method, "/v1/documents/{article}/" + verb) { call in
+            let request = HelperRequest.document(
+                article: call.article, try action(call.decode(Body.self)))
+            return try await Helper(home: home).ask(request) as JSONValue
         }
-    }
-
-    private func asking(_ method: Route.Method, _ path: String, _ action: PageRequest.Action)
-        -> Route
-    {
-        Route(method, path) { try await answer(to: action, Self.request(of: $0)) as JSONValue }
-    }
-
-    private func doing(_ path: String, _ action: PageRequest.Action) -> Route {
-        Route(.post, path) { call in
-            try await perform(action, Self.request(of: call))
-            return Done()
-        }
-    }
-
-    private static func request(of call: Call) throws(APIError) -> PageRequest {
-        var request = try call.decode(PageRequest.self)
-        request.article = call.article
-        return request
-    }
-
-    private static func argument(_ request: PageRequest) throws -> String {
-        String(decoding: try APICoding.encode(request), as: UTF8.self)
     }
 }
 
-extension APIError {
-    init(_ failure: EditorsCommand.Failure) {
-        switch failure.status {
-        case PageRequest.forbiddenStatus: self.init(.forbidden, failure.description)
-        case 64: self.init(.badRequest, failure.description)
-        default: self.init(.failed, failure.description)
+/// The fields that these routes accept.
+private struct Body: Decodable {
+    let revision, text, path, name: String?
+    let mode: FolderMode?
+    let writeIgnores: Bool?
+
+    func directory() throws(APIError) -> String {
+        guard let path, path.hasPrefix("/"), !path.contains("\0") else {
+            throw .badRequest(
+                "the request has no absolute path; begin it with a slash", field: "path")
         }
+        return path
+    }
+
+    func version() throws(APIError) -> String {
+        guard let revision, revision.count >= 8, revision.allSatisfy(\.isHexDigit) else {
+            throw .badRequest("the request names no revision; add one", field: "revision")
+        }
+        return revision
+    }
+
+    func rival() throws(APIError) -> String {
+        guard let text, !text.isEmpty else {
+            throw .badRequest("the request names no text of the conflict; add one", field: "text")
+        }
+        return text
+    }
+
+    func folder() throws(APIError) -> FolderRequest {
+        guard [nil, .copy, .share].contains(mode) else {
+            throw .badRequest("a folder's mode is copy or share; choose one", field: "mode")
+        }
+        return FolderRequest(
+            path: try directory(), name: name, mode: mode, writesIgnores: writeIgnores == true)
     }
 }

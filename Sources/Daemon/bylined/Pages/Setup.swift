@@ -7,6 +7,7 @@ internal import Logging
 internal import Newsroom
 internal import ServiceLifecycle
 internal import Synchronization
+internal import TypedNames
 internal import Wire
 
 /// The first run: joins or founds a newsroom, and starts Byline. It keeps the progress, so that a
@@ -41,7 +42,7 @@ final class Setup: Service {
     private let logger: Logger
     private let state = Mutex(State())
 
-    private var pages: PageRoutes { PageRoutes(home: home) }
+    private var helper: Helper { Helper(home: home) }
 
     init(home: HomeLocation, idleTime: Duration, logger: Logger) {
         (self.home, self.idleTime, self.logger) = (home, idleTime, logger)
@@ -50,8 +51,9 @@ final class Setup: Service {
     var routes: [Route] {
         [
             Route(.get, "/v1/setup") { [self] _ in progress() },
-            Route(.get, "/v1/setup/account") { [self] _ in
-                try await pages.answer(to: .names) as Account
+            Route(.get, "/v1/setup/account") { _ in
+                let names = try Self.checked { try TypedName.names(editor: TypedName.account) }
+                return Account(editor: "\(names.editor)", device: "\(names.device)")
             },
             Route(.get, "/v1/setup/neighbours") { [self] _ in
                 await NetworkSettings(of: home).neighbours()
@@ -59,11 +61,11 @@ final class Setup: Service {
             Route(.post, "/v1/setup/join") { [self] in try await join($0.decode(Request.self)) },
             Route(.post, "/v1/setup/found") { [self] in try await found($0.decode(Request.self)) },
             Route(.post, "/v1/setup/finish") { [self] _ in
-                let link: BoardLink = try await pages.answer(to: .start)
+                let link: BoardLink = try await helper.ask(.start)
                 state.withLock { $0.isOver = true }
                 return link
             },
-            pages.doctor,
+            PageRoutes(home: home).doctor,
         ]
     }
 
@@ -97,16 +99,19 @@ final class Setup: Service {
     }
 
     private func found(_ request: Request) async throws -> Progress {
+        let names = try Self.checked { try TypedName.names(editor: request.name) }
+        let name = try Self.checked {
+            try TypedName.checked(request.newsroom ?? "", "the newsroom's name")
+        }
         let founded: Membership
         do {
-            founded = try await EditorsCommand(home: home).answer(
-                "init", "--json", "--name=" + request.name, "--", request.newsroom ?? "")
+            founded = try Membership.found(name, policy: .advisory, by: names, at: home.state)
         } catch {
-            throw APIError(error)
+            throw APIError(.failed, "\(error)")
         }
         state.withLock { $0.progress = Progress(founded: founded) }
         // The last step reports a failure.
-        try? await pages.perform(.install)
+        try? await helper.perform(.install)
         return progress()
     }
 
@@ -130,35 +135,45 @@ final class Setup: Service {
 
     private func prepare(_ request: Request) async throws -> JoinAttempt {
         let secret = try CodeText.find(in: request.invitation ?? "", as: .join)
-        let account: Account = try await pages.answer(to: .names, PageRequest(name: request.name))
-        do {
+        return try Self.checked {
             var options = try Bylined.parse(Settings.effective(at: home, beside: []).arguments)
                 .network
             options.peers += try [request.address].compactMap(\.self)
                 .compactMap { Endpoint(try PeerAddress($0).description) }
             return JoinAttempt(
                 code: try JoinCode(parsing: CodeText.encode(secret, as: .join)),
-                names: Names(
-                    editor: try Text(account.editor, limit: VocabularyLimits.nameBytes),
-                    device: try Text(account.device, limit: VocabularyLimits.nameBytes),
-                    isAgent: false), home: home.state, options: options, logger: logger)
-        } catch {
-            throw APIError(.badRequest, "\(error)")
+                names: try TypedName.names(editor: request.name), home: home.state,
+                options: options, logger: logger)
         }
     }
 
+    /// Reports any error as a fault of the request.
+    private static func checked<Value>(_ make: () throws -> Value) throws(APIError) -> Value {
+        do { return try make() } catch { throw APIError(.badRequest, "\(error)") }
+    }
+
+    /// Joins. If that fails, this machine is in its former newsroom again.
+    ///
     /// - Parameter address: where a colleague's daemon answers; it becomes a setting.
     private func complete(_ attempt: JoinAttempt, keeping address: String?) async {
         var progress = Progress()
+        var former: FormerNewsroom?
+        let isReplacing = StoredMembership(of: home)?.maySetAside == true
         do {
-            if StoredMembership(of: home)?.maySetAside == true {
-                try await pages.perform(.setAside)
+            if isReplacing {
+                try await helper.perform(.stopDaemon)
+                former = try await FormerNewsroom.setAside(from: home)
             }
             try await attempt.join(within: DaemonLimits.setupJoin)
-            try? await pages.perform(.install)
-            if let address { try? await EditorsCommand(home: home).run("peers add", "--", address) }
+            if let address {
+                _ = try? StoredPeers.change(
+                    at: home, adding: [PeerAddress.canonical(address)], removing: [])
+            }
+            try? await helper.perform(.install)
         } catch {
             progress.problem = JoinProblem(error)
+            do { try former?.restore() } catch { progress.problem = JoinProblem(error) }
+            if isReplacing { try? await helper.perform(.start) }
         }
         state.withLock { [progress] in ($0.progress, $0.lastUse) = (progress, .now) }
     }

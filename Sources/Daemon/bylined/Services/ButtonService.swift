@@ -1,5 +1,4 @@
 internal import BylineClient
-internal import NewsroomAPI
 internal import Notifications
 internal import ServiceLifecycle
 
@@ -7,15 +6,14 @@ internal import ServiceLifecycle
 /// results.
 struct ButtonService: Service {
     let notifier: Notifier
-    /// A press becomes an ordinary API request or command for this home.
+    /// A press becomes an ordinary API request, or one to the helper, for this home.
     let home: HomeLocation
-    let newsroom: LocalNewsroom
 
     func run() async throws {
         await withDiscardingTaskGroup { group in
             group.addTask {
                 for await article in notifier.conflicts
-                where (try? await proposal(for: article))?.mergeable == true {
+                where await isMergeable(article) {
                     notifier.offerMerge(of: article)
                 }
             }
@@ -27,71 +25,51 @@ struct ButtonService: Service {
         }
     }
 
-    /// The part of the report of `byline merge` that the buttons need.
-    private struct Proposal: Decodable {
-        let text: String
-        let mergeable: Bool
-        let revision, reason, summary: String?
-    }
+    private var helper: Helper { Helper(home: home) }
 
-    private var command: EditorsCommand { EditorsCommand(home: home) }
+    private func isMergeable(_ article: String) async -> Bool {
+        struct Report: Decodable { let mergeable: Bool }
+        return (try? await helper.ask(.document(article: article, .proposeMerge)) as Report)?
+            .mergeable == true
+    }
 
     private func perform(_ press: NotificationButton) async {
         let article = press.article
-        do throws(EditorsCommand.Failure) {
+        do throws(APIError) {
             switch press.action {
             case .request(let verb, let request):
-                let text = await send(verb, article, request)
-                notifier.show(await newsroom.editorText(text, about: article), about: article)
+                notifier.show(await send(verb, article, request), about: article)
             case .compare:
-                let text = try await proposal(for: article).text
-                try await command.run("compare", "--", article, text)
+                let window: OpenComparison = try await helper.ask(
+                    .conflict(article: article, .compare))
                 notifier.show(
                     "decide each difference in LibreOffice, and then press \"Use this text\" there",
-                    about: article, with: [.resolving(text, of: article)])
-            case .merge: show(try await proposal(for: article), about: article)
-            case .accept(let text, let revision):
-                try await command.run(
-                    "merge", "--yes", "--text=" + text, "--revision=" + revision, "--", article)
-                notifier.show(
-                    "the texts are merged, and Byline has kept both as they were", about: article)
+                    about: article, with: window.text.map { [.resolving($0, of: article)] } ?? [])
+            case .merge: try await helper.perform(.showMerge(article: article))
             case .resolve(let text):
-                try await command.run("conflicts", "--resolved=" + article, "--text=" + text)
+                try await helper.perform(.conflict(article: article, .resolve(text: text)))
             }
+        } catch  where error.cause == Problem.Code.noConflict.rawValue {
+            notifier.show("this conflict has ended", about: article)
         } catch {
-            let isOver = error.description.contains("has no open conflict")
-            let text = isOver ? "this conflict has ended" : error.description
             notifier.show(
-                await newsroom.editorText(text, about: article), about: article,
-                with: isOver ? [] : [press.action == .compare ? press : .merging(article)])
+                error.editorText ?? error.message, about: article, with: [.comparing(article)])
         }
-    }
-
-    private func proposal(for article: String) async throws(EditorsCommand.Failure) -> Proposal {
-        try await command.answer("merge", "--json", "--", article)
-    }
-
-    private func show(_ proposal: Proposal, about article: String) {
-        guard proposal.mergeable, let revision = proposal.revision else {
-            return notifier.show(
-                "the texts cannot be merged, because \(proposal.reason ?? "of an error")",
-                about: article, with: [.comparing(article)])
-        }
-        notifier.show(
-            proposal.summary ?? "the edits do not overlap", about: article,
-            with: [.accepting(proposal.text, into: revision, of: article), .comparing(article)])
     }
 
     private func send(_ verb: LockRequest.Verb, _ article: String, _ request: LockRequest) async
         -> String
     {
         do {
-            return try await DaemonClient(socketPath: home.socket).perform(verb, article, request)
-                .text
+            let answer = try await DaemonClient(socketPath: home.socket).perform(
+                verb, article, request)
+            return answer.editorText ?? answer.text
         } catch .api(_, let error) where error.error == .noSession {
             return "this notification is out of date; open the file again"
+        } catch .api(_, let error) {
+            return error.editorText ?? error.message
         } catch {
-            return error.description
+            return "Byline could not do that; try it on the board"
         }
     }
 }

@@ -43,6 +43,9 @@ enum StoredPeers {
     private static func write(_ text: String, to file: URL) throws(Obstacle) {
         // A link to a repository of configuration files must remain a link.
         let target = file.resolvingSymlinksInPath()
+        try? FileManager.default.createDirectory(
+            at: target.deletingLastPathComponent(), withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
         var status = stat()
         if lstat(target.path, &status) == 0,
             status.st_mode & S_IWUSR == 0 || status.st_mode & S_IFMT != S_IFREG
@@ -52,7 +55,8 @@ enum StoredPeers {
                     + "change `peer` where the file comes from")
         }
         // The replacement is a new file, which gets its mode from the mask.
-        umask(~(status.st_mode == 0 ? 0o600 : status.st_mode) & 0o777)
+        let mask = umask(~(status.st_mode == 0 ? 0o600 : status.st_mode) & 0o777)
+        defer { umask(mask) }
         do {
             try Data(text.utf8).write(to: target, options: .atomic)
         } catch {

@@ -14,6 +14,7 @@ extension DocumentRunner {
             let session = if case .held = alert { link?.id } else { String?.none }
             services.log(text)
             var shown = FileAlert(alert.event, article: article, text: text, session: session)
+            shown.editorText = alert.text(about: article, services.wording(article))
             if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true
             {
                 shown.conflict = true

@@ -17,6 +17,8 @@ package final class DocumentRunner {
         /// Asks for a flush, because a session has news.
         package var wake: @Sendable () -> Void = {}
         package var log: (String) -> Void = { _ in }
+        /// The editor's wording for an article.
+        package var wording: (String) -> Wording = { Wording(about: $0) }
 
         package init(home: HomeLocation, client: DaemonClient, versions: VersionStore?) {
             (self.client, notes, self.versions) = (client, DocumentNotes(in: home.state), versions)

@@ -7,8 +7,8 @@ package final class NewsroomMirror: Sendable {
     /// The newsroom at one moment.
     package struct View: Sendable {
         package fileprivate(set) var snapshot = Snapshot()
-        /// The folders that each member watches, or watched when it went.
-        fileprivate var folders: [String: [String]] = [:]
+        /// Every member by its id, including those who are gone.
+        fileprivate var members: [String: Presence] = [:]
 
         fileprivate var connectivity: Connectivity?
         fileprivate var awaySince: ContinuousClock.Instant? = .now
@@ -20,6 +20,12 @@ package final class NewsroomMirror: Sendable {
 
         package func lock(of article: String) -> Lock? { snapshot.lock(of: article) }
 
+        package func wording(about article: String) -> Wording {
+            Wording(
+                about: article, members: members.values.map { ($0.editor, $0.device) },
+                folders: Set(members.values.flatMap { $0.folders ?? [] }))
+        }
+
         package func view(of article: String, in folder: Folder) -> ArticleView {
             var view = ArticleView()
             (view.lock, view.absence, view.isConnected) = (
@@ -27,7 +33,7 @@ package final class NewsroomMirror: Sendable {
             )
             guard let holder = view.lock?.holder.member else { return view }
             view.isHolderHere = snapshot.member(holder)?.state == .here
-            view.isHolderWatching = folders[holder]?.contains(folder.name) == true
+            view.isHolderWatching = members[holder]?.folders?.contains(folder.name) == true
             return view
         }
     }
@@ -67,7 +73,7 @@ package final class NewsroomMirror: Sendable {
 
     private static func apply(_ event: Event, to view: inout View) {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
-        for member in event.presence ?? [] { view.folders[member.member] = member.folders }
+        for member in event.presence ?? [] { view.members[member.member] = member }
         view.snapshot.follow(event)
         if event.name == .snapshot { view.awaySince = nil }
     }

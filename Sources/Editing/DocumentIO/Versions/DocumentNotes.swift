@@ -17,12 +17,14 @@ package struct DocumentNotes: Sendable {
     private let saves: String
     private let bases: String
     private let reporters: String
+    private let temporaries: String
 
     package init(in home: String) {
         arrivals = Path.join(home, "versions/arrived")
         saves = Path.join(home, "versions/unreported")
         bases = Path.join(home, "versions/bases")
         reporters = Path.join(home, "versions/reporters")
+        temporaries = Path.join(home, "versions/temporary")
     }
 
     /// The last revision of a colleague that has been on this machine.
@@ -48,6 +50,26 @@ package struct DocumentNotes: Sendable {
 
     package func isRegistered(_ process: LocalProcess) -> Bool {
         FileStamp(Path.join(reporters, process.key)) != nil
+    }
+
+    /// Records the temporary file that this process is about to create in a folder; nil removes the
+    /// record. A sync tool would copy the file of a killed process to every colleague.
+    package func registerTemporaryFile(_ path: String?) {
+        guard let process = LocalProcess(pid: getpid()) else { return }
+        let record = Path.join(temporaries, process.key)
+        unlink(record)
+        guard let path else { return }
+        try? Files.makeDirectory(temporaries)
+        symlink(path, record)
+    }
+
+    /// Deletes the registered temporary files of processes that have ended.
+    package func removeAbandonedFiles() {
+        for key in Files.names(in: temporaries) where !LocalProcess.isRunning(key: key) {
+            let record = Path.join(temporaries, key)
+            if let path = Files.target(of: record) { _ = unlessHung { unlink(path) } }
+            unlink(record)
+        }
     }
 
     /// What a writer's text was made from. A writer is usually named by the key of its process.

@@ -31,10 +31,14 @@ public struct VersionStore: Sendable {
         public let reason: VersionReason
         /// Its size.
         public let bytes: Int64
+        /// The author of a text that was part of a conflict, or of a merge.
+        package var author: String?
+        /// True if it is the result of a merge.
+        package var merged: Bool?
         package let digest: String
         package let path: String
 
-        private enum CodingKeys: CodingKey { case revision, at, reason, bytes }
+        private enum CodingKeys: CodingKey { case revision, at, reason, bytes, author, merged }
     }
 
     private let objects: String
@@ -146,8 +150,8 @@ public struct VersionStore: Sendable {
         do throws(FolderError) {
             guard Double(size) <= Double(limits.fileMiB) * 1_048_576 else {
                 throw FolderError(
-                    "it is larger than \(limits.fileMiB) MiB; raise the limit with `byline folder "
-                        + "add --keep-file-mib`")
+                    "it is larger than \(limits.fileMiB) MiB",
+                    command: "raise the limit with `byline folder add --keep-file-mib`")
             }
             try Files.makeDirectory(objects)
             let temporary = Path.join(objects, "new-\(getpid())")

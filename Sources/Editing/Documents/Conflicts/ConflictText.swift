@@ -49,11 +49,21 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package var isOnlyTheFile: Bool { isBesideFile == true }
     var ancestors: [String] { lineage ?? [] }
 
+    /// The member whose names are the ``author``.
+    package func member(among members: [Presence]) -> Presence? {
+        members.first { $0.isSelf ? isOwn : author == "\($0.editor) on \($0.device)" }
+    }
+
     /// Such as "your text (09:12)".
-    package func label(now: Timestamp) -> String {
+    package func label(now: Timestamp) -> String { label(Wording(terminalAbout: "", now: now)) }
+
+    func label(_ wording: Wording) -> String {
         let unnamed = file == nil ? "the article's text" : "the displaced text"
-        let words = isOwn ? "your text" : author.map { "the text of \($0)" } ?? name ?? unnamed
-        return words + (at.map { " (\($0.minute(now: now)))" } ?? "")
+        let words =
+            isOwn
+            ? "your text"
+            : author.map { "the text of \(wording.name(ofMember: $0))" } ?? name ?? unnamed
+        return words + (at.map { " (\(wording.time($0)))" } ?? "")
     }
 
     /// Adds what another note of the same text knows.

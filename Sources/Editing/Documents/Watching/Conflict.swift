@@ -35,11 +35,11 @@ package struct Conflict: Hashable, Sendable {
     /// The text under the article's name, and the one in the conflict file.
     let texts: [ConflictText]
 
-    func text(about article: String, now: Timestamp) -> String {
-        let first = current == .unknown ? "one text" : texts[0].label(now: now)
-        let second = displaced == .unknown ? "another" : texts[1].label(now: now)
-        return "\(article) has a sync conflict: it has \(first), and \(file.name) beside it has "
-            + "\(second); merge or compare them"
+    func description(_ words: Wording) -> String {
+        let first = current == .unknown ? "one text" : texts[0].label(words)
+        let second = displaced == .unknown ? "another" : texts[1].label(words)
+        return "\(words.article) has a sync conflict: it has \(first), and \(file.name) beside "
+            + "it has \(second)"
     }
 }
 

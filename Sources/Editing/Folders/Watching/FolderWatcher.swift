@@ -140,6 +140,7 @@ public final class FolderWatcher {
     private func recallSaves() {
         guard nextRecall <= .now else { return }
         nextRecall = .now + DocumentLimits.idlePause
+        context.services.notes.removeAbandonedFiles()
         for (article, save) in context.services.notes.abandonedSaves {
             for folder in folders.values { folder.recall(save, of: article) }
         }
@@ -242,8 +243,11 @@ public final class FolderWatcher {
         lostNames.updateValue(nil, forKey: entry.path)
         let article = [entry.name, Folder.nameFile].compactMap(\.self).joined(separator: "/")
         context.log(outage.description)
-        try? await context.client.alert(
-            FileAlert(.fileChanged, article: article, text: outage.description))
+        var alert = FileAlert(.fileChanged, article: article, text: outage.description)
+        alert.editorText =
+            "\(entry.path) has lost its file .byline, so its articles are not protected. "
+            + "Open the board to add the folder again."
+        try? await context.client.alert(alert)
     }
 
     private func stopWatching(_ folder: WatchedFolder) async {

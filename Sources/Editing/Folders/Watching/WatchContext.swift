@@ -46,6 +46,7 @@ final class WatchContext {
 
     func beginPass(_ newsroom: NewsroomMirror.View) {
         (self.newsroom, pause) = (newsroom, DocumentLimits.idlePause)
+        services.wording = newsroom.wording
     }
 
     func scanAgain(within limit: Duration) { pause = min(pause, limit) }

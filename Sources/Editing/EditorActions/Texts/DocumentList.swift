@@ -1,18 +1,18 @@
-internal import BylineClient
+package import BylineClient
 internal import DocumentIO
 internal import Documents
 
 /// The articles of all watched folders, for the board's search. It reads only directories.
-struct DocumentList: Encodable {
+package struct DocumentList: Encodable {
     private(set) var articles: [String] = []
     /// Whether a folder has too many files, or does not answer.
     private(set) var isCut = false
 
-    init(in home: HomeLocation) async throws {
+    package init(in home: HomeLocation) async throws {
         for folder in try await home.watchedFolders() {
-            let files = unlessHung(after: CommandLimits.documentListing) { folder.documents }
+            let files = unlessHung(after: ActionLimits.documentListing) { folder.documents }
             articles += (files ?? []).map(\.article)
-            if files.map({ $0.count >= CommandLimits.listedDocuments }) ?? true { isCut = true }
+            if files.map({ $0.count >= ActionLimits.listedDocuments }) ?? true { isCut = true }
         }
     }
 }
@@ -33,7 +33,7 @@ extension Folder {
     /// Its documents, the nearest first. Links and inner folders are left out.
     var documents: [FolderFile] {
         var (directories, index, files) = ([""], 0, [FolderFile]())
-        while index < directories.count, files.count < CommandLimits.listedDocuments {
+        while index < directories.count, files.count < ActionLimits.listedDocuments {
             let directory = directories[index]
             index += 1
             let entries = (try? Files.list(absolute(directory)))?.entries ?? []

@@ -1,8 +1,8 @@
-internal import BylineClient
-internal import DocumentIO
+package import BylineClient
+package import DocumentIO
 
 /// Chooses a folder's name so that two machines do not give one folder two names.
-struct FolderNaming {
+package struct FolderNaming {
     private let candidate: FolderCandidate
     /// The colleagues' folders that this machine does not have yet, with the editors who use them.
     private let offers: [(name: String, editors: String)]
@@ -27,22 +27,19 @@ struct FolderNaming {
     }
 
     /// The colleagues' folders that this machine neither has added nor watches inside another.
-    static func missing(among members: [Presence], _ settings: FolderSettings) -> [(
+    package static func missing(among members: [Presence], _ settings: FolderSettings) -> [(
         name: String, editors: String
     )] {
         let watched = members.first(where: \.isSelf)?.folders ?? []
         return offers(of: members, beside: settings.folders).filter { !watched.contains($0.name) }
     }
 
-    /// - Parameter given: the value of `--name`.
-    func choose(given: String?) throws -> String {
+    /// - Parameter given: the name that the editor has chosen.
+    func choose(given: String?, in dialogue: Dialogue) throws -> String {
         let given = try given.map(FolderName.validated)
         if let existing = candidate.existing {
             guard given ?? existing.name != existing.name else { return existing.name }
-            throw Failure(
-                .usage,
-                "\(existing.root) is already the folder \(existing.name); to rename it, edit its "
-                    + "\(Folder.nameFile) on every machine")
+            throw Problem(.hasOtherName, existing.root, detail: existing.name)
         }
         let own = candidate.directoryName
         if let name = given
@@ -57,13 +54,8 @@ struct FolderNaming {
             Colleagues use these folders:\n\(list)Enter the number of the matching folder, or \
             a name for a new folder:
             """
-        guard let answer = Prompt.ask(question), !answer.isEmpty else {
-            throw Failure(
-                .usage,
-                """
-                colleagues use \(offerList); use --name to select one of these folders or to \
-                name a new one
-                """)
+        guard let answer = dialogue.ask(question), !answer.isEmpty else {
+            throw Problem(.nameNeeded, candidate.root, detail: offerList)
         }
         guard let number = Int(answer), (1...offers.count).contains(number) else {
             return try FolderName.validated(answer)
@@ -86,11 +78,12 @@ struct FolderNaming {
         offers.map { "\($0.name) (\($0.editors))" }.joined(separator: ", ")
     }
 
-    private func validated(_ directoryName: String) throws(Obstacle) -> String {
+    private func validated(_ directoryName: String) throws(Problem) -> String {
         do {
             return try FolderName.validated(directoryName)
         } catch {
-            throw Obstacle("\(error), with --name")
+            throw Problem(
+                .invalid, detail: "\(error), with --name", forEditor: error.description.asSentence)
         }
     }
 }

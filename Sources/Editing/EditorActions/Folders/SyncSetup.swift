@@ -7,6 +7,7 @@ struct SyncSetup {
     let candidate: FolderCandidate
     /// Whether missing ignore rules are added without asking.
     let writesIgnores: Bool
+    let dialogue: Dialogue
 
     private static let consequence = "your editor programs will not warn you of colleagues' locks"
 
@@ -43,7 +44,8 @@ struct SyncSetup {
         let question = "\(name) must ignore marker files. Add the rules to \(file)? [Y/n]"
         guard
             writesIgnores
-                || Prompt.ask(question).map({ ["", "y", "yes"].contains($0.lowercased()) }) == true
+                || dialogue.ask(question).map({ ["", "y", "yes"].contains($0.lowercased()) })
+                    == true
         else {
             return "The rules of \(name) do not ignore marker files, so \(Self.consequence). Run "
                 + "this command again with --write-ignores."
@@ -56,14 +58,14 @@ struct SyncSetup {
 
     private func confirmExclusions(of entry: inout FolderSettings.Entry) throws -> [String] {
         let options = SyncTool.patterns.map { "--exclude='\($0)'" }
-        try Output.lines([
+        try dialogue.show([
             "Byline does not recognize the tool that syncs this folder. It must exclude these "
                 + "files in both directions, or it can destroy a colleague's recovery file:",
             "  " + SyncTool.patterns.joined(separator: "  "),
             "For rsync: " + options.joined(separator: " "),
         ])
         if entry.markersExcluded == nil,
-            ["y", "yes"].contains(Prompt.ask("Does your tool exclude them? [y/N]")?.lowercased())
+            ["y", "yes"].contains(dialogue.ask("Does your tool exclude them? [y/N]")?.lowercased())
         {
             entry.markersExcluded = true
         }

@@ -1,12 +1,9 @@
-internal import BylineClient
+package import BylineClient
 internal import DocumentIO
 internal import Documents
 
 /// A file that the board may reach: a document inside a watched folder, after links are resolved.
-struct WatchedDocument {
-    /// The board may not reach a file.
-    struct Forbidden: Error { let message: String }
-
+package struct WatchedDocument {
     /// The kinds of file that a desktop opens in a program, and does not run.
     private static let openedKinds = Set(
         """
@@ -15,18 +12,18 @@ struct WatchedDocument {
         png jpg jpeg gif tif tiff webp
         """.split(separator: " ").map(String.init))
 
-    let path: String
+    package let path: String
     private let article: String
     private let folder: Folder
     private let home: HomeLocation
 
-    init(_ article: String, in home: HomeLocation) async throws {
-        let outside = Forbidden(message: "\(article) is no document in one of your folders")
+    package init(_ article: String, in home: HomeLocation) async throws {
+        let outside = Problem(.outsideFolders, article)
         let folders = try await home.watchedFolders()
         guard let folder = folders.first(where: { $0.remainder(of: article) != nil }) else {
             throw outside
         }
-        guard folder.isAvailable else { throw TextPair.unavailable(article) }
+        guard folder.isAvailable else { throw Problem(.folderUnavailable, article) }
         guard var path = folder.path(ofArticle: article) else { throw outside }
         // An id has one encoding of its accents, and may be shortened.
         if Files.isMissing(path),
@@ -38,40 +35,49 @@ struct WatchedDocument {
         guard contains(path), !path.contains("\0") else { throw outside }
     }
 
+    /// Refuses an action that a page may not perform on this document now.
+    package func check(_ action: HelperRequest.Action) async throws {
+        switch action {
+        case .open, .versions, .restore: break
+        case .proposeMerge, .merge, .compare, .resolve: try await checkConflictFiles()
+        case .diff:
+            try await checkConflictFiles()
+            try await checkReading()
+        }
+    }
+
     /// Refuses a conflict that would lead to a file elsewhere.
-    func checkConflictFiles() async throws {
-        guard let dispute = try await Dispute.named(path, in: home) else { return }
-        let paths = [dispute.path] + dispute.rivalry.rivals.map(dispute.entry.conflictFile)
+    private func checkConflictFiles() async throws {
+        guard let conflict = try await LocalConflict.named(path, in: home) else { return }
+        let paths = [conflict.path] + conflict.view.rivals.map(conflict.entry.conflictFile)
         guard paths.compactMap(\.self).allSatisfy(contains) else {
-            throw Forbidden(message: "a text of \(article) is outside its folder")
+            throw Problem(.conflictOutsideFolder, article)
         }
     }
 
     /// Refuses to read a file whose holder's save could fail because of that.
-    func checkReading() async throws {
+    private func checkReading() async throws {
         guard !Mount(of: path).isSafeToRead,
             try await DaemonClient(socketPath: home.socket).lock(of: article) != nil
         else { return }
-        throw Failure(
-            .other, "on this share, \(article) cannot be read while it is in use; try again later")
+        throw Problem(.inUseOnShare, article)
     }
 
     /// Starts the desktop's program for it.
-    func open() async throws {
+    package func open() async throws {
         guard !Files.isMissing(path) else {
-            throw Failure(.other, "\(article) has no file on this machine")
+            throw Problem(.fileMissing, article)
         }
         // Some desktops choose the program by a file's content.
         guard Self.openedKinds.contains(Path.split(path).name.fileExtension),
             !Self.isProgram(try Files.read(path, limit: FolderLimits.markerBytes))
         else {
-            throw Forbidden(
-                message: "Byline does not open this kind of file; open it in your file manager")
+            throw Problem(.notOpenable, article)
         }
         do {
             try await Desktop.open(path, with: "a program for it")
         } catch {
-            throw Failure(.other, "\(article) cannot be opened: \(error)")
+            throw Problem(.cannotOpen, article, detail: error.description)
         }
     }
 
@@ -88,7 +94,8 @@ struct WatchedDocument {
             start.starts(with: $0.unicodeScalars.map { UInt8($0.value) })
         }
             || start.split(separator: UInt8(ascii: "\n")).contains {
-                $0.starts(with: "[Desktop Entry]".utf8)
+                // Launchers may have white space or a byte order mark there.
+                $0.drop { !(0x21...0x7E).contains($0) }.starts(with: "[Desktop Entry]".utf8)
             }
     }
 }

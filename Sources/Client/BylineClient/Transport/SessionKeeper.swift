@@ -1,7 +1,5 @@
-internal import BylineClient
-
 /// An update from a session's event stream.
-enum SessionUpdate {
+package enum SessionUpdate: Sendable {
     /// An event about the session or its locks. On every connection, the first event confirms that
     /// the session is open and lists its articles.
     case event(Event)
@@ -12,18 +10,23 @@ enum SessionUpdate {
 }
 
 /// Keeps one session open across daemon restarts.
-struct SessionKeeper: Sendable {
+package struct SessionKeeper: Sendable {
     let client: DaemonClient
     /// The name of the agent that uses the session; nil for a person.
-    var agent: String?
+    let agent: String?
+
+    package init(client: DaemonClient, agent: String? = nil) {
+        self.client = client
+        self.agent = agent
+    }
 
     /// Opens a session, runs `body`, and ends the session, also if `body` fails. `body` receives
     /// the session id, the stream of updates, and a continuation with which it can add updates.
-    func run(
+    package func run<Value>(
         _ body: (
             String, AsyncStream<SessionUpdate>, AsyncStream<SessionUpdate>.Continuation
-        ) async throws -> Int32
-    ) async throws -> Int32 {
+        ) async throws -> Value
+    ) async throws -> Value {
         let (updates, continuation) = AsyncStream<SessionUpdate>.makeStream()
         let link = SessionLink(agent: agent, client: client) { update in
             switch update {
@@ -36,7 +39,7 @@ struct SessionKeeper: Sendable {
             break
         }
         try Task.checkCancellation()
-        let outcome: Result<Int32, any Error>
+        let outcome: Result<Value, any Error>
         do {
             outcome = .success(try await body(link.id, updates, continuation))
         } catch {

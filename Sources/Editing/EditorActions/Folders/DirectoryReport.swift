@@ -3,7 +3,7 @@ internal import DocumentIO
 internal import Documents
 
 /// What the board must know of a directory before it adds that as a folder.
-struct DirectoryReport: Encodable {
+package struct DirectoryReport: Encodable, Sendable {
     let path: String
     /// The name in its `.byline`.
     private(set) var name: String?
@@ -27,18 +27,20 @@ struct DirectoryReport: Encodable {
             guard mode != .share else { return }
             rulesFiles = tools.filter { !$0.ignoresMarkers }.compactMap(\.rulesFile)
         } catch {
-            problem = error.description
+            problem = error.cause
         }
     }
 
-    init(browsing directory: String) throws {
-        let report = unlessHung(after: CommandLimits.documentListing) {
+    package init(browsing directory: String) throws {
+        let report = unlessHung(after: ActionLimits.documentListing) {
             var report = DirectoryReport(directory)
             report.directories = (try? Files.list(report.path))?.entries.visibleDirectories ?? []
             return report
         }
         guard let report else {
-            throw Failure(.other, "the server of \(directory) does not answer; check the network")
+            throw Problem(
+                .failed, directory,
+                detail: "the server of \(directory) does not answer; check the network")
         }
         self = report
     }

@@ -1,8 +1,11 @@
-internal import BylineClient
+package import BylineClient
 internal import FoundationEssentials
 
-enum Desktop {
-    static func open(_ url: String, with program: String = "a browser") async throws(Obstacle) {
+/// Opens a file or a link in the desktop's program for it.
+package enum Desktop {
+    package static func open(_ url: String, with program: String = "a browser")
+        async throws(Obstacle)
+    {
         let environment = ProcessInfo.processInfo.environment
         guard ["DISPLAY", "WAYLAND_DISPLAY"].contains(where: { environment[$0]?.isEmpty == false })
         else { throw Obstacle("no desktop was found (DISPLAY and WAYLAND_DISPLAY are not set)") }
@@ -19,7 +22,7 @@ enum Desktop {
         await withTaskGroup(of: Int32.self) { group in
             group.addTask { await HelperProgram.run(["xdg-open", url]) }
             group.addTask {
-                try? await Task.sleep(for: CommandLimits.opener)
+                try? await Task.sleep(for: ActionLimits.opener)
                 return 0
             }
             defer { group.cancelAll() }

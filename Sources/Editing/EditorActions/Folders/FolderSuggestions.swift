@@ -1,26 +1,26 @@
-internal import BylineClient
+package import BylineClient
 internal import DocumentIO
 internal import Documents
 internal import FoundationEssentials
 
 /// The directories that may be the newsroom's folders, from a bounded search of the editor's sync
 /// tools, home directory and mounted shares.
-struct FolderSuggestions: Encodable {
+package struct FolderSuggestions: Encodable {
     /// The colleagues' folders that this machine lacks.
     let wanted: [String]
     let candidates: [DirectoryReport]
     /// Whether LibreOffice is installed without Byline's extension.
     let lacksExtension: Bool
 
-    static var userHome: String { ProcessInfo.processInfo.environment["HOME"] ?? "/" }
+    package static var userHome: String { ProcessInfo.processInfo.environment["HOME"] ?? "/" }
 
-    init(in home: HomeLocation) async throws {
+    package init(in home: HomeLocation) async throws {
         let settings = try FolderSettings.load(from: home)
         let members = try await DaemonClient(socketPath: home.socket).presence()
         let wanted = FolderNaming.missing(among: members, settings).map(\.name)
         let synced = Self.syncedDirectories
         let shares = Mount.networkPoints.filter { !$0.hasPrefix("/proc") && !$0.hasPrefix("/sys") }
-        let found = (synced + [Self.userHome] + shares).prefix(CommandLimits.searchedPlaces)
+        let found = (synced + [Self.userHome] + shares).prefix(ActionLimits.searchedPlaces)
             .flatMap { place in unlessHung { Self.search(place, for: wanted) } ?? [] }
         var seen = Set(settings.folders.map(\.path))
         let paths = found.filter(\.isNamed) + found.filter { !$0.isNamed }
@@ -28,7 +28,7 @@ struct FolderSuggestions: Encodable {
         candidates = Array(
             paths.map(\.path).filter { seen.insert($0).inserted }.lazy
                 .compactMap { path in unlessHung { DirectoryReport(path) } }
-                .filter { $0.problem == nil }.prefix(CommandLimits.suggestedFolders))
+                .filter { $0.problem == nil }.prefix(ActionLimits.suggestedFolders))
         lacksExtension = FileStamp("/usr/lib/libreoffice") != nil && !OfficeExtension.isInstalled
     }
 
@@ -37,7 +37,7 @@ struct FolderSuggestions: Encodable {
     private static func search(_ place: String, for wanted: [String]) -> [(
         path: String, isNamed: Bool
     )] {
-        let end = ContinuousClock.now + CommandLimits.folderSearch
+        let end = ContinuousClock.now + ActionLimits.folderSearch
         var (directories, index) = ([Path.resolved(place)], 0)
         var found: [(path: String, isNamed: Bool)] = []
         while index < min(directories.count, FolderLimits.searchedDirectories), .now < end {

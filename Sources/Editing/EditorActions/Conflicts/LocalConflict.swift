@@ -1,0 +1,147 @@
+package import BylineClient
+internal import DocumentIO
+package import Documents
+
+/// An open conflict, with the path of each text on this machine.
+package struct LocalConflict {
+    let entry: ConflictStore.Entry
+    /// The article's file; nil while its folder is unavailable.
+    let path: String?
+    let home: HomeLocation
+    package private(set) var view: ConflictView
+    private let saves: [Revision]
+
+    package var article: String { view.article }
+    var client: DaemonClient { DaemonClient(socketPath: home.socket) }
+    var store: ConflictStore { ConflictStore(in: home.state) }
+
+    /// The conflicts of a home, the newest first. Without a watcher, only the daemon knows a fork.
+    package static func all(in home: HomeLocation, of article: String? = nil) async throws -> [Self]
+    {
+        let (store, client) = (ConflictStore(in: home.state), DaemonClient(socketPath: home.socket))
+        DocumentNotes(in: home.state).removeAbandonedFiles()
+        for notice in (try? await client.notices()) ?? [] { store.note(notice) }
+        guard !store.all.isEmpty else { return [] }
+        await store.synchronize(through: client)
+        let folders = try FolderSettings.load(from: home).folders.compactMap(\.folder)
+        let away = folders.filter { !$0.isAvailable }
+        var found: [Self] = []
+        for var entry in store.all where article ?? entry.conflict.article == entry.conflict.article
+        {
+            let name = entry.conflict.article
+            var (path, revision) = (String?.none, String?.none)
+            if !away.contains(where: { $0.remainder(of: name) != nil }) {
+                path = entry.path ?? folders.lazy.compactMap { $0.path(ofArticle: name) }.first
+                entry.path = path
+                entry = try store.endDeletedTexts(of: entry)
+                revision = path.flatMap { VersionStore.content(of: $0, isIdle: false) }?.revision
+            }
+            let list = try? await client.revisions(of: name)
+            let saves = list?.saves ?? []
+            let view = ConflictView(
+                entry.conflict, revision: revision ?? list?.last?.revision, saves: saves)
+            guard !view.rivals.isEmpty else { continue }
+            found.append(Self(entry: entry, path: path, home: home, view: view, saves: saves))
+        }
+        return found
+    }
+
+    /// The conflict of a file or an article; nil if it has none.
+    static func named(_ argument: String, in home: HomeLocation) async throws -> Self? {
+        if let found = try await all(in: home, of: argument).first { return found }
+        let article =
+            try FolderFile.named(argument, in: home)?.article
+            ?? (try? ArticleName.normalized(argument))
+        guard let article, article != argument else { return nil }
+        return try await all(in: home, of: article).first
+    }
+
+    package static func required(_ argument: String, in home: HomeLocation) async throws -> Self {
+        guard let found = try await named(argument, in: home) else {
+            throw Problem(.noConflict, argument)
+        }
+        return found
+    }
+
+    /// Updates the view for the revision that the file has now.
+    mutating func follow(_ revision: String) {
+        view = ConflictView(entry.conflict, revision: revision, saves: saves)
+    }
+
+    // MARK: Its texts
+
+    private var versions: [VersionStore.Version] {
+        VersionStore(in: home.state).versions(of: article)
+    }
+
+    var kept: Set<String> { Set(versions.map(\.revision)) }
+
+    func path(ofVersion revision: String?) -> String? {
+        versions.last { $0.revision == revision }?.path
+    }
+
+    /// The text that an argument names by its revision or its conflict file.
+    func rival(matching argument: String) -> ConflictText? {
+        let matches = view.rivals.filter {
+            !argument.isEmpty && $0.key.hasPrefix(argument) || $0.file == argument
+                || entry.conflictFile(of: $0) == Path.resolved(argument)
+        }
+        return matches.count == 1 ? matches[0] : nil
+    }
+
+    /// The text that an argument names, or else the next one.
+    package func rival(_ argument: String?) throws(Problem) -> ConflictText {
+        guard let found = argument.map(rival(matching:)) ?? view.nextRival(kept: kept) else {
+            throw Problem(.noSuchText, article, detail: argument ?? "")
+        }
+        return found
+    }
+
+    package func place(of text: ConflictText) -> TextPlace { view.place(of: text, kept: kept) }
+
+    func path(of text: ConflictText) -> String? {
+        switch place(of: text) {
+        case .file: path
+        case .conflictFile: entry.conflictFile(of: text)
+        case .version: path(ofVersion: text.revision)
+        case .colleague: nil
+        }
+    }
+
+    func sides(with rival: ConflictText) throws(Problem) -> (file: TextFile, other: TextFile) {
+        guard let path else { throw Problem(.folderUnavailable, article) }
+        let label = rival.label(now: .now)
+        guard let other = self.path(of: rival) else {
+            throw Problem(.textElsewhere, article, detail: label)
+        }
+        return (
+            TextFile(path: path, label: view.current.label(now: .now)),
+            TextFile(path: other, label: label)
+        )
+    }
+
+    // MARK: Ending a text
+
+    /// Ends a text, and changes no file. Returns a sentence about the texts that remain, if any do.
+    @discardableResult
+    package func discard(_ rival: ConflictText) async throws -> String? {
+        try await end(
+            rival, view.resolution(of: rival, at: .now),
+            isShared: view.sharesDiscarding(of: rival, kept: kept))
+    }
+
+    func end(_ rival: ConflictText, _ resolution: Resolution, isShared: Bool) async throws
+        -> String?
+    {
+        let entry = try store.resolve(resolution, isShared: isShared)
+        await store.synchronize(through: client)
+        let others = view.rivals.filter { $0.key != rival.key }.map { $0.label(now: .now) }
+        guard entry.conflict.isOpen, !others.isEmpty else { return nil }
+        let text = "\(article) still has a conflict with \(others.joined(separator: " and "))"
+            .withoutControls
+        var alert = FileAlert(.fileChanged, article: article, text: text)
+        alert.conflict = true
+        try? await client.alert(alert)
+        return text
+    }
+}

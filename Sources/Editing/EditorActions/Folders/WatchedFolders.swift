@@ -1,0 +1,103 @@
+package import BylineClient
+package import DocumentIO
+internal import Folders
+
+/// How an action talks to an editor at a terminal. By default, there is none.
+package struct Dialogue {
+    /// Returns nil if nobody can answer.
+    let ask: (String) -> String?
+    let show: ([String]) throws -> Void
+
+    package init(
+        ask: @escaping (String) -> String? = { _ in nil },
+        show: @escaping ([String]) throws -> Void = { _ in }
+    ) {
+        self.ask = ask
+        self.show = show
+    }
+}
+
+/// Adds and removes the folders of a home.
+package struct WatchedFolders {
+    private let home: HomeLocation
+    private let dialogue: Dialogue
+
+    package init(in home: HomeLocation, dialogue: Dialogue = Dialogue()) {
+        self.home = home
+        self.dialogue = dialogue
+    }
+
+    /// Adds a folder, or changes how it is watched. Returns what was done, for a terminal.
+    ///
+    /// - Parameter configure: changes the folder's other settings, and the limits of versions.
+    @discardableResult
+    package func add(
+        _ request: FolderRequest, among members: [Presence],
+        configure: (inout FolderSettings.Entry, inout VersionStore.Limits?) -> Void = { _, _ in }
+    ) throws -> (steps: [String], warnings: [String]) {
+        var settings = try FolderSettings.load(from: home)
+        let candidate = try FolderCandidate(request.path)
+        let old = settings.entry(of: candidate.root)
+        let mode =
+            try request.mode ?? old?.mode ?? candidate.recognizedMode ?? askForMode(of: candidate)
+        var entry = old ?? FolderSettings.Entry(path: candidate.root, mode: mode)
+        entry.mode = mode
+        configure(&entry, &settings.versions)
+        let naming = FolderNaming(candidate: candidate, members: members, settings: settings)
+        // A folder that has lost its .byline gets its old name back.
+        let name = try naming.choose(
+            given: request.name ?? (candidate.existing == nil ? entry.name : nil), in: dialogue)
+        try settings.checkRoom(for: candidate.root, named: name)
+        var steps: [String] = []
+        if candidate.existing == nil {
+            _ = try Folder.create(at: candidate.root, name: name)
+            steps.append("Wrote \(candidate.root)/\(Folder.nameFile).")
+        }
+        entry.name = name
+        steps += try SyncSetup(
+            candidate: candidate, writesIgnores: request.writesIgnores, dialogue: dialogue
+        ).run(for: &entry)
+        settings.set(entry)
+        try settings.save(in: home)
+        steps.append("Added \(candidate.root) as the folder \(name), a \(mode.rawValue).")
+        let warnings = [naming.nameWarning(about: name), modeWarning(about: mode, of: candidate)]
+        return (steps, warnings.compactMap(\.self))
+    }
+
+    /// Stops watching a folder, and returns its path.
+    @discardableResult
+    package func remove(_ directory: String) throws -> String {
+        var settings = try FolderSettings.load(from: home)
+        guard let entry = settings.entry(of: directory) else {
+            throw Problem(.notWatched, directory)
+        }
+        // A running watcher removes the markers itself.
+        if !WatcherLock.isTaken(home: home) {
+            try FolderWatcher(home: home) { _ in }.cleanUp(entry.path)
+        }
+        settings.remove(entry)
+        try settings.save(in: home)
+        return entry.path
+    }
+
+    private func askForMode(of candidate: FolderCandidate) throws(Problem) -> FolderMode {
+        let question =
+            "Do all editors open the same files (share), or does each machine have its own, "
+            + "synced by a tool or git (copy)? [share/copy]"
+        guard let answer = dialogue.ask(question)?.lowercased(), !answer.isEmpty,
+            let mode = [FolderMode.copy, .share].first(where: { $0.rawValue.hasPrefix(answer) })
+        else { throw Problem(.modeNeeded, candidate.root) }
+        return mode
+    }
+
+    private func modeWarning(about mode: FolderMode, of candidate: FolderCandidate) -> String? {
+        let tool = SyncTool.carrying(candidate.root).first { $0.kind != .git }
+        if mode == .share, let tool {
+            return "\(tool.kind.rawValue) syncs this directory; if every machine has its own "
+                + "files, add it again with --copy"
+        }
+        guard mode == .copy, tool == nil, candidate.isOnNetwork else { return nil }
+        return "this directory is on a network file system; if colleagues open the same files, add "
+            + "it again with --share"
+    }
+}

@@ -1,0 +1,53 @@
+internal import BylineClient
+internal import DocumentIO
+internal import FoundationEssentials
+internal import Glibc
+internal import Subprocess
+internal import SystemPackage
+
+/// A text to compare, and what it is called.
+struct TextFile {
+    var path: String
+    let label: String
+}
+
+/// The commands of the Python package in Sources/Editing/Comparison. Python reads ZIP and XML, and
+/// drives LibreOffice.
+enum ComparisonProgram: String {
+    case diff, merge, compare
+
+    private struct Failure: Decodable { let error: String }
+
+    /// LibreOffice's Python bindings belong to the system's Python.
+    private static let python = "/usr/bin/python3"
+
+    /// Runs the command, and returns what it prints.
+    func run(_ options: [String], _ texts: [TextFile]) async throws -> Data {
+        guard access(Self.python, X_OK) == 0 else { throw Problem(.noPython, Self.python) }
+        let operands = texts.flatMap { [$0.path, $0.label.withoutControls] }
+        let arguments = ["-I", "-B", try Self.directory(), rawValue] + options + ["--"] + operands
+        let result = try await Subprocess.run(
+            .path(FilePath(Self.python)), arguments: Arguments(arguments),
+            output: .bytes(limit: ActionLimits.reportBytes),
+            error: .fileDescriptor(.standardError, closeAfterSpawningProcess: false))
+        let output = Data(result.standardOutput)
+        // A merge also prints its report if the texts cannot be merged.
+        if result.terminationStatus.isSuccess || self == .merge && !output.isEmpty { return output }
+        let failure = try? APICoding.decode(Failure.self, from: output)
+        throw Problem(
+            .failed, detail: failure?.error ?? "the comparison ended unexpectedly; try again")
+    }
+
+    /// Finds the package beside the installed program, or in the checkout in which it was built.
+    private static func directory() throws(Problem) -> String {
+        let programs = Path.split(Files.target(of: "/proc/self/exe") ?? "").directory
+        let installed = Path.join(Path.split(programs).directory, "share/byline/comparison")
+        let checkouts = Path.ancestors(from: programs).map(Path.split)
+            .filter { $0.name.hasPrefix(".build") }
+            .map { Path.join($0.directory, "Sources/Editing/Comparison") }
+        guard let found = (checkouts + [installed]).first(where: { !Files.isMissing($0) }) else {
+            throw Problem(.failed, detail: "\(installed) is missing; install Byline again")
+        }
+        return found
+    }
+}

@@ -1,0 +1,84 @@
+package import BylineClient
+package import DocumentIO
+internal import Documents
+internal import FoundationEssentials
+
+/// This machine's copies of one article. Its file may have been deleted, and its server may be away.
+package struct KeptVersions {
+    package struct RestoredCopy: Encodable, Sendable {
+        package let path, revision: String
+    }
+
+    package let article: String
+    private let folder: Folder?
+    /// The file's path, if the editor has named the file.
+    private let givenPath: String?
+    private let home: HomeLocation
+
+    private var store: VersionStore { VersionStore(in: home.state) }
+
+    /// Nil while the folder is unavailable.
+    var documentPath: String? {
+        folder?.isAvailable == true ? givenPath ?? folder?.path(ofArticle: article) : nil
+    }
+
+    /// - Parameter argument: the file's path, or its article's id.
+    package init(of argument: String, in home: HomeLocation) throws {
+        self.home = home
+        let id = try? ArticleName.normalized(argument)
+        let isKept = id.map { !VersionStore(in: home.state).versions(of: $0).isEmpty } ?? false
+        var file = isKept ? nil : try FolderFile.named(argument, in: home)
+        if file == nil {
+            let named = try FolderSettings.load(from: home).folders.lazy.compactMap(\.folder)
+                .first { argument.hasPrefix($0.name + "/") }
+            if let id, named != nil || isKept {
+                (article, folder, givenPath) = (id, named, nil)
+                return
+            }
+            // A deleted file whose name has no extension.
+            if !argument.hasPrefix("/") { file = try FolderFile.named("./" + argument, in: home) }
+        }
+        guard let file else { throw Problem(.notInFolder, argument) }
+        (article, folder, givenPath) = (file.article, file.folder, file.path)
+    }
+
+    /// The oldest first.
+    package var all: [VersionStore.Version] {
+        let conflict = ConflictStore(in: home.state).conflict(of: article)
+        return store.versions(of: article).map { kept in
+            var version = kept
+            version.author = conflict?.author(of: kept.revision)
+            if conflict?.merges.contains(where: { $0.result == kept.revision }) == true {
+                version.merged = true
+            }
+            return version
+        }
+    }
+
+    /// Writes a version beside the document or, without its folder, into the home directory.
+    package func restore(_ prefix: String) throws -> RestoredCopy {
+        let version = try version(prefix)
+        let directory = ProcessInfo.processInfo.environment["HOME"] ?? home.state
+        let name = (givenPath ?? article).split(separator: "/").last ?? ""
+        let path = try store.restore(version, beside: documentPath ?? "\(directory)/\(name)")
+        return RestoredCopy(path: path, revision: version.revision)
+    }
+
+    /// The version with a prefix, or else the last one that differs from a file.
+    func text(_ prefix: String?, differingFrom path: String) throws -> TextFile {
+        let current = VersionStore.content(of: path, isIdle: false)?.revision
+        guard let found = try prefix.map(version) ?? all.last(where: { $0.revision != current })
+        else {
+            throw Problem(.nothingToCompare, article)
+        }
+        return TextFile(path: found.path, label: "the version of \(found.at.minute(now: .now))")
+    }
+
+    private func version(_ prefix: String) throws -> VersionStore.Version {
+        let matches = all.filter { !prefix.isEmpty && $0.revision.hasPrefix(prefix.lowercased()) }
+        guard let found = matches.last, Set(matches.map(\.revision)).count == 1 else {
+            throw Problem(matches.isEmpty ? .noVersion : .severalVersions, article, detail: prefix)
+        }
+        return found
+    }
+}

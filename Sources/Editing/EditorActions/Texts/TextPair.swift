@@ -1,0 +1,72 @@
+package import BylineClient
+internal import DocumentIO
+package import Documents
+internal import FoundationEssentials
+
+/// A file, and the text to compare it with.
+package struct TextPair {
+    private let file: TextFile
+    private let other: TextFile
+    private var article: String?
+    /// The conflict that the other text belongs to.
+    package private(set) var source: (conflict: LocalConflict, rival: ConflictText)?
+
+    /// - Parameters:
+    ///   - argument: the file's path, or its article's id.
+    ///   - choice: a version's id or a path; nil for the next text of the conflict, or else the last
+    ///     version that differs.
+    package init(_ argument: String, other choice: String?, in home: HomeLocation) async throws {
+        let named = choice.flatMap { FileStamp($0) == nil ? nil : TextFile(path: $0, label: $0) }
+        if let conflict = try? await LocalConflict.named(argument, in: home),
+            let rival = try choice.map(conflict.rival(matching:)) ?? conflict.rival(nil)
+        {
+            (file, other) = try conflict.sides(with: rival)
+            article = conflict.article
+            source = (conflict, rival)
+        } else if let named, FileStamp(argument) != nil {
+            file = TextFile(path: argument, label: argument)
+            other = named
+        } else {
+            let versions = try KeptVersions(of: argument, in: home)
+            guard let path = versions.documentPath else {
+                throw Problem(.folderUnavailable, versions.article)
+            }
+            file = TextFile(path: path, label: Path.split(path).name)
+            other = try named ?? versions.text(choice, differingFrom: path)
+            article = versions.article
+        }
+    }
+
+    /// The differences by word, as `byline diff --json` prints them.
+    package func differences() async throws -> JSONValue {
+        try APICoding.decode(
+            JSONValue.self, from: await ComparisonProgram.diff.run(["--json"], [other, file]))
+    }
+
+    /// The differences by word, for a terminal.
+    package func markedDifferences(hasColours: Bool) async throws -> String {
+        String(
+            decoding: try await ComparisonProgram.diff.run(
+                hasColours ? ["--color"] : [], [other, file]), as: UTF8.self)
+    }
+
+    /// Opens both texts in LibreOffice, and returns its instructions once the window is open.
+    @discardableResult
+    package func compare() async throws -> String {
+        var options = ["--article=" + (article ?? file.label)]
+        if let (conflict, rival) = source {
+            // The window outlives this process, so another one holds the article for it.
+            let home = conflict.home.named.map { ["--home", $0] } ?? []
+            let program = Files.target(of: "/proc/self/exe") ?? "byline"
+            let resolver =
+                [program, "compare", "--resolver"] + home + ["--", conflict.article, rival.key]
+            options += [
+                "--resolver", String(decoding: try APICoding.encode(resolver), as: UTF8.self),
+            ]
+            options += conflict.view.position(of: rival).map { ["--position", $0] } ?? []
+        }
+        return String(
+            decoding: try await ComparisonProgram.compare.run(options, [file, other]), as: UTF8.self
+        )
+    }
+}

@@ -6,8 +6,11 @@
 
 import { Waiters, randomID, retryPause, sleep } from "./async.js";
 import { UnsavedChanges } from "./changes.js";
+import { ClaimState } from "./claim-state.js";
 import { Demand } from "./demand.js";
-import { Refused, causeOf, codeOf } from "./errors.js";
+import { causeOf, codeOf, isPermanent, notDone } from "./errors.js";
+import { compareRevision, recordSave, reportChanges } from "./reports.js";
+import { StepLoop } from "./step-loop.js";
 import { WorkingCopy, revisionName } from "./working-copy.js";
 
 /** @import { Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
@@ -29,21 +32,9 @@ const awayTimeout = 3000;
 /** Milliseconds that a granted start waits for the store to show the lock. */
 const eventTimeout = 1000;
 
-/** @type {(outcome: string, text: string) => Answer} */
-export const notDone = (outcome, text) => ({ isDone: false, outcome, text });
-
-/** Whether repeating the request cannot help. */
-const isPermanent = (/** @type {unknown} */ error) => error instanceof Refused
-  && (error.code === "noRoute" || [400, 403, 413].includes(error.status));
-
 export class Article {
   /** @type {string | null} */
   session = null;
-  /**
-   * The id of this tab's claim.
-   * @type {string | null}
-   */
-  claim = null;
   /**
    * Why this tab lost the article, until it gets it again or the app stops editing it.
    * @type {string | null}
@@ -60,23 +51,12 @@ export class Article {
   #refusal = null;
   /** Saves in progress, which keep the article open. */
   #saves = 0;
-  /** @type {EditingDetails & {context?: unknown}} */
-  #details = {};
-  #mustClaim = false;
-  /**
-   * The last granted claim.
-   * @type {(Answer & {lock: Lock}) | null}
-   */
-  #grant = null;
-  /** The link's count of interruptions at that time. */
-  #interruptions = 0;
-  /** The store's claim id, and whether it has changed since the last request. */
-  #seen = { claim: "", hasChanged: false };
-  /** @type {unknown} */
-  #error = null;
-  #failures = 0;
-  #isRunning = false;
-  #pause = new AbortController();
+  #claim = new ClaimState();
+  #loop = new StepLoop({
+    nextStep: () => this.#nextStep(),
+    mayRetry: () => this.#context.isStarted(),
+    onEnd: () => this.#answerWaiters(),
+  });
   /** @type {Waiters<Answer>} */
   #starts = new Waiters();
   /** @type {Waiters<Answer>} */
@@ -95,13 +75,19 @@ export class Article {
     this.#context = context;
   }
 
+  /** The id of this tab's claim. */
+  get claim() { return this.#claim.id; }
+
+  /** Changes whenever the daemon may have forgotten this tab's last report. */
+  get scope() { return `${this.session} ${this.claim} ${this.#claim.interruptions}`; }
+
   get isOpen() { return this.#demand.isOpen; }
 
-  get #isWanted() { return this.isOpen || this.#saves > 0 && this.session !== null; }
+  get isWanted() { return this.isOpen || this.#saves > 0 && this.session !== null; }
 
   /** Whether nothing is left to do or to remember. */
   get isFinished() {
-    return !this.#isRunning && !this.#isWanted && this.#saves === 0 && this.copy.unrecorded.length === 0
+    return !this.#loop.isRunning && !this.isWanted && this.#saves === 0 && this.copy.unrecorded.length === 0
       && !this.#demand.isSuspended;
   }
 
@@ -112,7 +98,7 @@ export class Article {
     if (this.isFinished) return { ...state, status: "closed" };
     if (this.loss && !this.isOpen) return { ...state, status: "lost", text: this.loss };
     if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal };
-    if (!this.#isWanted) return { ...state, status: "closing" };
+    if (!this.isWanted) return { ...state, status: "closing" };
     if (this.#lock?.state === "pending") return { ...state, status: "pending" };
     if (!claim || !copy.isChecked) return { ...state, status: "claiming" };
     if (this.changes.isYielding) return { ...state, status: "yielding" };
@@ -122,7 +108,7 @@ export class Article {
   /** This tab's lock: from the store, or from the grant until the store has it. */
   get #lock() {
     const lock = this.#context.lockOf(this.id);
-    return lock?.claim === this.claim ? lock : this.#grant?.lock;
+    return lock?.claim === this.claim ? lock : this.#claim.grant?.lock;
   }
 
   // MARK: What the app asks for
@@ -130,12 +116,11 @@ export class Article {
   /** @param {EditingDetails & {context?: unknown}} details */
   start({ revision, owner, ...details }) {
     // A take-over is wanted only for as long as its start waits.
-    if (this.#starts.isEmpty || !this.isOpen) this.#details = { ...this.#details, take: false, undo: false };
-    const given = Object.entries(details).filter(([, value]) => value !== undefined);
-    this.#details = { ...this.#details, ...Object.fromEntries(given) };
+    if (this.#starts.isEmpty || !this.isOpen) this.#claim.addDetails({ take: false, undo: false });
+    this.#claim.addDetails(details);
     if (this.copy.load(revisionName(revision)) && this.changes.state) this.changes.set(false);
     this.#demand.start(owner);
-    this.#mustClaim = true;
+    this.#claim.forceRequest();
     const answer = this.#starts.add(this.#patience, () =>
       notDone("failed", `${this.cause}. ${this.id} is claimed as soon as possible, until you stop editing it`));
     this.#retryNow();
@@ -181,7 +166,7 @@ export class Article {
    * @param {{verify?: boolean}} [options] `verify` asks the daemon for this session's claim again
    */
   settle({ verify = false } = {}) {
-    this.#mustClaim ||= verify;
+    if (verify) this.#claim.forceRequest();
     const isSettled = this.#atRest.add(this.#patience, () => false);
     this.#retryNow();
     return isSettled;
@@ -196,7 +181,7 @@ export class Article {
   get cause() {
     if (!this.#context.isStarted()) return "Byline is not running; call byline.start()";
     const { http, link } = this.#context;
-    return link.status.cause ?? causeOf(this.#error ?? http.attribute(new Error("no answer")));
+    return link.status.cause ?? causeOf(this.#loop.error ?? http.attribute(new Error("no answer")));
   }
 
   get #patience() {
@@ -231,7 +216,7 @@ export class Article {
    * @param {Answer} answer
    */
   #giveUp(answer) {
-    if (this.#grant) {
+    if (this.#claim.grant) {
       this.loss = answer.text ?? "";
       this.copy.expectReload();
     }
@@ -245,46 +230,26 @@ export class Article {
   // MARK: The loop
 
   #retryNow() {
-    this.#pause.abort();
+    this.#loop.skipPause();
     this.reconcile();
   }
 
   /** Call this after any change that may need a request. */
   reconcile() {
-    const claim = this.#context.lockOf(this.id)?.claim ?? "";
-    if (claim !== this.#seen.claim) this.#seen = { claim, hasChanged: true };
-    if (claim === this.claim) this.#shown.resolve(true);
-    if (!this.#isRunning) this.#run();
+    this.#claim.observe(this.#context.lockOf(this.id)?.claim ?? "");
+    if (this.#claim.isInStore) this.#shown.resolve(true);
+    this.#loop.run();
     this.#context.onChange(this);
   }
 
-  async #run() {
-    this.#isRunning = true;
-    // A stop that is followed by a start at once, as in React's StrictMode, releases nothing.
-    await null;
-    for (let step; (step = this.#nextStep());) {
-      try {
-        await step();
-        [this.#failures, this.#error] = [0, null];
-      } catch (error) {
-        this.#error = error;
-        if (!this.#context.isStarted()) break;
-        this.#pause = new AbortController();
-        await sleep(retryPause(this.#failures++), this.#pause.signal);
-      }
-    }
-    this.#isRunning = false;
+  #answerWaiters() {
     const isAgreed = this.copy.unrecorded.length === 0 && !this.#needsClaim;
     this.#context.onChange(this);
-    if (isAgreed && this.#grant) this.#starts.resolve(this.#grant);
+    if (isAgreed && this.#claim.grant) this.#starts.resolve(this.#claim.grant);
     if (isAgreed) this.#atRest.resolve(true);
   }
 
-  get #needsClaim() {
-    const { claim, hasChanged } = this.#seen;
-    return this.#isWanted && (this.#mustClaim || !this.#grant || hasChanged && claim !== this.claim
-      || this.#interruptions !== this.#context.link.interruptions);
-  }
+  get #needsClaim() { return this.isWanted && this.#claim.needsRequest(this.#context.link.interruptions); }
 
   /** @returns {(() => Promise<void>) | null} */
   #nextStep() {
@@ -292,7 +257,7 @@ export class Article {
     if (this.isOpen) {
       this.session ??= randomID();
       this.#stops.resolve({ isDone: true, outcome: "released", released: [], text: `${this.id} is still open in this tab` });
-    } else if (!this.#isWanted) {
+    } else if (!this.isWanted) {
       this.#starts.resolve(notDone("left", "you left it"));
     }
     this.#context.onChange(this);
@@ -300,49 +265,39 @@ export class Article {
     if (session && this.#needsClaim && link.isLive && link.sessions.includes(session)) {
       return () => this.#requestClaim(session);
     }
-    if (this.copy.unrecorded.length > 0) return () => this.#recordSave();
+    if (this.copy.unrecorded.length > 0) return () => recordSave(this, () => this.#claim.forceRequest());
     // During a save, the save itself reports that nothing is left.
-    const mayReport = this.#grant && (this.#saves === 0 || this.changes.state === "unsaved");
-    if (mayReport && this.changes.needsReport(this.#scope)) return () => this.#reportChanges();
-    if (!this.#isWanted) this.#closeSession();
+    const mayReport = this.#claim.grant && (this.#saves === 0 || this.changes.state === "unsaved");
+    if (mayReport && this.changes.needsReport(this.scope)) return () => reportChanges(this);
+    if (!this.isWanted) this.#closeSession();
     const lock = this.#lock;
     if (!lock || lock.state === "pending" || this.#needsClaim) return null;
     this.copy.assumeLast(lock);
     // A save asks the daemon itself.
-    return this.#saves === 0 && this.copy.needsComparison(lock) ? () => this.#compare(lock) : null;
+    return this.#saves === 0 && this.copy.needsComparison(lock) ? () => compareRevision(this, lock) : null;
   }
 
   /** @param {string} session */
   async #requestClaim(session) {
     const { interruptions } = this.#context.link;
-    const { latest, take, undo, ...details } = this.#details;
-    // Nobody's article is taken over after the editor has stopped waiting for that.
-    const takeover = (take || undo) && !this.#starts.isEmpty && { confirmed: true, undo };
-    // A reconnection must not replace the context that another tab has attached since.
-    if (this.#starts.isEmpty && this.#grant && this.#seen.claim === this.claim) delete details.context;
-    const resume = this.#grant?.lock.claim;
-    const given = this.#details;
-    [this.#mustClaim, this.#seen.hasChanged] = [false, false];
+    const { verb, body, latest, given } = this.#claim.beginRequest(!this.#starts.isEmpty);
     try {
-      const answer = await this.ask(takeover ? "take" : "claim",
-        { ...details, ...takeover, revision: this.copy.base, session, resume });
+      const answer = await this.ask(verb, { ...body, revision: this.copy.base, session });
       if (session !== this.session) return;
       if (!answer.isDone) return this.#giveUp(answer);
       if (!answer.lock) throw new Error("the claim ended while it was answered");
-      [this.#grant, this.claim, this.loss] = [answer, answer.lock.claim, null];
-      this.#interruptions = interruptions;
+      this.#claim.noteGrant(answer, given, interruptions);
+      this.loss = null;
       if (latest && this.copy.base) this.copy.noteSave({ revision: this.copy.base, claim: this.claim, session });
-      // The other details hold for one request, not for every reconnection.
-      if (given === this.#details) this.#details = { title: given.title, desk: given.desk, context: given.context };
     } catch (error) {
       if (session !== this.session) return;
       if (isPermanent(error)) return this.#reject(notDone("failed", causeOf(error)));
-      this.#mustClaim = true;
+      this.#claim.forceRequest();
       // The session is closed briefly whenever the stream is reopened. If that lasts, it was ended.
-      if (codeOf(error) === "noSession" && this.#failures >= 2) this.session = randomID();
+      if (codeOf(error) === "noSession" && this.#loop.failures >= 2) this.session = randomID();
       throw error;
     }
-    if (this.#seen.claim !== this.claim && !this.#starts.isEmpty) await this.#shown.add(eventTimeout, () => false);
+    if (!this.#claim.isInStore && !this.#starts.isEmpty) await this.#shown.add(eventTimeout, () => false);
   }
 
   /**
@@ -350,60 +305,18 @@ export class Article {
    * @param {Answer} answer
    */
   #reject(answer) {
-    if (!this.#grant || this.#starts.isEmpty) return this.#giveUp(answer);
-    [this.#details, this.#seen.hasChanged] = [{}, true];
+    if (!this.#claim.grant || this.#starts.isEmpty) return this.#giveUp(answer);
+    this.#claim.discardDetails();
     this.#starts.resolve(answer);
-  }
-
-  async #recordSave() {
-    const report = this.copy.unrecorded[0];
-    const isCurrent = report.session === this.session;
-    try {
-      const { revision, base } = report;
-      const save = { revision, base, claim: isCurrent ? this.claim : report.claim, session: report.session };
-      const isLast = this.copy.unrecorded.length === 1;
-      const answer = await this.changes.report(isCurrent && isLast ? this.#scope : "", ({ changes, sequence }) =>
-        this.ask("saved", { ...save, sequence, changes: changes === "unsaved" || !isLast ? "unsaved" : "saved" }));
-      if (answer.outcome !== "saved") this.changes.forgetReport();
-      if (answer.outcome === "pending" && isCurrent && this.#isWanted) throw new Error(answer.text);
-      // The claim may have got a new id during the save.
-      if (!answer.isDone && isCurrent && this.#isWanted && !report.wasRefused) {
-        report.wasRefused = this.#mustClaim = true;
-        return;
-      }
-      if (answer.outcome !== "saved") this.copy.discard(report, answer.text);
-    } catch (error) {
-      if (!isPermanent(error)) throw error;
-      this.copy.discard(report, causeOf(error));
-    }
-    this.copy.unrecorded.shift();
-  }
-
-  get #scope() { return `${this.session} ${this.claim} ${this.#interruptions}`; }
-
-  /** A refusal needs no handling: a claim that is renewed has another scope. */
-  async #reportChanges() {
-    await this.changes.report(this.#scope, (report) => this.ask("changes", { ...report, session: this.session })
-      .catch((error) => { if (!isPermanent(error)) throw error; }));
-  }
-
-  /** @param {Lock} lock */
-  async #compare(lock) {
-    const { base } = this.copy;
-    const answer = await this.ask("check", { claim: this.claim, revision: base })
-      .catch((error) => (isPermanent(error) ? notDone("failed", causeOf(error)) : Promise.reject(error)));
-    if (base === this.copy.base) this.copy.applyCheck(answer);
-    this.copy.noteComparison(lock, base);
   }
 
   /** The loop does not wait for this: the daemon ends a session that no stream keeps open anyway. */
   async #closeSession() {
     const { session } = this;
     const stops = this.#stops;
-    [this.session, this.#grant, this.#details, this.#stops] = [null, null, {}, new Waiters()];
+    [this.session, this.#stops] = [null, new Waiters()];
+    this.#claim.end(Boolean(this.loss));
     this.changes.endYield();
-    // A save that was made elsewhere can still be recorded under a lost claim.
-    if (!this.loss) this.claim = null;
     let released = [];
     for (let failures = 0; session; failures += 1) {
       try {

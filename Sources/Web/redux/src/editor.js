@@ -1,8 +1,9 @@
 // All articles that this tab has open.
 
 import { events } from "./actions.js";
-import { Article, notDone } from "./article.js";
+import { Article } from "./article.js";
 import { safely } from "./async.js";
+import { notDone } from "./errors.js";
 import { findEntity, memberKey } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";

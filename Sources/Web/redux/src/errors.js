@@ -1,5 +1,6 @@
 // Why a request failed, as a code and a sentence.
 
+/** @import { Answer } from "../byline-redux.js" */
 /** @typedef {{status: "connecting" | "live" | "away" | "refused", cause: string | null, code: string | null}} Status */
 
 /** An error response from the daemon. */
@@ -14,6 +15,13 @@ export class Refused extends Error {
     this.code = body?.error ?? "";
   }
 }
+
+/** @type {(outcome: string, text: string) => Answer} */
+export const notDone = (outcome, text) => ({ isDone: false, outcome, text });
+
+/** Whether repeating the request cannot help. */
+export const isPermanent = (/** @type {unknown} */ error) => error instanceof Refused
+  && (error.code === "noRoute" || [400, 403, 413].includes(error.status));
 
 export const timeoutError = () => new DOMException("the daemon did not answer in time", "TimeoutError");
 

@@ -1,8 +1,7 @@
 // A save: check this tab's claim and revision, run the app's callback, record the new revision.
 
-import { notDone } from "./article.js";
 import { Waiters } from "./async.js";
-import { causeOf } from "./errors.js";
+import { causeOf, notDone } from "./errors.js";
 import { revisionName } from "./working-copy.js";
 
 /** @import { Answer, SaveCallback } from "../byline-redux.js" */

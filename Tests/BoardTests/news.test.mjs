@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { grace, load, local, lock, slice } from "./support.mjs";
+
+const { News } = await load("news.js");
+
+function following(newsroom) {
+  const news = new News();
+  assert.deepEqual(news.of({ event: "snapshot" }, newsroom), []);
+  return news;
+}
+
+test("a notice is news only once, and only while it is fresh", () => {
+  const news = following(slice());
+  const event = { event: "lost", notice: "1", at: local("14:59:55") };
+  const newsroom = slice({ notices: [event] });
+  assert.deepEqual(news.of(event, newsroom), [event]);
+  assert.deepEqual(news.of(event, newsroom), []);
+  assert.deepEqual(news.of({ ...event, notice: "2", at: local("14:59") }, newsroom), []);
+});
+
+test("after a break, personal events come at once and the others as one summary", () => {
+  const news = following(slice({ locks: [lock("constructor", grace), lock("lead", grace)] }));
+  const newsroom = slice({ locks: [lock("ferry", grace), lock("lead", grace)] });
+  const texts = (event) => news.of({ event, text: event }, newsroom).map(({ text }) => text);
+  assert.deepEqual(
+    ["snapshot", "claimed", "given", "caughtUp", "caughtUp"].map(texts),
+    [[], [], ["given"], ["ferry is held by Grace since 14:03", "constructor is free"], []]);
+});
+
+test("a restart of the daemon is reported", () => {
+  assert.match(following(slice()).of({ event: "snapshot" }, slice({ instance: 2 }))[0].text, /restarted/);
+});

@@ -1,0 +1,92 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ada, board, folder, grace, linus, load, local, lock } from "./support.mjs";
+
+const { selectRows } = await load("rows.js");
+const forGuest = await load("rows.js", { isSeat: true });
+
+const lead = "Articles/lead.md";
+const select = (fields) => selectRows(board(fields));
+const ids = (fields) => select(fields).rows.map(({ article }) => article);
+const row = (fields) => select(fields).rows[0];
+const graces = (fields, room) => row({ locks: [lock("budget", grace, fields)], ...room });
+const file = (article, time) => ({ article, modified: local(time) });
+
+test("own articles come first, then colleagues' by name, then free ones with the newest first", () => {
+  const { rows } = select({
+    locks: [lock("Ferry", grace), lock("école", grace), lock("zoo", ada)],
+    folders: [folder([file("Articles/a.md", "09:00"), file("Articles/b.md", "10:00")])],
+  });
+  assert.deepEqual(
+    rows.map(({ group, name }) => `${group} ${name}`), ["yours zoo", "used école", "used Ferry", "free b.md", "free a.md"]);
+});
+
+test("the limit never hides an own article or one that the reader waits for", () => {
+  const locks = [...[..."abcde"].map((id) => lock(id, grace)), lock("f", grace, { line: [{ who: ada }] }), lock("g", ada)];
+  const fields = { limit: 1, locks, documents: ["x", "y"] };
+  assert.deepEqual(ids(fields), [..."gabcdfx"]);
+  assert.equal(select(fields).hidden, 2);
+});
+
+test("a search needs every word, in the id, the title or a name", () => {
+  const locks = [lock("café", grace, { title: "Prices" }), lock("cafeteria", linus)];
+  assert.deepEqual(ids({ locks, query: " CAFE grace prices " }), ["café"]);
+  assert.deepEqual(ids({ locks, query: "linus prices" }), []);
+});
+
+test("a search can be reserved only if all files are known and none has that name", () => {
+  const queries = ["", "lea", "Lead", "lead.md", lead];
+  assert.deepEqual(queries.filter((query) => select({ documents: [lead], query }).mayReserve), ["lea"]);
+  assert.equal(select({ documents: null, query: "lea" }).mayReserve, false);
+});
+
+test("an old story and a deleted file appear only in a search", () => {
+  const [today, earlier] = [local("14:00"), local("14:00", "2025-07-15")].map((at) => ({ by: grace, at }));
+  const fields = { folders: [folder([])], past: new Map([["ferry", today], ["budget", earlier], [lead, today]]) };
+  assert.deepEqual(ids(fields), ["ferry"]);
+  assert.deepEqual(ids({ ...fields, query: "e" }), [lead, "ferry", "budget"]);
+});
+
+test("a change long after the last holder's save is not attributed to her", () => {
+  const past = new Map([[lead, { by: grace, at: local("14:00"), isSaved: true }]]);
+  const state = (time) => row({ past, folders: [folder([file(lead, time)])] }).state;
+  assert.equal(state("14:00:30"), "Grace saved it at 14:00");
+  assert.equal(state("14:02"), "changed at 14:02");
+});
+
+test("a colleague's row says what she is doing", () => {
+  assert.equal(graces({}).state, "Grace, since 14:03");
+  assert.equal(graces({ activity: "active", changes: { state: "unsaved" } }).state, "Grace, writing now");
+  assert.equal(graces({ activity: "idle", lastActive: local("14:30") }).state, "Grace, idle since 14:30");
+  assert.equal(graces({ away: { note: "lunch" } }).state, "Grace, away: “lunch”");
+  assert.equal(graces({ state: "orphaned", changes: { state: "unsaved" } }).state, "Grace, left; unsaved changes");
+  assert.equal(graces({}, { daemon: { cutOff: true } }).state, "Grace, when last seen");
+});
+
+test("a reader who waits sees her place, and can leave the line", () => {
+  const { state, verbs } = graces({ line: [{ who: linus }, { who: ada }] });
+  assert.equal(state, "Grace, since 14:03; you are number 2 in line; Linus is waiting");
+  assert.equal(verbs[0], "unwait");
+});
+
+test("an orphaned article needs a take-over if it has unsaved changes or the reader is offline", () => {
+  assert.equal(graces({ state: "orphaned" }).verbs[0], "claim");
+  assert.equal(graces({ state: "orphaned", changes: { state: "unsaved" } }).verbs[0], "take");
+  assert.equal(graces({ state: "orphaned" }, { daemon: { cutOff: true } }).verbs[0], "take");
+});
+
+test("an own pending claim can be withdrawn, and does not hide the holder", () => {
+  const { person, verbs } = row({ locks: [lock(lead, grace), lock(lead, ada, { state: "pending" })] });
+  assert.deepEqual([person, verbs[0]], [grace, "withdraw"]);
+});
+
+test("a conflict comes before newer files, and offers a merge", () => {
+  const conflicts = [{ article: lead, authors: ["Grace", "you"] }];
+  const { state, isWarning, verbs } = row({ folders: [folder([file("Articles/a.md", "14:59")], { conflicts })] });
+  assert.deepEqual([state, isWarning, verbs[0]], ["two texts: yours and Grace's", true, "merge"]);
+});
+
+test("a guest has no action that needs the file on her machine", () => {
+  assert.deepEqual(row({ documents: [lead] }).verbs, ["open", "claim", "note", "versions", "history"]);
+  assert.deepEqual(forGuest.selectRows(board({ documents: [lead] })).rows[0].verbs, ["claim", "note", "history"]);
+});

@@ -1,0 +1,64 @@
+// Loads the board's modules under Node with a fixed clock, and builds the values that they take.
+
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+
+const web = new URL("../../Sources/Web/", import.meta.url);
+
+/** A timestamp for a local time, so that the expected words are the same in every time zone. */
+export const local = (time, day = "2025-07-16") => new Date(`${day}T${time}`).toISOString();
+
+const now = Date.parse(local("15:00"));
+
+globalThis.Date = class extends Date {
+  constructor(...parts) { super(...(parts.length ? parts : [now])); }
+  static now() { return now; }
+};
+
+// An open channel would keep Node running.
+globalThis.BroadcastChannel = class extends EventTarget {};
+globalThis.localStorage = globalThis.sessionStorage = { getItem: () => null };
+// Node 18 lacks it.
+Array.prototype.toSorted ??= function (compare) { return [...this].sort(compare); };
+
+/** Imports a fresh copy of a module, beside the two files that the daemon generates. */
+export async function load(name, { isSeat = false } = {}) {
+  const directory = mkdtempSync(join(tmpdir(), "byline-board-"));
+  const write = (file, text) => writeFileSync(join(directory, file), text);
+  try {
+    cpSync(fileURLToPath(new URL("board", web)), directory, { recursive: true });
+    write("package.json", '{"type": "module"}');
+    write("version.js", `export const isSeat = ${isSeat};`);
+    write("byline-redux.js", `export * from "${new URL("redux/byline-redux.js", web)}";`);
+    return await import(pathToFileURL(join(directory, name)));
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+const person = (editor, self) => ({ member: editor, editor, device: "desk", self, state: "here", viewing: [] });
+
+/** The board is Ada's. */
+export const [ada, grace, linus] = [person("Ada", true), person("Grace", false), person("Linus", false)];
+
+export const lock = (article, holder, fields) =>
+  ({ article, holder, state: "held", since: local("14:03"), line: [], ...fields });
+
+export const folder = (files, fields) => ({ name: "Articles", files, openOutside: [], ...fields });
+
+export const board = (fields) => ({
+  daemon: {}, self: ada, members: [ada, grace], locks: [], notices: [], folders: [], documents: [],
+  past: new Map(), query: "", limit: 30, ...fields,
+});
+
+const table = (items, key) =>
+  ({ ids: items.map((item) => item[key]), entities: Object.fromEntries(items.map((item) => [item[key], item])) });
+
+/** The Redux module's slice of the store. */
+export const slice = ({ locks = [], pending = [], line = [], members = [ada, grace], notices = [], instance = 1 } = {}) => ({
+  daemon: { instance }, self: ada, locks: table(locks, "article"), pending: table(pending, "article"),
+  line: table(line, "article"), members: table(members, "member"), notices: table(notices, "notice"),
+  questions: table([]),
+});

@@ -16,6 +16,7 @@ import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { News } from "./news.js";
 import { askToNotify, notify } from "./notifications.js";
+import { isOwnError } from "./own-errors.js";
 import { People } from "./people.js";
 import { guarded } from "./pointer.js";
 import { conflictsOf, hasWarning, missingFolders, pageReducer, selectBoard } from "./state.js";
@@ -201,9 +202,9 @@ const giveUp = (error) =>
     `This page stopped working (${words.clean(error?.message ?? error)}). Reload it, and please report the error.`,
   );
 
-// One without an error is of somebody else's script, such as a browser's extension.
-window.addEventListener("error", (event) => event.error && giveUp(event.error));
-window.addEventListener("unhandledrejection", (event) => giveUp(event.reason));
+const directory = new URL(".", import.meta.url).href;
+window.addEventListener("error", (event) => isOwnError(event, directory) && giveUp(event.error ?? event));
+window.addEventListener("unhandledrejection", (event) => isOwnError(event, directory) && giveUp(event.reason));
 
 const isFirstRun = location.hash.endsWith("&first");
 const sender = isSeat && new URLSearchParams(location.hash.slice(1)).get("return");

@@ -53,6 +53,15 @@ function whereabouts({ self, host, state, away, activity, lastActive, lastHeard 
   return activity === "idle" && lastActive ? `in, idle since ${words.time(lastActive)}` : "in now";
 }
 
+/**
+ * A note on a machine that is off does not count while its editor is on another.
+ * @param {Person[]} machines one editor's
+ */
+function hasAwayNote(machines) {
+  const running = machines.filter(({ state }) => state !== "gone");
+  return (running.length > 0 ? running : machines).some(({ away }) => away);
+}
+
 export class People {
   #views = new Map();
   #board;
@@ -80,6 +89,8 @@ export class People {
         editor,
         face: avatar(editor),
         isHere: isHere(editor),
+        isSelf: editor === self?.editor,
+        isAway: hasAwayNote(members.filter((one) => one.editor === editor)),
         label: `${words.clean(editor)}, ${members
           .filter((one) => one.editor === editor)
           .map(whereabouts)
@@ -87,7 +98,7 @@ export class People {
       }));
     if (editors.length > shown.length) {
       const face = make("span", { class: "avatar", text: `+${editors.length - shown.length}` });
-      items.push({ editor: "", face, isHere: false, label: "Everybody" });
+      items.push({ editor: "", face, isHere: false, isSelf: false, isAway: false, label: "Everybody" });
     }
     /** @typedef {typeof items[number]} Item */
     reconcile(
@@ -100,9 +111,10 @@ export class People {
         return {
           element: make("li", {}, opener),
           /** @param {Item} item */
-          update({ face, label, isHere }) {
+          update({ face, label, isHere, isSelf, isAway }) {
             if (!face.isEqualNode(opener.firstChild)) opener.replaceChildren(face);
-            Object.assign(opener, { title: label, ariaLabel: label }).dataset.here = String(isHere);
+            Object.assign(opener, { title: label, ariaLabel: label });
+            Object.assign(opener.dataset, { here: isHere, self: isSelf, away: isAway });
           },
         };
       },

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ada, grace, linus, load, local, lock, slice } from "./support.mjs";
+import { ada, board, grace, linus, load, local, lock, slice } from "./support.mjs";
 
-const { pageReducer, selectBoard } = await load("state.js");
+const { isWorkingOn, pageReducer, selectBoard } = await load("state.js");
 
 const after = (...actions) => actions.reduce((page, action) => Object.freeze(pageReducer(page, action)), undefined);
 const ended = { type: "board/locksEnded", payload: { locks: [lock("lead", ada)], at: local("14:30") } };
@@ -47,4 +47,16 @@ test("a lock keeps its identity until it or its line changes", () => {
   const listed = (line) => selectBoard({ byline: slice({ locks, line }) }).locks[0];
   assert.equal(listed([]), listed([]));
   assert.deepEqual(listed([{ article: "lead", waiters: [{ who: ada }] }]).line, [{ who: ada }]);
+});
+
+test("a colleague is working only while she is present, active, and has the article open", () => {
+  const isWorking = (fields, room) =>
+    isWorkingOn(lock("lead", grace, { activity: "active", changes: { state: "unsaved" }, ...fields }), board(room));
+  const away = { note: "lunch" };
+  assert.equal(isWorking(), true);
+  for (const fields of [{ away }, { state: "orphaned" }, { activity: "idle" }, { changes: undefined }])
+    assert.equal(isWorking(fields), false, Object.keys(fields)[0]);
+  for (const fields of [{ away }, { state: "gone" }])
+    assert.equal(isWorking({}, { members: [{ ...grace, ...fields }] }), false, Object.keys(fields)[0]);
+  assert.equal(isWorking({}, { daemon: { cutOff: true } }), false);
 });

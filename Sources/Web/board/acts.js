@@ -5,6 +5,7 @@ import { Sheet, field, paragraph, select } from "./controls.js";
 import { make } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
+import { isWorkingOn } from "./state.js";
 import { openMerge, openVersions } from "./texts.js";
 import { attempt, say } from "./toast.js";
 import * as words from "./words.js";
@@ -196,7 +197,7 @@ export class Acts {
     const who = words.capital(words.holder(lock.holder));
     const isHere = lock.state === "held" && !this.#board().daemon.cutOff;
     const about = [
-      `${who} has had it since ${words.time(lock.since)}${lock.activity === "active" && isHere ? ", and is working now" : ""}.`,
+      `${who} has had it since ${words.time(lock.since)}${isWorkingOn(lock, this.#board()) ? ", and is working now" : ""}.`,
       words.isUnsaved(lock) &&
         (isHere ? `${who} gets 5 seconds to save first.` : "Unsaved changes would stay on that machine."),
       `${who} is told ${isHere ? "at once" : "on returning"}.`,

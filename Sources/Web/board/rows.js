@@ -1,7 +1,7 @@
 // Derives the list of articles from the state: one row for each, with its labels and available actions.
 
 import { isSeat } from "./connection.js";
-import { conflictsOf } from "./state.js";
+import { conflictsOf, isWorkingOn } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -227,7 +227,8 @@ function ownState({ state, holder, since }) {
  * @param {ListedLock} lock
  * @param {Board} board
  */
-function colleagueState(lock, { members, daemon }) {
+function colleagueState(lock, board) {
+  const { members, daemon } = board;
   const member = members.find((one) => one.member === lock.holder.member);
   if (lock.state === "pending") return "claiming it";
   if (daemon.cutOff) return "when last seen";
@@ -235,7 +236,7 @@ function colleagueState(lock, { members, daemon }) {
   if (lock.state === "orphaned" || member?.state === "gone")
     return member?.lastHeard ? `left ${words.at(member.lastHeard)}` : "left";
   if (lock.activity === "idle" && lock.lastActive) return `idle since ${words.time(lock.lastActive)}`;
-  return lock.activity === "active" && lock.changes ? "writing now" : `since ${words.time(lock.since)}`;
+  return isWorkingOn(lock, board) ? "writing now" : `since ${words.time(lock.since)}`;
 }
 
 /**

@@ -125,6 +125,17 @@ export function selectBoard({ byline, page }) {
 /** @type {(board: Board, code: string) => boolean} */
 export const hasWarning = ({ daemon }, code) => (daemon.warningDetails ?? []).some((one) => one.code === code);
 
+/**
+ * Whether the holder is known to be at work on the article. Activity alone may be only her claim.
+ * @param {ListedLock} lock
+ * @param {Board} board
+ */
+export function isWorkingOn(lock, { daemon, members }) {
+  const holder = members.find(({ member }) => member === lock.holder.member);
+  const isPresent = !daemon.cutOff && holder?.state === "here" && !holder.away && !lock.away;
+  return isPresent && lock.state !== "orphaned" && lock.activity === "active" && Boolean(lock.changes);
+}
+
 /** @type {(board: Board) => Conflict[]} */
 export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => folder.conflicts ?? []);
 

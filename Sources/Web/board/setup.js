@@ -73,7 +73,7 @@ async function follow(progress) {
 function showSheet({ name, recovery }) {
   sessionStorage.setItem("first", "true");
   setText(element("sheet-name"), words.clean(name));
-  element("sheet-code").replaceChildren(...recovery.split("-").map((text) => make("li", { text })));
+  element("sheet-code").replaceChildren(...recovery.split("-").flatMap((text) => [make("li", { text }), " "]));
   show("recovery", "button");
 }
 

@@ -1,4 +1,4 @@
-"""Tests merge.py on plain text and on small ODT files that are written here."""
+"""Tests the merge on plain text and on small ODT files that are written here."""
 
 import io
 import json
@@ -14,10 +14,10 @@ from unittest import mock
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"
 sys.path.insert(0, str(SOURCES))
 
-import merge  # noqa: E402
-import merge_body  # noqa: E402
-import merge_verify  # noqa: E402
-from texts import Failure  # noqa: E402
+from byline_comparison.failure import Failure  # noqa: E402
+from byline_comparison.merge import command as merge  # noqa: E402
+from byline_comparison.merge.odt import body  # noqa: E402
+from byline_comparison.merge.verify import verify  # noqa: E402
 
 LABELS = ["the base", "Ada's text", "Grace's text"]
 ODT = "application/vnd.oasis.opendocument.text"
@@ -314,24 +314,24 @@ class OdtTests(MergeTestCase):
 
     def test_a_faulty_merge_is_not_offered(self):
         texts = [odt(f"The {cat} sat down. A {dog} ran off.") for cat, dog in ("ab", "Ab", "aB")]
-        with mock.patch.object(merge_body, "merge_paragraph", lambda base, file, other: file):
+        with mock.patch.object(body, "merge_paragraph", lambda base, file, other: file):
             self.assert_refused(*texts, ENTANGLED)
 
 
 class VerificationTests(unittest.TestCase):
     def test_only_the_right_result_passes(self):
         sides = "abcdefgh", "aXbcdefgh", "abcdeYgh"
-        merge_verify.verify(*sides, "aXbcdeYgh")
+        verify(*sides, "aXbcdeYgh")
         for wrong in ("aXbcdefgh", "aXbcdefYgh", "aXXbcdeYgh", "abXcdeYgh", "aXbcdeYhg", "aXcdeYgh"):
-            self.assertRaises(Failure, merge_verify.verify, *sides, wrong)
+            self.assertRaises(Failure, verify, *sides, wrong)
 
 
 class ProgramTests(MergeTestCase):
     def run_program(self, *contents, options=()):
         self.write(*contents)
         texts = [argument for pair in zip(self.paths, LABELS, strict=True) for argument in pair]
-        command = [sys.executable, "-E", "-s", "-B", SOURCES / "merge.py", *options, "--output", self.output]
-        result = subprocess.run([*command, "--", *texts], capture_output=True, timeout=120)
+        command = [sys.executable, "-I", "-B", SOURCES, "merge", *options, "--output", self.output]
+        result = subprocess.run([*command, "--", *texts], capture_output=True)
         report = json.loads(result.stdout)
         self.assertEqual((result.returncode, result.stderr), (not report["mergeable"], b""))
         self.assertEqual(self.output.exists(), report["mergeable"])

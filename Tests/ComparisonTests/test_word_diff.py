@@ -1,10 +1,9 @@
-"""Runs word_diff.py as `byline diff` does, on files without an extension."""
+"""Runs the comparison as `byline diff` does, on files without an extension."""
 
 import io
 import json
 import pathlib
 import random
-import runpy
 import struct
 import subprocess
 import sys
@@ -12,7 +11,11 @@ import tempfile
 import unittest
 import zipfile
 
-PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison/word_diff.py"
+PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"
+sys.path.insert(0, str(PROGRAM))
+
+from byline_comparison.formats.texts import plain_encoding  # noqa: E402
+
 ODT = "application/vnd.oasis.opendocument.text"
 
 
@@ -38,8 +41,8 @@ def word_paragraph(text):
 
 
 def run_program(*arguments):
-    command = [sys.executable, "-E", "-s", "-B", PROGRAM, *arguments]
-    return subprocess.run(command, capture_output=True, encoding="utf-8", timeout=120)
+    command = [sys.executable, "-I", "-B", PROGRAM, "diff", *arguments]
+    return subprocess.run(command, capture_output=True, encoding="utf-8")
 
 
 def diff(old, new, *options):
@@ -106,7 +109,6 @@ class WordDiffTests(unittest.TestCase):
         self.assertEqual(report["guessedEncodings"], {"old": None, "new": "Windows-1252"})
 
     def test_only_a_certain_encoding_is_offered_for_writing(self):
-        plain_encoding = runpy.run_path(str(PROGRAM.with_name("texts.py")))["plain_encoding"]
         for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
             data = "\ufeffCafé\r\n".encode(encoding)
             self.assertEqual(data.decode(plain_encoding(data)).encode(plain_encoding(data)), data)
@@ -222,6 +224,12 @@ class WordDiffTests(unittest.TestCase):
         for content in (b"{\\rtf1 text}", b"\xd0\xcf\x11\xe0" + bytes(64)):
             self.assert_refused(content, "not plain text, ODT or DOCX, but ")
             self.assertIn("; use `byline compare`", diff(content, content).stderr)
+
+    def test_an_error_is_json_only_on_request(self):
+        plain, reported = (diff(b"%PDF-1.7", "a", "--json", *flag) for flag in ((), ("--report-errors",)))
+        self.assertEqual((plain.returncode, plain.stdout), (1, ""))
+        self.assertEqual((reported.returncode, reported.stderr), (1, ""))
+        self.assertEqual(f"byline: {json.loads(reported.stdout)['error']}\n", plain.stderr)
 
     def test_a_path_must_name_a_file(self):
         with tempfile.TemporaryDirectory() as scratch:

@@ -1,0 +1,1 @@
+"""Compares and merges articles. `diff`, `merge` and `office` each begin in their module `command`."""

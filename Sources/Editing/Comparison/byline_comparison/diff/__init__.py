@@ -1,0 +1,1 @@
+"""Compares two texts by word, and names their other differences."""

@@ -1,0 +1,77 @@
+"""Shows the differences between two texts by word.
+
+It reads plain text, ODT and DOCX, and recognizes them by content, because a kept version has no
+extension. Tracked changes count as accepted. Exits with 1 if a file cannot be compared, else with 0.
+
+--json prints {old, new, same, paragraphs, otherDifferences, guessedEncodings}:
+- `paragraphs` has the changed ones, as {part, number, runs: [{change, text, joined}]}. `change` is "same",
+  "removed" or "added". `joined` is true if no space precedes the run, as in Chinese.
+- `otherDifferences` names what else differs. `same` is true if both lists are empty.
+- `guessedEncodings` is {old, new}, each with the name of the guessed encoding, or null.
+
+With --json and --report-errors, a failure is printed as {error}, and nothing goes to standard error.
+"""
+
+import argparse
+import json
+import signal
+import sys
+from collections.abc import Sequence
+from dataclasses import asdict
+from pathlib import Path
+
+from byline_comparison.diff.remainder import other_differences
+from byline_comparison.diff.report import render_report
+from byline_comparison.diff.words import compare
+from byline_comparison.failure import Failure
+from byline_comparison.formats.texts import MAX_SECONDS, printable, read
+
+
+def time_out(*_: object) -> None:
+    raise Failure(f"the comparison took more than {MAX_SECONDS} seconds", "use `byline compare`")
+
+
+def parse_arguments(arguments: Sequence[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    for flag in ("--color", "--json", "--report-errors"):
+        parser.add_argument(flag, action="store_true")
+    for name in ("old_path", "old_label", "new_path", "new_label"):
+        parser.add_argument(name)
+    return parser.parse_args(arguments)
+
+
+def print_differences(options: argparse.Namespace) -> None:
+    signal.signal(signal.SIGALRM, time_out)
+    signal.alarm(MAX_SECONDS)
+    old = read(Path(options.old_path), printable(options.old_label))
+    new = read(Path(options.new_path), printable(options.new_label))
+    paragraphs = list(compare(old.document, new.document))
+    others = other_differences(old, new)
+    signal.alarm(0)
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)
+    with open(1, "w", encoding="utf-8", closefd=False) as output:
+        if options.json:
+            report = {
+                "old": old.label, "new": new.label, "same": not (paragraphs or others),
+                "paragraphs": paragraphs, "otherDifferences": others,
+                "guessedEncodings": {"old": old.guess, "new": new.guess},
+            }
+            print(json.dumps(report, default=asdict, ensure_ascii=False), file=output)
+        else:
+            output.writelines(render_report(paragraphs, others, old, new, options.color))
+
+
+def main(arguments: Sequence[str]) -> int:
+    options = parse_arguments(arguments)
+    try:
+        print_differences(options)
+        return 0
+    except Failure as failure:
+        message = str(failure)
+    except OSError as error:
+        message = f"cannot write the comparison: {error}; check the free disk space"
+    if options.json and options.report_errors:
+        print(json.dumps({"error": message}))
+    else:
+        print(f"byline: {message}", file=sys.stderr)
+    return 1

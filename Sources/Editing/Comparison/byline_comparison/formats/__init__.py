@@ -1,0 +1,1 @@
+"""Reads plain text, ODT and DOCX."""

@@ -1,0 +1,1 @@
+"""Combines two texts that were edited from one base."""

@@ -1,0 +1,106 @@
+"""Combines two texts that were edited from one base.
+
+It merges plain text and ODT, and changes no input. It exits with 0 once it has written a verified
+result, and otherwise with 1, without writing. It always prints {mergeable, changes: [{label, paragraphs,
+otherDifferences}], overlaps, reason, preview, summary}; `paragraphs` is as in diff/command.py.
+"""
+
+import argparse
+import contextlib
+import io
+import json
+import signal
+import zipfile
+from collections.abc import Sequence
+from pathlib import Path
+
+from byline_comparison.merge.diff3 import Overlap
+from byline_comparison.merge.odt.document import merge_odt
+from byline_comparison.merge.plain import merge_plain
+from byline_comparison.merge.report import Changes, Report, quotations
+from byline_comparison.diff.remainder import other_differences
+from byline_comparison.failure import Failure, Unreadable
+from byline_comparison.formats.texts import MAX_SECONDS, ZIP_SIGNATURE, Text, is_odt_archive, printable, read
+from byline_comparison.diff.words import compare
+
+ROLES = ("base", "file", "other")
+
+
+def format_of(text: Text) -> str:
+    if not text.data.startswith(ZIP_SIGNATURE):
+        return "plain text"
+    return "ODT" if is_odt_archive(zipfile.ZipFile(io.BytesIO(text.data))) else "DOCX"
+
+
+def merge_texts(texts: list[Text]) -> bytes:
+    formats = set(map(format_of, texts))
+    if "DOCX" in formats:
+        raise Failure("only plain text and ODT can be merged, and not DOCX")
+    if len(formats) > 1:
+        raise Failure("the texts are not all in the same format")
+    return merge_odt(texts) if "ODT" in formats else merge_plain(texts)
+
+
+def merge_files(paths: list[Path], labels: list[str], report: Report) -> bytes:
+    """Returns the merged file. Each side's changes go into the report, also if they cannot be merged."""
+    base, *sides = (read(path, label) for path, label in zip(paths, labels, strict=True))
+    for changes, side in zip(report.changes, sides, strict=True):
+        changes.paragraphs = list(compare(base.document, side.document))
+        changes.other_differences = other_differences(base, side)
+    return merge_texts([base, *sides])
+
+
+def write_result(output: Path, merged: bytes) -> None:
+    try:
+        output.write_bytes(merged)
+    except OSError as error:
+        with contextlib.suppress(OSError):
+            output.unlink()
+        raise Failure(f"the result cannot be written: {str(error.strerror).lower()}") from None
+
+
+def time_out(*_: object) -> None:
+    raise Failure(f"the merge took more than {MAX_SECONDS} seconds")
+
+
+def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
+    report = Report([Changes(label, [], []) for label in labels[1:]])
+    try:
+        if output.exists() and any(path.exists() and output.samefile(path) for path in paths):
+            raise Failure("the result would overwrite one of the texts")
+        signal.signal(signal.SIGALRM, time_out)
+        signal.alarm(MAX_SECONDS)
+        try:
+            merged = merge_files(paths, labels, report)
+        finally:
+            signal.alarm(0)
+        write_result(output, merged)
+    except Overlap as overlap:
+        report.overlaps, report.reason = quotations(overlap.passages), str(overlap)
+    except Unreadable as failure:
+        report.reason = f"cannot read {failure.label}: {failure.cause[:1].lower()}{failure.cause[1:]}"
+    except Failure as failure:
+        report.reason = printable(failure.cause)
+    except OSError as error:
+        report.reason = printable(f"{error.filename or 'a file'} cannot be used: {error.strerror}")
+    except MemoryError:
+        report.reason = "there is not enough memory"
+    except Exception as error:
+        # Valid XML can still lack what ODF requires. The caller needs a report in every case.
+        report.reason = f"one of the texts has markup that cannot be merged ({type(error).__name__})"
+    return report
+
+
+def main(arguments: Sequence[str]) -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--color", action="store_true")
+    parser.add_argument("--output", required=True, type=Path)
+    for role in ROLES:
+        parser.add_argument(f"{role}_path", type=Path)
+        parser.add_argument(f"{role}_label", type=printable)
+    options = parser.parse_args(arguments)
+    paths, labels = ([vars(options)[f"{role}_{kind}"] for role in ROLES] for kind in ("path", "label"))
+    report = merge(paths, labels, options.output)
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)
+    print(json.dumps(report.as_json(options.color)))
+    return 0 if report.reason is None else 1

@@ -1,0 +1,1 @@
+"""Merges the body, the styles and the other parts of an ODT."""

@@ -1,0 +1,100 @@
+"""Merges three ODT files, then reads the result again and verifies it."""
+
+import unicodedata
+from collections.abc import Hashable, Iterator, Sequence
+
+from byline_comparison.merge.diff3 import choose
+from byline_comparison.formats.odt.names import with_unique_names
+from byline_comparison.formats.odt.package import CONTENT, Package, read_package, write_package
+from byline_comparison.merge.odt.parts import leaves, merge_parts
+from byline_comparison.merge.sentences import words
+from byline_comparison.merge.verify import TOKEN, UNVERIFIED, verify, verify_counts
+from byline_comparison.formats.odt.xml import Node
+from byline_comparison.failure import Failure
+from byline_comparison.formats.texts import PARTS, Document, Text, read_document, reading
+
+THUMBNAILS = "Thumbnails"
+
+
+def merge_members(base: Package, file: Package, other: Package) -> dict[str, bytes]:
+    members = dict(file.parts.get(THUMBNAILS, {}))
+    for part in sorted({*base.parts, *file.parts, *other.parts} - {THUMBNAILS}):
+        versions = [package.parts.get(part, {}) for package in (base, file, other)]
+        description = "a picture" if "/" in part else f"the embedded part “{part}”"
+        members |= choose(versions[0], versions[1], versions[2], description)
+    return members
+
+
+def merge_trees(base: Package, file: Package, other: Package) -> dict[str, Node]:
+    trees = other.trees | file.trees
+    for name in file.trees.keys() & other.trees.keys():
+        trees[name] = merge_parts(base.trees.get(name, Node("")), file.trees[name], other.trees[name])
+    return trees
+
+
+def tokens(node: Node) -> Iterator[Hashable]:
+    """Yields the words and the markup. A style's name stands for its content, so formatting counts."""
+    yield node.tag, node.attributes
+    for child in node.children:
+        yield from TOKEN.findall(child) if isinstance(child, str) else tokens(child)
+    yield (node.tag,)
+
+
+def tracked_passages(body: list[Hashable]) -> set[tuple[Hashable, ...]]:
+    passages, starts = set(), []
+    for index, token in enumerate(body):
+        if token == ("text:change-start",):
+            starts.append(index)
+        elif token == ("text:change-end",) and starts:
+            passages.add(tuple(body[starts.pop():index]))
+    return passages
+
+
+def whole_parts(package: Package) -> dict[Hashable, object]:
+    parts: dict[Hashable, object] = {name: part for name, part in package.parts.items() if name != THUMBNAILS}
+    for name, root in package.trees.items():
+        parts.update(leaves(root, (name,)))
+    return parts
+
+
+def verify_package(base: Package, file: Package, other: Package, merged: Package) -> None:
+    if faults := merged.faults - file.faults - other.faults:
+        raise Failure(f"a reference to a {min(faults)[0]} would be broken or ambiguous")
+    if merged.numbers - file.numbers - other.numbers:
+        raise Failure("the number of a figure or in a cross-reference would be out of date")
+    versions = [whole_parts(package) for package in (base, file, other, merged)]
+    for key in set().union(*versions):
+        old, ours, theirs, new = (parts.get(key) for parts in versions)
+        if any(side != new for side in [side for side in (ours, theirs) if side != old] or [old]):
+            raise Failure(UNVERIFIED)
+    bodies = [list(tokens(package.body())) for package in (base, file, other, merged)]
+    verify(*bodies)
+    # Otherwise rejecting one side's tracked change could remove the other's words.
+    if tracked_passages(bodies[3]) - tracked_passages(bodies[1]) - tracked_passages(bodies[2]):
+        raise Failure("an edit would become part of the other text's tracked change")
+
+
+def verify_words(documents: list[Document]) -> None:
+    """Counts the words as `byline diff` reads them, and so without relying on `read_package`.
+
+    It leaves out numbers, headers and footers, where Writer computes page numbers and dates.
+    """
+    for part in set(PARTS) - {"Headers", "Footers"}:
+        found = (words(unicodedata.normalize("NFC", "\n".join(document[part]))) for document in documents)
+        verify_counts(*(list(filter(str.isalpha, version)) for version in found))
+
+
+def read_text(text: Text) -> Package:
+    with reading(text.label):
+        return read_package(text.data)
+
+
+def merge_odt(texts: Sequence[Text]) -> bytes:
+    """Merges the base, the file and the other text."""
+    base, file, other = map(read_text, texts)
+    other.trees[CONTENT] = with_unique_names(*(package.trees[CONTENT] for package in (base, file, other)))
+    trees, members = merge_trees(base, file, other), merge_members(base, file, other)
+    merged = write_package(trees, members, [file.manifest, other.manifest])
+    verify_package(base, file, other, read_package(merged))
+    verify_words([*(text.document for text in texts), read_document(merged, ".odt")])
+    return merged

@@ -256,13 +256,13 @@ class OdtTests(MergeTestCase):
             f"<text:tracked-changes>{record}</text:tracked-changes>",
             'It began early.<text:change-start text:change-id="c"/>',
             'New<text:change-end text:change-id="c"/>')
-        self.assert_refused(odt("It began early."), tracked, odt("It began early. Rain fell."), "tracked")
+        self.assert_refused(odt("It began early."), tracked, odt("It began early. It rained."), "tracked")
 
     def test_cells_and_rows_merge(self):
         self.assert_merges(*(odt(table(row)) for row in ("||", "x||", "|y|", "x|y|")))
         self.assert_merges(
-            odt(table("a|b", "c|d")), odt(table("a|b", "e|f", "c|d")), odt(table("a|B", "c|d")),
-            odt(table("a|B", "e|f", "c|d")))
+            odt(table("a|b", "c|d")), odt(table("a|b", "e|f", "c|d")), odt(table("a|b", "c|D")),
+            odt(table("a|b", "e|f", "c|D")))
 
     def test_dependent_changes_to_a_table_overlap(self):
         self.assert_refused(odt(table("a|b")), odt(table("a|b|c")), odt(table("a|b", "d|e")))
@@ -342,8 +342,12 @@ class ProgramTests(MergeTestCase):
         report = self.run_program("a\nb\n", "A\nb\n", "a\nB\n", options=["--color"])
         self.assertEqual([side["label"] for side in report["changes"]], LABELS[1:])
         self.assertEqual([run["text"] for run in report["changes"][1]["paragraphs"][0]["runs"]], ["b", "B"])
-        self.assertIn("Changes in Ada's text:\n  1: \x1b[31m[-a-]", report["preview"])
-        self.assertEqual(report["summary"], "Ada's text: [-a-] {+A+}\nGrace's text: [-b-] {+B+}")
+        self.assertIn("(A)\x1b[0m in Ada's text\n", report["preview"])
+        self.assertIn("! \x1b[36m[-a-]{+A+}(A)", report["preview"])
+        added = {"change": "added", "text": "B", "joined": False, "sides": [1]}
+        self.assertEqual(report["result"][1]["runs"][1], added)
+        self.assertEqual(
+            report["summary"], "Ada's text: removed “a”, added “A”\nGrace's text: removed “b”, added “B”")
 
     def test_every_overlap_is_quoted(self):
         report = self.run_program(*(f"It began early. We saw {n} cats.\n\nThe \x1bend {n}\n" for n in "123"))

@@ -5,7 +5,8 @@ import { Sheet, field, paragraph, select } from "./controls.js";
 import { make } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
-import { openMerge, openVersions } from "./texts.js";
+import { openMerge } from "./merge.js";
+import { openVersions } from "./texts.js";
 import { attempt, say } from "./toast.js";
 import * as words from "./words.js";
 

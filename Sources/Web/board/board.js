@@ -14,6 +14,7 @@ import { markGuestFiles } from "./guest-files.js";
 import { openDeviceLink, returnTo } from "./guest.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
+import { openMerge } from "./merge.js";
 import { News } from "./news.js";
 import { askToNotify, notify } from "./notifications.js";
 import { People } from "./people.js";
@@ -29,6 +30,9 @@ import * as words from "./words.js";
 /** Once the editor has begun to use the page, it opens no dialog by itself. */
 const markGreeted = () => sessionStorage.setItem("greeted", "true");
 for (const type of ["click", "keydown"]) document.addEventListener(type, markGreeted, { once: true });
+
+/** A notification's link names the article whose merge the page opens, once. */
+let articleToMerge = new URLSearchParams(location.hash.slice(1)).get("merge");
 
 class Page {
   // What applications emit is theirs.
@@ -159,6 +163,11 @@ class Page {
       !isLive || (board.daemon?.cutOff && status.tone !== "neutral") ? "(!) " : count > 0 ? `(${count}) ` : "";
     const title = mark + words.clean(board.daemon?.name ?? "Byline");
     if (document.title !== title) document.title = title;
+    if (isLive && !isSeat && board.daemon && articleToMerge) {
+      markGreeted();
+      openMerge({ article: articleToMerge, name: words.shortName(articleToMerge) }, board);
+      articleToMerge = null;
+    }
     if (isLive && !isSeat) this.#greet(board);
   }
 

@@ -1,15 +1,12 @@
-// The dialogs that show a document's words: a merge, and earlier versions. The words stay text.
+// Shows changes to a document's words, and its earlier versions. The words stay text.
 
 import { onDocument } from "./api.js";
 import { Sheet, button, paragraph } from "./controls.js";
 import { make } from "./dom.js";
-import { avatar, colourOf } from "./people.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
-/** @import { Action } from "./controls.js" */
 /** @import { Row } from "./rows.js" */
-/** @import { Board } from "./state.js" */
 /** @typedef {{change: string, text: string, joined: boolean}} Run */
 /** @typedef {{paragraphs: {part: string, runs: Run[]}[], otherDifferences: string[]}} Changes */
 /** @typedef {{revision: string, at: string, reason: string}} Version */
@@ -37,87 +34,13 @@ function runView({ change, text }) {
  * @param {Changes} changes
  * @param {string} unchanged what to say if no word differs
  */
-const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
+export const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
   ...paragraphs.map(({ runs }) =>
     make("p", { dir: "auto" }, ...runs.flatMap((run) => [run.joined ? "" : " ", runView(run)])),
   ),
   ...(paragraphs.length ? [] : [paragraph(unchanged, "faint")]),
   ...(otherDifferences.length ? [paragraph(`Other differences: ${otherDifferences.join(", ")}.`, "faint")] : []),
 ];
-
-/**
- * One author's changes, in that author's colour.
- * @param {Changes & {label: string}} side
- * @param {Board} board
- */
-function sideView(side, { members, self }) {
-  const author = side.label.startsWith("your ")
-    ? self
-    : members.find(({ editor, device }) => side.label.includes(`of ${editor} on ${device}`));
-  const time = side.label.match(/ \([^(]*\)$/)?.[0] ?? "";
-  const title = author
-    ? `${author.self ? "Your" : `${words.holder(author)}'s`} changes${time}`
-    : words.plain(side.label).slice(0, -1);
-  return make(
-    "section",
-    { class: "changes", "data-colour": author && String(colourOf(author.editor)) },
-    make("h3", {}, author ? avatar(author.editor) : "", title),
-    ...changesView(side, "No words changed."),
-  );
-}
-
-/**
- * @param {Row} row
- * @param {Board} board
- */
-export function openMerge({ article, name }, board) {
-  const sheet = new Sheet(`Merge ${name}`, { article, isWide: true });
-  return sheet.load("Comparing the texts…", async () => {
-    const { mergeable, changes, overlaps, reason, holder, text, revision } = await onDocument(article, "merge");
-    /** @type {Action} */
-    const compare = {
-      label: "Compare",
-      async run() {
-        await onDocument(article, "compare", {});
-        say("Decide each difference in LibreOffice, and then press “Use this text” there.");
-      },
-    };
-    /** @type {Action} */
-    const accept = {
-      label: "Use this text",
-      async run() {
-        const result = await onDocument(article, "merge", { text, revision });
-        if (!result.merged) throw new Error(`the texts cannot be merged, because ${result.reason}`);
-        say(`${name} has both sets of changes. Byline has kept the earlier texts.`);
-      },
-    };
-    /** @type {Action} */
-    const resolve = {
-      label: "Mark as resolved",
-      style: "quiet",
-      async run() {
-        sheet.fill(
-          [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
-          [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }],
-        );
-        return true;
-      },
-    };
-    const verdict = mergeable
-      ? "The changes do not overlap, so the article can have all of them."
-      : overlaps.length
-        ? `Both texts changed ${words.list(overlaps.map((/** @type {string} */ passage) => words.quoted(passage.replace(/\.$/, ""))))}. Choose between them in LibreOffice.`
-        : `${words.plain(`Byline cannot merge them, because ${reason}`)} Compare them in LibreOffice.`;
-    sheet.fill(
-      [
-        paragraph(verdict),
-        ...changes.map((/** @type {any} */ side) => sideView(side, board)),
-        holder && paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding"),
-      ],
-      holder ? [compare] : mergeable ? [resolve, compare, accept] : [resolve, compare],
-    );
-  });
-}
 
 /** @param {Row} row */
 export function openVersions(row) {

@@ -5,7 +5,9 @@ the result, or if the edits overlap. To try more pairs and print the counts:
 
     /usr/bin/python3 -B Tests/ComparisonTests/office/test_merge_writer.py --pairs 200 [--first-seed N]
 
-With --time instead, it prints how long the merge of an article of 5,000 words takes.
+These edits lie close together. With --scattered, each side makes three, in different paragraphs of a
+longer article. With --foreign, the base has markup that Writer rewrites. With --time instead,
+it prints how long the merge of an article of 5,000 words takes.
 """
 
 import argparse
@@ -13,6 +15,7 @@ import importlib.util
 import json
 import pathlib
 import random
+import re
 import shutil
 import signal
 import subprocess
@@ -20,6 +23,7 @@ import sys
 import tempfile
 import time
 import unittest
+import zipfile
 from collections import Counter
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[3] / "Sources/Editing/Comparison"
@@ -33,11 +37,11 @@ if HAS_WRITER:
     from headless_writer import Writer
 
 
-def merge(folder):
+def merge(folder, environment=None):
     (folder / "merged").unlink(missing_ok=True)
     texts = [argument for name in ("base", "file", "other") for argument in (folder / name, name)]
     command = [sys.executable, "-I", "-B", PROGRAM, "merge", "--output", folder / "merged", "--", *texts]
-    return json.loads(subprocess.run(command, stdout=subprocess.PIPE, timeout=120).stdout)
+    return json.loads(subprocess.run(command, stdout=subprocess.PIPE, env=environment, timeout=120).stdout)
 
 
 def write_base(writer, seed, paragraphs=3):
@@ -49,6 +53,19 @@ def write_base(writer, seed, paragraphs=3):
         with writer.document(base, base):
             pass
     return spots
+
+
+def make_foreign(path):
+    """Leaves out attributes and settings that Writer adds at its first save, as other programs do."""
+    with zipfile.ZipFile(path) as archive:
+        members = {name: archive.read(name) for name in archive.namelist() if name != "settings.xml"}
+    optional = rb' (text:style-name="(Text_20_body|Table_20_Contents)"|office:value-type="string")'
+    members["content.xml"] = re.sub(optional, b"", members["content.xml"])
+    members["meta.xml"] = members["meta.xml"].replace(b"LibreOffice", b"Other")
+    members["META-INF/manifest.xml"] = re.sub(b"<[^<]*settings.xml[^>]*>", b"", members["META-INF/manifest.xml"])
+    with zipfile.ZipFile(path, "w") as archive:
+        for name, content in members.items():
+            archive.writestr(name, content)
 
 
 def save_edits(writer, name, edits):
@@ -69,14 +86,17 @@ def try_pair(writer, file, other, overlaps):
     return "merged" if is_right else "wrong", ""
 
 
-def try_seeds(writer, seeds):
+def try_seeds(writer, seeds, scattered=False, foreign=False):
     """Counts the outcomes, and prints the pairs that did not end as they should."""
     counts, spots = Counter(), None
+    separate = writer_edits.scattered_edits if scattered else writer_edits.separate_edits
     for seed in seeds:
         if not spots or seed % PAIRS_PER_ARTICLE == 0:
-            spots = write_base(writer, seed // PAIRS_PER_ARTICLE)
+            spots = write_base(writer, seed // PAIRS_PER_ARTICLE, 15 if scattered else 3)
+            if foreign:
+                make_foreign(writer.scratch / "base")
         overlaps = seed % OVERLAP_PERIOD == 0
-        choose = writer_edits.overlapping_edits if overlaps else writer_edits.separate_edits
+        choose = writer_edits.overlapping_edits if overlaps else separate
         sides = choose(random.Random(seed), spots)
         outcome, reason = try_pair(writer, *sides, overlaps)
         counts["overlapping" if overlaps else "separate", outcome] += 1
@@ -97,6 +117,14 @@ class WriterMergeTests(unittest.TestCase):
         counts = try_seeds(self.writer, range(4))
         self.assertEqual(counts, {("separate", "merged"): 3, ("overlapping", "refused"): 1})
 
+    def test_a_base_from_another_program_needs_writer(self):
+        spots = [spot for spot in write_base(self.writer, seed=0) if spot.kind == "text"]
+        make_foreign(self.writer.scratch / "base")
+        file = [writer_edits.Edit("format_paragraph", spots[0], 1)]
+        other = [writer_edits.Edit("delete_paragraph", spots[-1], 2)]
+        self.assertEqual(try_pair(self.writer, file, other, overlaps=False), ("merged", ""))
+        self.assertFalse(merge(self.writer.scratch, {"PATH": "/nonexistent"})["mergeable"])
+
     def test_both_sides_make_every_kind_of_addition(self):
         spots = write_base(self.writer, seed=0, paragraphs=12)
         places = [spot for spot in spots if spot.kind == "text" and spot.index == 0]
@@ -108,8 +136,7 @@ class WriterMergeTests(unittest.TestCase):
         self.assertEqual(try_pair(self.writer, edits[::2], edits[1::2], overlaps=False), ("merged", ""))
 
 
-def print_counts(writer, seeds):
-    counts = try_seeds(writer, seeds)
+def print_counts(counts):
     for kind in ("separate", "overlapping"):
         print(f"{kind}:", ", ".join(f"{counts[kind, end]} {end}" for end in ("merged", "refused", "wrong")))
     return not any(outcome == "wrong" for _, outcome in counts)
@@ -133,13 +160,15 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--pairs", type=int, default=200)
     parser.add_argument("--first-seed", type=int, default=0)
-    parser.add_argument("--time", action="store_true")
+    for flag in ("--time", "--scattered", "--foreign"):
+        parser.add_argument(flag, action="store_true")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with tempfile.TemporaryDirectory() as scratch, Writer(pathlib.Path(scratch)) as writer:
         if options.time:
             return print_time(writer)
-        return print_counts(writer, range(options.first_seed, options.first_seed + options.pairs))
+        seeds = range(options.first_seed, options.first_seed + options.pairs)
+        return print_counts(try_seeds(writer, seeds, options.scattered, options.foreign))
 
 
 if __name__ == "__main__":

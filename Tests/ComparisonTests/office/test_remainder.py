@@ -17,8 +17,8 @@ import unittest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "Sources/Editing/Comparison"))
 
 from byline_comparison.diff.remainder import differing_parts
-from byline_comparison.formats.texts import load
 from byline_comparison.diff.words import compare
+from byline_comparison.formats.texts import load
 
 FILTERS = {"odt": "writer8", "docx": "MS Word 2007 XML"}
 SENTENCES = ("The council will not sell the park.", "The mayor said that the vote is on Monday.")

@@ -301,6 +301,19 @@ def separate_edits(generator, spots):
     return sides
 
 
+def scattered_edits(generator, spots):
+    """Returns three edits for each side, in six paragraphs anywhere in the article."""
+    edits = []
+    while len(edits) < 6:
+        action = generator.choice([*ACTIONS, *["replace_word"] * 4])
+        edit = Edit(action, generator.choice(spots), generator.randrange(1 << 32))
+        if applies(action, edit.spot) and not any(
+            edit.spot.paragraph == one.spot.paragraph or reach(edit, spots) & reach(one, spots) for one in edits
+        ):
+            edits.append(edit)
+    return edits[:3], edits[3:]
+
+
 OVERLAPS = (
     ("replace_word", "replace_word"), ("replace_word", "format_word"), ("add_footnote", "add_comment"),
     ("replace_word", "delete_sentence"), ("format_word", "delete_paragraph"), ("replace_word", "delete_row"),

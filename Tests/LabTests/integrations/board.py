@@ -171,12 +171,16 @@ def texts(ada, grace):
     assert page.run("() => document.querySelector('main').innerText.match(/plan/g).length") == 1
     page.check("conflict")
     page.click(f"{row(PLAN)} [data-verb=merge]")
-    page.sees(".changes", "Your changes", "approves")
-    page.sees(".changes", "Grace's changes", "<img src=x>Friday")
+    page.sees(".authors", "Your changes", "Grace's changes")
+    page.sees(".merged", "Both made changes here")
+    page.sees(".merged p", "The council", "approves", "you", "the budget.")
+    page.sees(".merged p", "It meets on", "<img src=x>Friday", "Grace")
     colours = "() => [...document.querySelectorAll('ins')].map((one) => getComputedStyle(one).color)"
     assert len(set(page.run(colours))) == 2
     assert page.run("() => document.images.length") == 0
     page.check("merge")
+    page.new_tab(f"{ada.byline('board')['url']}&merge={urllib.parse.quote(PLAN, safe='')}")
+    page.sees(".merged", "approves", "Friday")
     page.click("dialog button", "Use this text")
     page.sees("#outcome", "has both sets of changes")
     assert "approves" in words_of(ada.folder / "plan.odt") and "Friday" in words_of(ada.folder / "plan.odt")

@@ -12,8 +12,26 @@ from pathlib import Path
 from typing import NamedTuple
 
 from byline_comparison.diff.alignment import differences, word_spans
-from byline_comparison.formats.marks import HIDDEN_TEXT, SETTINGS, SPACING, Description, Line, Mark, Span, describe, loosen
-from byline_comparison.formats.texts import PARTS, Text, decode, detect_encoding, plain_encoding, read, reading
+from byline_comparison.formats.marks import (
+    HIDDEN_TEXT,
+    SETTINGS,
+    SPACING,
+    Description,
+    Line,
+    Mark,
+    Span,
+    describe,
+    loosen,
+)
+from byline_comparison.formats.texts import (
+    PARTS,
+    Text,
+    decode,
+    detect_encoding,
+    plain_encoding,
+    read,
+    reading,
+)
 
 
 class Word(NamedTuple):

@@ -11,7 +11,16 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
-from byline_comparison.formats.archive import HARMLESS_MEMBERS, Member, Package, Properties, children, effective, is_harmless, setting
+from byline_comparison.formats.archive import (
+    HARMLESS_MEMBERS,
+    Member,
+    Package,
+    Properties,
+    children,
+    effective,
+    is_harmless,
+    setting,
+)
 from byline_comparison.formats.texts import (
     BODY,
     CHARACTERS,

@@ -240,7 +240,12 @@ class Text(NamedTuple):
 def read(path: Path, label: str) -> Text:
     with reading(label):
         data = read_bytes(path)
-        found = read_document(data, path.suffix)
+    return text_of(data, label, path.suffix)
+
+
+def text_of(data: bytes, label: str, suffix: str = "") -> Text:
+    with reading(label):
+        found = read_document(data, suffix)
         check_size(sum(map(len, itertools.chain(*found.values()))), MAX_CHARACTERS, "characters")
     document = {
         part: [" ".join(unicodedata.normalize("NFC", text).split()) for text in found.get(part, [])]

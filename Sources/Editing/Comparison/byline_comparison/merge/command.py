@@ -2,7 +2,8 @@
 
 It merges plain text and ODT, and changes no input. It exits with 0 once it has written a verified
 result, and otherwise with 1, without writing. It always prints {mergeable, changes: [{label, paragraphs,
-otherDifferences}], overlaps, reason, preview, summary}; `paragraphs` is as in diff/command.py.
+otherDifferences}], overlaps, reason, preview, summary, result}. `paragraphs` is as in diff/command.py.
+`result` is null, or the merged text as [{part, runs: [{change, text, joined, sides}], excerpt, close}].
 """
 
 import argparse
@@ -14,14 +15,24 @@ import zipfile
 from collections.abc import Sequence
 from pathlib import Path
 
+from byline_comparison.diff.remainder import other_differences
+from byline_comparison.diff.words import compare
+from byline_comparison.failure import Failure, Unreadable
+from byline_comparison.formats.texts import (
+    MAX_SECONDS,
+    ZIP_SIGNATURE,
+    Text,
+    is_odt_archive,
+    printable,
+    read,
+    text_of,
+)
 from byline_comparison.merge.diff3 import Overlap
 from byline_comparison.merge.odt.document import merge_odt
 from byline_comparison.merge.plain import merge_plain
-from byline_comparison.merge.report import Changes, Report, quotations
-from byline_comparison.diff.remainder import other_differences
-from byline_comparison.failure import Failure, Unreadable
-from byline_comparison.formats.texts import MAX_SECONDS, ZIP_SIGNATURE, Text, is_odt_archive, printable, read
-from byline_comparison.diff.words import compare
+from byline_comparison.merge.quotation import quotation
+from byline_comparison.merge.report import Changes, Report
+from byline_comparison.merge.result import marked_result
 
 ROLES = ("base", "file", "other")
 
@@ -47,7 +58,9 @@ def merge_files(paths: list[Path], labels: list[str], report: Report) -> bytes:
     for changes, side in zip(report.changes, sides, strict=True):
         changes.paragraphs = list(compare(base.document, side.document))
         changes.other_differences = other_differences(base, side)
-    return merge_texts([base, *sides])
+    merged = merge_texts([base, *sides])
+    report.result = list(marked_result([base, *sides, text_of(merged, "the merged text")]))
+    return merged
 
 
 def write_result(output: Path, merged: bytes) -> None:
@@ -76,7 +89,8 @@ def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
             signal.alarm(0)
         write_result(output, merged)
     except Overlap as overlap:
-        report.overlaps, report.reason = quotations(overlap.passages), str(overlap)
+        report.overlaps = list(dict.fromkeys(map(quotation, overlap.passages)))
+        report.reason = overlap.cause
     except Unreadable as failure:
         report.reason = f"cannot read {failure.label}: {failure.cause[:1].lower()}{failure.cause[1:]}"
     except Failure as failure:

@@ -8,8 +8,8 @@ import itertools
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from typing import NamedTuple, TypeVar, cast
 
-from byline_comparison.merge.edits import Edit, Unit, run_diffutils
 from byline_comparison.failure import Failure
+from byline_comparison.merge.edits import Edit, Unit, run_diffutils
 
 DIFF3 = ["/usr/bin/diff3", "--merge", "--show-overlap", "--diff-program=/usr/bin/diff"]
 

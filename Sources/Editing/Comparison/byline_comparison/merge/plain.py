@@ -1,36 +1,19 @@
 """Merges plain text by line, and a line that both sides revised by sentence."""
 
-import re
 from collections import Counter
 from collections.abc import Sequence
 
+from byline_comparison.failure import Failure
+from byline_comparison.formats.plain import BOM, LINE_END, plain_outline, split_lines
+from byline_comparison.formats.sentences import words
+from byline_comparison.formats.texts import Text, plain_encoding
 from byline_comparison.merge.diff3 import combine
 from byline_comparison.merge.edits import find_edits, shortest_edits
-from byline_comparison.merge.sentences import merge_sentences, words
+from byline_comparison.merge.rules.labels import check_labels
+from byline_comparison.merge.rules.prose import check_prose
+from byline_comparison.merge.rules.tables import check_tables
+from byline_comparison.merge.sentences import merge_sentences
 from byline_comparison.merge.verify import TOKEN, verify
-from byline_comparison.failure import Failure
-from byline_comparison.formats.texts import Text, plain_encoding
-
-BOM = "\ufeff"
-LINE_END = re.compile("\r\n|\r|\n")
-# A line of prose that is at least this long may have been wrapped inside a sentence.
-WRAPPED_LENGTH = 40
-
-
-def split_lines(text: str) -> list[str]:
-    lines = LINE_END.split(text.removeprefix(BOM))
-    return lines if lines[-1] else lines[:-1]
-
-
-def join_wrapped(lines: list[str]) -> list[str]:
-    """Keeps the lines of a wrapped sentence together, so that two edits to it overlap."""
-    groups: list[list[str]] = []
-    for previous, line in zip(["", *lines], lines, strict=False):
-        if len(previous) >= WRAPPED_LENGTH and previous[-1] not in ".!?" and line[:1].islower():
-            groups[-1].append(line)
-        else:
-            groups.append([line])
-    return ["\n".join(group) for group in groups]
 
 
 def merge_line(*versions: str) -> str:
@@ -62,9 +45,13 @@ def merge_plain(texts: Sequence[Text]) -> bytes:
             raise Failure(f"the encoding of {text.label} can only be guessed")
         encodings.append(encoding)
     versions = [text.data.decode(encoding) for text, encoding in zip(texts, encodings, strict=True)]
-    base, *sides = (join_wrapped(split_lines(version)) for version in versions)
+    base, *sides = map(split_lines, versions)
     file, other = (list(find_edits(base, side, words)) for side in sides)
-    lines = [line for group in combine(base, file, other, str, merge_line) for line in group.split("\n")]
+    lines = combine(base, file, other, str, merge_line)
     merged = in_form_of(versions[1], lines)
     verify(*map(tokens, (*versions, merged)))
+    outlines = [plain_outline(version) for version in (*versions, merged)]
+    check_tables(outlines)
+    check_labels([base, *sides, lines])
+    check_prose(outlines[:3])
     return merged.encode(encodings[1])

@@ -1,27 +1,44 @@
 """Words the outcome of a merge for a program, a terminal and a notification."""
 
-from collections.abc import Iterable, Iterator
+import itertools
+from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field
 
-from byline_comparison.formats.texts import BODY, printable
-from byline_comparison.diff.words import ChangedParagraph, Run
 from byline_comparison.diff.report import mark
+from byline_comparison.diff.words import ChangedParagraph
+from byline_comparison.formats.texts import BODY
+from byline_comparison.merge.quotation import quotation, shorten
+from byline_comparison.merge.result import MergedParagraph, MergedRun, Sides
 
-QUOTATION_LENGTH = 70
 SUMMARY_LENGTH = 400
+# The tag and the terminal's colour for the changes of each side, and of both.
+TAGS: dict[Sides, tuple[str, int]] = {(0,): ("(A)", 36), (1,): ("(B)", 35), (0, 1): ("(A+B)", 33)}
 
 
-def shorten(text: str, length: int) -> str:
-    return text if len(text) <= length else text[:length - 1].rsplit(" ", 1)[0] + "…"
+def tagged(text: str, sides: Sides, color: bool) -> str:
+    tag, code = TAGS[sides]
+    return f"\x1b[{code}m{text}{tag}\x1b[0m" if color else text + tag
 
 
-def quotations(passages: Iterable[str]) -> list[str]:
-    short = (shorten(printable(" ".join(passage.split())), QUOTATION_LENGTH) for passage in passages)
-    return list(dict.fromkeys(passage or "(a passage without words)" for passage in short))
+def marked(runs: list[MergedRun], color: bool) -> str:
+    line = ""
+    for sides, group in itertools.groupby(runs, lambda run: run.sides):
+        alike = list(group)
+        text = "".join(mark(run, False) if sides else run.text for run in alike)
+        line += " " * (not alike[0].joined) + (tagged(text, sides, color) if sides else text)
+    return line.lstrip(" ")
 
 
-def marked(runs: list[Run], color: bool) -> str:
-    return "".join(" " * (not run.joined) + mark(run, color) for run in runs).lstrip(" ")
+def excerpts(result: list[MergedParagraph], color: bool) -> Iterator[str]:
+    for part in dict.fromkeys(paragraph.part for paragraph in result if paragraph.excerpt):
+        if part != BODY:
+            yield f"{part}:"
+        paragraphs = (paragraph for paragraph in result if paragraph.part == part)
+        for is_shown, group in itertools.groupby(paragraphs, lambda paragraph: paragraph.excerpt):
+            if is_shown:
+                yield from (("! " if one.close else "  ") + marked(one.runs, color) for one in group)
+            else:
+                yield "  [...]"
 
 
 @dataclass
@@ -32,19 +49,9 @@ class Changes:
     paragraphs: list[ChangedParagraph]
     other_differences: list[str]
 
-    def preview(self, color: bool) -> Iterator[str]:
-        yield f"Changes in {self.label}:"
-        for paragraph in self.paragraphs:
-            part = "" if paragraph.part == BODY else f"{paragraph.part}, "
-            yield f"  {part}{paragraph.number}: {marked(paragraph.runs, color)}"
-        if not self.paragraphs:
-            yield "  No words changed."
-        if self.other_differences:
-            yield f"  Other changes: {', '.join(self.other_differences)}."
-
     def summary(self) -> str:
         runs = (run for paragraph in self.paragraphs for run in paragraph.runs if run.change != "same")
-        changes = filter(None, (" ".join(mark(run, False) for run in runs), *self.other_differences))
+        changes = [*(f"{run.change} “{quotation(run.text)}”" for run in runs), *self.other_differences]
         return shorten(f"{self.label}: {', '.join(changes) or 'no words changed'}", SUMMARY_LENGTH // 2 - 1)
 
 
@@ -55,13 +62,23 @@ class Report:
     changes: list[Changes]
     overlaps: list[str] = field(default_factory=list)
     reason: str | None = None
+    result: list[MergedParagraph] = field(default_factory=list)
+
+    def legend(self, color: bool) -> Iterator[str]:
+        yield "Byline has combined the changes. Read the result to check that it makes sense."
+        for number, side in enumerate(self.changes):
+            yield f"{tagged('[-removed-]{+added+}', (number,), color)} in {side.label}"
+            if side.other_differences:
+                yield f"  Its other changes are not marked: {', '.join(side.other_differences)}."
+        if any(paragraph.close for paragraph in self.result):
+            yield "! marks where both changed one paragraph, or neighbouring ones."
 
     def preview(self, color: bool) -> str:
         if self.overlaps:
             return "Both texts changed:\n" + "".join(f"  “{passage}”\n" for passage in self.overlaps)
         if self.reason:
             return ""
-        return "\n".join("".join(f"{line}\n" for line in side.preview(color)) for side in self.changes)
+        return "\n\n".join(["\n".join(self.legend(color)), *excerpts(self.result, color)]) + "\n"
 
     def summary(self) -> str:
         if self.overlaps:
@@ -82,4 +99,5 @@ class Report:
         return {
             "mergeable": self.reason is None, "changes": changes, "overlaps": self.overlaps,
             "reason": self.reason, "preview": self.preview(color), "summary": self.summary(),
+            "result": None if self.reason else list(map(asdict, self.result)),
         }

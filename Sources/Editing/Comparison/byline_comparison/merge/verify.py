@@ -8,9 +8,9 @@ import re
 from collections import Counter
 from collections.abc import Hashable, Sequence
 
-from byline_comparison.merge.edits import Edit, shortest_edits
-from byline_comparison.merge.sentences import WORD
 from byline_comparison.failure import Failure
+from byline_comparison.formats.sentences import WORD
+from byline_comparison.merge.edits import Edit, shortest_edits
 
 UNVERIFIED = "the changes are too entangled to be combined safely"
 TOKEN = re.compile(f"{WORD.pattern}|.", re.DOTALL)

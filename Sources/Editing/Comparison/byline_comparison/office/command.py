@@ -16,12 +16,12 @@ import traceback
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from byline_comparison.failure import Failure
 from byline_comparison.office.connection import running_office
 from byline_comparison.office.copies import make_copy
 from byline_comparison.office.marks import Comparison
 from byline_comparison.office.resolver import Resolver, running_resolver
 from byline_comparison.office.window import DECIDE, SAVE_AS, Window
-from byline_comparison.failure import Failure
 
 
 def one_line(text: str) -> str:

@@ -4,10 +4,10 @@ import contextlib
 from collections.abc import Iterator
 from pathlib import Path
 
+from byline_comparison.failure import Failure
 from byline_comparison.office.connection import Office, UnoError, UnoObject, constant, failure_of, properties
 from byline_comparison.office.content import Content
 from byline_comparison.office.copies import FLAT, Copy, Format
-from byline_comparison.failure import Failure
 
 History = list[dict[str, object]]
 

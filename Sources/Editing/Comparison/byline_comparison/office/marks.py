@@ -2,11 +2,11 @@
 
 import time
 
+from byline_comparison.failure import Failure
 from byline_comparison.office.connection import Office, UnoObject, constant, struct
 from byline_comparison.office.content import BODY, TABLES, Content
-from byline_comparison.office.documents import content_of, hidden, history_of, open_untitled, store
 from byline_comparison.office.copies import NATIVE, TEXT, Copy, like_original
-from byline_comparison.failure import Failure
+from byline_comparison.office.documents import content_of, hidden, history_of, open_untitled, store
 
 # If the first difference is a paragraph that only the other text has, Writer moves it to the end. To prevent
 # that, the file's text is compared with both of these paragraphs before it, and the other with the second.

@@ -7,13 +7,20 @@ import threading
 from collections.abc import Callable
 from pathlib import Path
 
-from byline_comparison.office.connection import Button, CloseListener, NewDocumentListener, UnoError, constant, struct
+from byline_comparison.failure import Failure
+from byline_comparison.office.connection import (
+    Button,
+    CloseListener,
+    NewDocumentListener,
+    UnoError,
+    constant,
+    struct,
+)
 from byline_comparison.office.content import Content
-from byline_comparison.office.documents import content_of, hidden, store
 from byline_comparison.office.copies import like_original
+from byline_comparison.office.documents import content_of, hidden, store
 from byline_comparison.office.marks import Comparison
 from byline_comparison.office.resolver import Message, Resolver
-from byline_comparison.failure import Failure
 
 BUTTON = "Use this text"
 DECIDE = f'Decide each mark. Then "{BUTTON}" replaces the article.'

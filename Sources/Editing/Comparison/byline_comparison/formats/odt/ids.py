@@ -7,8 +7,8 @@ contains its record. Afterwards the identifiers are put back.
 from collections import Counter
 from collections.abc import Callable
 
-from byline_comparison.formats.odt.xml import PARAGRAPHS, Node, digest
 from byline_comparison.failure import Failure
+from byline_comparison.formats.odt.xml import PARAGRAPHS, Node, digest
 
 INDEX_MARKS = [f"text:{kind}-mark" for kind in ("alphabetical-index", "toc", "user-index")]
 # The attribute that holds an element's identifier, or its reference to one.

@@ -5,6 +5,7 @@ import zipfile
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
+from byline_comparison.failure import Failure
 from byline_comparison.formats.odt.ids import (
     with_explicit_lists,
     with_identifiers,
@@ -17,7 +18,6 @@ from byline_comparison.formats.odt.numbers import shown_numbers
 from byline_comparison.formats.odt.runs import plain_form, written_form
 from byline_comparison.formats.odt.styles import StyleNamer
 from byline_comparison.formats.odt.xml import Node, parse, serialize
-from byline_comparison.failure import Failure
 from byline_comparison.formats.texts import MAX_FILE_BYTES, unpack
 
 CONTENT, STYLES, MANIFEST = "content.xml", "styles.xml", "META-INF/manifest.xml"

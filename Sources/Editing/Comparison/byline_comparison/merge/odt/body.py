@@ -1,16 +1,18 @@
 """Merges an ODT's body by block. It looks inside a table, a list or a paragraph that both sides revised."""
 
+from byline_comparison.formats.odt.outline import ROW, TABLE, odt_outline, rows
+from byline_comparison.formats.odt.runs import Run, nested, runs
+from byline_comparison.formats.odt.xml import PARAGRAPHS, Node
+from byline_comparison.formats.sentences import OBJECT, words
 from byline_comparison.merge.diff3 import Overlap, combine
 from byline_comparison.merge.edits import edits_in_place, find_edits
-from byline_comparison.formats.odt.runs import Run, nested, runs
-from byline_comparison.merge.sentences import OBJECT, merge_sentences, words
-from byline_comparison.formats.odt.xml import PARAGRAPHS, Node
+from byline_comparison.merge.rules.prose import check_prose
+from byline_comparison.merge.sentences import merge_sentences
 
-ROW = "table:table-row"
-TABLE = "table:table"
+CELL = "table:table-cell"
 CONTAINERS = {
     "office:text", "text:section", "text:list", "text:list-item", "text:list-header", TABLE,
-    "table:table-header-rows", "table:table-rows", ROW, "table:table-cell",
+    "table:table-header-rows", "table:table-rows", ROW, CELL,
 }
 SPACES = {"text:tab": "\t", "text:line-break": "\n"}
 
@@ -36,10 +38,6 @@ def merge_paragraph(base: Node, file: Node, other: Node) -> Node:
     versions = [characters(paragraph) for paragraph in (base, file, other)]
     texts = ["".join(map(letter, version)) for version in versions]
     return file.holding(nested(merge_sentences(versions, texts)))
-
-
-def rows(table: Node) -> list[Node]:
-    return [node for node in table.walk() if node.tag == ROW]
 
 
 def has_independent_rows(base: Node, file: Node, other: Node) -> bool:
@@ -78,4 +76,7 @@ def merge_block(base: Node, file: Node, other: Node) -> Node:
     children = combine(old, ours, theirs, Node.text, merge_block)
     if not any(node.tag in PARAGRAPHS for child in children for node in child.walk()):
         raise Overlap(base.text())
+    # To the body's outline, a whole row is one paragraph.
+    if base.tag == CELL:
+        check_prose([odt_outline(cell) for cell in (base, file, other)])
     return file.holding(children)

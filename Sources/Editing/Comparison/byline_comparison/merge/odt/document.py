@@ -1,17 +1,24 @@
 """Merges three ODT files, then reads the result again and verifies it."""
 
+import contextlib
 import unicodedata
 from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
 
-from byline_comparison.merge.diff3 import choose
-from byline_comparison.formats.odt.names import with_unique_names
-from byline_comparison.formats.odt.package import CONTENT, Package, read_package, write_package
-from byline_comparison.merge.odt.parts import leaves, merge_parts
-from byline_comparison.merge.sentences import words
-from byline_comparison.merge.verify import TOKEN, UNVERIFIED, verify, verify_counts
-from byline_comparison.formats.odt.xml import Node
 from byline_comparison.failure import Failure
+from byline_comparison.formats.odt.names import with_unique_names
+from byline_comparison.formats.odt.outline import odt_outline
+from byline_comparison.formats.odt.package import CONTENT, Package, read_package, write_package
+from byline_comparison.formats.odt.xml import Node
+from byline_comparison.formats.sentences import words
 from byline_comparison.formats.texts import PARTS, Document, Text, read_document, reading
+from byline_comparison.merge.diff3 import choose
+from byline_comparison.merge.odt.parts import leaves, merge_parts
+from byline_comparison.merge.rules.labels import check_labels
+from byline_comparison.merge.rules.prose import check_prose
+from byline_comparison.merge.rules.tables import check_tables
+from byline_comparison.merge.verify import TOKEN, UNVERIFIED, verify, verify_counts
+from byline_comparison.office.resave import resave
 
 THUMBNAILS = "Thumbnails"
 
@@ -89,12 +96,46 @@ def read_text(text: Text) -> Package:
         return read_package(text.data)
 
 
-def merge_odt(texts: Sequence[Text]) -> bytes:
-    """Merges the base, the file and the other text."""
-    base, file, other = map(read_text, texts)
-    other.trees[CONTENT] = with_unique_names(*(package.trees[CONTENT] for package in (base, file, other)))
+def merge_packages(base: Package, file: Package, other: Package) -> tuple[bytes, Package]:
+    """Returns the verified file, and what was read from it."""
+    content = with_unique_names(*(package.trees[CONTENT] for package in (base, file, other)))
+    other = replace(other, trees=other.trees | {CONTENT: content})
     trees, members = merge_trees(base, file, other), merge_members(base, file, other)
-    merged = write_package(trees, members, [file.manifest, other.manifest])
-    verify_package(base, file, other, read_package(merged))
-    verify_words([*(text.document for text in texts), read_document(merged, ".odt")])
-    return merged
+    data = write_package(trees, members, [file.manifest, other.manifest])
+    merged = read_package(data)
+    verify_package(base, file, other, merged)
+    return data, merged
+
+
+def is_from_writer(package: Package) -> bool:
+    nodes = package.trees.get("meta.xml", Node("")).walk()
+    return any(node.tag == "meta:generator" and "LibreOffice" in node.text() for node in nodes)
+
+
+def merge_from_resaved(original: Text, base: Package, *sides: Package) -> tuple[bytes, Package] | None:
+    """Writer rewrites another program's markup at its first save, which looks like an edit on both sides."""
+    if not all(map(is_from_writer, sides)):
+        return None
+    with contextlib.suppress(Failure):
+        # If the words themselves conflict, Writer need not start.
+        check_prose([odt_outline(package.body()) for package in (base, *sides)])
+        if data := resave(original.data):
+            return merge_packages(read_text(original._replace(data=data)), *sides)
+    return None
+
+
+def merge_odt(texts: Sequence[Text]) -> bytes:
+    """Merges the base, the file and the other text. The words are always checked against the true base."""
+    packages = list(map(read_text, texts))
+    try:
+        data, merged = merge_packages(*packages)
+    except Failure:
+        if not (second := merge_from_resaved(texts[0], *packages)):
+            raise
+        data, merged = second
+    verify_words([*(text.document for text in texts), read_document(data, ".odt")])
+    outlines = [odt_outline(package.body()) for package in (*packages, merged)]
+    check_tables(outlines)
+    check_labels([[paragraph.text for paragraph in outline.paragraphs] for outline in outlines])
+    check_prose(outlines[:3])
+    return data

@@ -3,9 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from byline_comparison.merge.odt.body import merge_block
-from byline_comparison.merge.diff3 import choose
 from byline_comparison.formats.odt.xml import Node
+from byline_comparison.merge.diff3 import choose
+from byline_comparison.merge.odt.body import merge_block
 
 PAGE = "style:master-page"
 # Each side may need any of their children, so none is removed.

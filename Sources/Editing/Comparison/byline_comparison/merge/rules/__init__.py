@@ -1,0 +1,1 @@
+"""Refuses edits that may depend on each other. The rules read outlines, and so apply to every format."""

@@ -1,0 +1,52 @@
+"""A label keeps the meaning that its author saw.
+
+Ada defines, changes or removes the note [^1]. Then Grace can neither define it nor add a reference to it.
+"""
+
+import itertools
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+
+from byline_comparison.failure import Failure
+from byline_comparison.formats.sentences import words
+from byline_comparison.merge.quotation import quotation
+
+# Each matches a definition in lower case, and captures its label.
+DEFINITIONS = [
+    re.compile(pattern, re.MULTILINE) for pattern in (
+        r"^[>* ]*(\[[^]\n]+\]):.*",  # [^1]: A note, or [report]: a link
+        r"^(?:\.\. )?(\[(?:\d+|#\w+|fn:\w+)\]|\(\d+\)|[⁰¹²³⁴-⁹†‡]+)(?!:).*",  # [1] A source
+        r"^[#*_!\[ ]*([^\W\d]+\.? \d+)[*_]*(?:[.:]| [-–—])[*_ ].*",  # Figure 2: A caption
+        r"(?:\{#|\\label\{|\\bibitem\{|\b(?:id|name)=[\"']|^\.\. _|^\[\[)([\w:.-]*\w)",  # An anchor
+    )
+]
+HEADING = re.compile("^#+ (.*)", re.MULTILINE)
+
+
+def definitions(text: str) -> defaultdict[str, list[str]]:
+    found = defaultdict(list)
+    for pattern in DEFINITIONS:
+        for definition in pattern.finditer(text):
+            found[definition[1]].append(definition[0])
+    for heading in filter(None, map(words, HEADING.findall(text))):
+        found["#" + "-".join(heading)].append("heading")
+    return found
+
+
+def mentions(label: str, text: str) -> int:
+    return len(re.findall(re.escape(label) + r"\b" * label[-1].isalnum(), " ".join(text.split())))
+
+
+def check_labels(versions: Sequence[Sequence[str]]) -> None:
+    """Checks the lines of the base, the file, the other text and the result."""
+    base, *sides, merged = ("\n".join(" ".join(line.lower().split()) for line in lines) for lines in versions)
+    old, new = definitions(base), definitions(merged)
+    for side, opposite in itertools.permutations(sides):
+        ours, theirs = definitions(side), definitions(opposite)
+        for label in sorted({*old, *ours}):
+            if ours[label] == old[label]:
+                continue
+            is_doubled = len(new[label]) > len(ours[label])
+            if is_doubled or ours[label] != theirs[label] and mentions(label, merged) > mentions(label, side):
+                raise Failure(f"“{quotation(label)}” does not refer to the same thing in both texts")

@@ -1,0 +1,166 @@
+// The dialog that shows the merged text of a conflict, or why there is none.
+
+import { onDocument } from "./api.js";
+import { Sheet, button, paragraph } from "./controls.js";
+import { make, setText } from "./dom.js";
+import { avatar, colourOf } from "./people.js";
+import { changesView } from "./texts.js";
+import { say } from "./toast.js";
+import * as words from "./words.js";
+
+/** @import { Action } from "./controls.js" */
+/** @import { Board } from "./state.js" */
+/** @import { Changes, Run } from "./texts.js" */
+/** @typedef {{author?: string | null, editor?: string | null, own?: boolean, at?: string | null}} Author */
+/** @typedef {{part: string, runs: (Run & {sides: number[]})[], excerpt: boolean, close: boolean}} Paragraph */
+/** @typedef {{name: string, colour: string, heading: HTMLElement}} Side */
+
+/**
+ * Names and colours the file's side and the other one. They differ even if one editor wrote both.
+ * @param {Author[]} authors
+ * @param {Board} board
+ * @returns {Side[]}
+ */
+function sidesOf(authors, { self }) {
+  const editors = [0, 1].map((side) => authors[side]?.editor ?? (authors[side]?.own ? self?.editor : null));
+  const colours = editors.map((editor, side) => (editor ? colourOf(editor) : side));
+  if (colours[0] === colours[1]) colours[editors[0] ? 1 : 0] = colours[0] === 0 ? 1 : 0;
+  return editors.map((editor, side) => {
+    const { author, own, at } = authors[side] ?? {};
+    let name = side === 0 ? "the file" : "the other text";
+    const isKnown = editor && authors[0]?.author !== authors[1]?.author;
+    if (isKnown) name = words.clean(editors[0] === editors[1] ? (author ?? editor) : editor);
+    const isOnlyOwn = own && !authors[1 - side]?.own;
+    const title = isOnlyOwn ? "Your changes" : `${words.capital(name)}'s changes`;
+    return {
+      name: isOnlyOwn ? "you" : name,
+      colour: String(colours[side]),
+      heading: make("h3", {}, editor ? avatar(editor) : "", at ? `${title} (${words.time(at)})` : title),
+    };
+  });
+}
+
+/** @type {(side: Side, content: HTMLElement[]) => HTMLElement} */
+const sideView = ({ colour, heading }, content) =>
+  make("section", { class: "changes", "data-colour": colour }, heading, ...content);
+
+/**
+ * A name follows each change, so that colour is not the only sign of its author.
+ * @param {Paragraph} paragraph
+ * @param {Side[]} sides
+ */
+function paragraphView({ runs, excerpt, close }, sides) {
+  const content = runs.flatMap((run, index) => {
+    const space = run.joined ? "" : " ";
+    if (run.change === "same") return [space, run.text];
+    const { name, colour } = run.sides.length === 1 ? sides[run.sides[0]] : { name: "both", colour: "both" };
+    const isContinued = String(runs[index + 1]?.sides) === String(run.sides);
+    return [
+      space,
+      make(run.change === "added" ? "ins" : "del", { text: run.text, "data-colour": colour }),
+      isContinued ? "" : make("small", { text: `\u00a0${name}`, "data-colour": colour }),
+    ];
+  });
+  const view = make("p", { dir: "auto" }, ...content);
+  view.classList.toggle("close", close);
+  view.classList.toggle("distant", !excerpt);
+  return view;
+}
+
+/**
+ * The merged text, and a button that also shows the paragraphs far from any change.
+ * @param {Paragraph[]} result
+ * @param {Side[]} sides
+ */
+function resultView(result, sides) {
+  const text = make("section", { class: "merged", "aria-label": "The merged text" });
+  const changedParts = new Set(result.filter(({ excerpt }) => excerpt).map(({ part }) => part));
+  result.forEach((one, index) => {
+    const previous = result[index - 1]?.part === one.part ? result[index - 1] : null;
+    const isChangedPart = changedParts.has(one.part);
+    if (!previous && index > 0) text.append(make("h3", { text: one.part, class: !isChangedPart && "distant" }));
+    if (isChangedPart && !one.excerpt && (previous?.excerpt ?? true)) text.append(paragraph("[…]", "gap faint"));
+    if (one.close && !previous?.close) text.append(paragraph("Both made changes here. Read them together.", "close hint"));
+    text.append(paragraphView(one, sides));
+  });
+  const showAll = "Show the whole text";
+  const toggle = button(showAll, () => setText(toggle, text.classList.toggle("whole") ? "Show less" : showAll));
+  return [result.some(({ excerpt }) => !excerpt) && make("div", {}, toggle), text];
+}
+
+/**
+ * @param {{changes: Changes[], result: Paragraph[]}} report
+ * @param {Side[]} sides
+ */
+function proposalView({ changes, result }, sides) {
+  const legend = changes.map(({ otherDifferences: others }, side) =>
+    sideView(sides[side], others.length ? [paragraph(`Not marked: ${others.join(", ")}.`, "faint")] : []),
+  );
+  return [
+    paragraph("Byline has combined the changes. Read the result to check that it makes sense."),
+    make("div", { class: "authors" }, ...legend),
+    ...resultView(result, sides),
+  ];
+}
+
+/**
+ * @param {{changes: Changes[], overlaps: string[], reason: string}} report
+ * @param {Side[]} sides
+ */
+function refusalView({ changes, overlaps, reason }, sides) {
+  const passages = overlaps.map((passage) => words.quoted(passage.replace(/\.$/, "")));
+  const verdict = passages.length
+    ? `Both texts changed ${words.list(passages)}. Choose between them in LibreOffice.`
+    : `Byline cannot merge them, because ${words.clean(reason)}. Compare them in LibreOffice.`;
+  return [paragraph(verdict), ...changes.map((one, side) => sideView(sides[side], changesView(one, "No words changed.")))];
+}
+
+/**
+ * @param {{article: string, name: string}} row
+ * @param {Board} board
+ */
+export function openMerge({ article, name }, board) {
+  const sheet = new Sheet(`Merge ${name}`, { article, isWide: true });
+  return sheet.load("Comparing the texts…", async () => {
+    const report = await onDocument(article, "merge");
+    const { mergeable, holder, text, revision } = report;
+    /** @type {Action} */
+    const compare = {
+      label: "Compare",
+      async run() {
+        await onDocument(article, "compare", {});
+        say("Decide each difference in LibreOffice, and then press “Use this text” there.");
+      },
+    };
+    /** @type {Action} */
+    const accept = {
+      label: "Use this text",
+      async run() {
+        const result = await onDocument(article, "merge", { text, revision });
+        if (!result.merged) throw new Error(`the texts cannot be merged, because ${result.reason}`);
+        say(`${name} has both sets of changes. Byline has kept the earlier texts.`);
+      },
+    };
+    /** @type {Action} */
+    const resolve = {
+      label: "Mark as resolved",
+      style: "quiet",
+      async run() {
+        sheet.fill(
+          [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
+          [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }],
+        );
+        return true;
+      },
+    };
+    const sides = sidesOf(report.authors ?? [], board);
+    const actions = mergeable ? [resolve, compare, accept] : [resolve, compare];
+    sheet.fill(
+      [
+        ...(mergeable ? proposalView(report, sides) : refusalView(report, sides)),
+        holder && paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding"),
+      ],
+      holder ? [compare] : actions,
+    );
+  });
+}

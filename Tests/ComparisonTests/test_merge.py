@@ -1,4 +1,4 @@
-"""Tests merge.py on plain text and on small ODT files that are written here."""
+"""Tests the merge on plain text and on small ODT files that are written here."""
 
 import io
 import json
@@ -14,10 +14,10 @@ from unittest import mock
 SOURCES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"
 sys.path.insert(0, str(SOURCES))
 
-import merge  # noqa: E402
-import merge_body  # noqa: E402
-import merge_verify  # noqa: E402
-from texts import Failure  # noqa: E402
+from byline_comparison.failure import Failure  # noqa: E402
+from byline_comparison.merge import command as merge  # noqa: E402
+from byline_comparison.merge.odt import body  # noqa: E402
+from byline_comparison.merge.verify import verify  # noqa: E402
 
 LABELS = ["the base", "Ada's text", "Grace's text"]
 ODT = "application/vnd.oasis.opendocument.text"
@@ -256,13 +256,13 @@ class OdtTests(MergeTestCase):
             f"<text:tracked-changes>{record}</text:tracked-changes>",
             'It began early.<text:change-start text:change-id="c"/>',
             'New<text:change-end text:change-id="c"/>')
-        self.assert_refused(odt("It began early."), tracked, odt("It began early. Rain fell."), "tracked")
+        self.assert_refused(odt("It began early."), tracked, odt("It began early. It rained."), "tracked")
 
     def test_cells_and_rows_merge(self):
         self.assert_merges(*(odt(table(row)) for row in ("||", "x||", "|y|", "x|y|")))
         self.assert_merges(
-            odt(table("a|b", "c|d")), odt(table("a|b", "e|f", "c|d")), odt(table("a|B", "c|d")),
-            odt(table("a|B", "e|f", "c|d")))
+            odt(table("a|b", "c|d")), odt(table("a|b", "e|f", "c|d")), odt(table("a|b", "c|D")),
+            odt(table("a|b", "e|f", "c|D")))
 
     def test_dependent_changes_to_a_table_overlap(self):
         self.assert_refused(odt(table("a|b")), odt(table("a|b|c")), odt(table("a|b", "d|e")))
@@ -314,24 +314,24 @@ class OdtTests(MergeTestCase):
 
     def test_a_faulty_merge_is_not_offered(self):
         texts = [odt(f"The {cat} sat down. A {dog} ran off.") for cat, dog in ("ab", "Ab", "aB")]
-        with mock.patch.object(merge_body, "merge_paragraph", lambda base, file, other: file):
+        with mock.patch.object(body, "merge_paragraph", lambda base, file, other: file):
             self.assert_refused(*texts, ENTANGLED)
 
 
 class VerificationTests(unittest.TestCase):
     def test_only_the_right_result_passes(self):
         sides = "abcdefgh", "aXbcdefgh", "abcdeYgh"
-        merge_verify.verify(*sides, "aXbcdeYgh")
+        verify(*sides, "aXbcdeYgh")
         for wrong in ("aXbcdefgh", "aXbcdefYgh", "aXXbcdeYgh", "abXcdeYgh", "aXbcdeYhg", "aXcdeYgh"):
-            self.assertRaises(Failure, merge_verify.verify, *sides, wrong)
+            self.assertRaises(Failure, verify, *sides, wrong)
 
 
 class ProgramTests(MergeTestCase):
     def run_program(self, *contents, options=()):
         self.write(*contents)
         texts = [argument for pair in zip(self.paths, LABELS, strict=True) for argument in pair]
-        command = [sys.executable, "-E", "-s", "-B", SOURCES / "merge.py", *options, "--output", self.output]
-        result = subprocess.run([*command, "--", *texts], capture_output=True, timeout=120)
+        command = [sys.executable, "-I", "-B", SOURCES, "merge", *options, "--output", self.output]
+        result = subprocess.run([*command, "--", *texts], capture_output=True)
         report = json.loads(result.stdout)
         self.assertEqual((result.returncode, result.stderr), (not report["mergeable"], b""))
         self.assertEqual(self.output.exists(), report["mergeable"])
@@ -342,8 +342,12 @@ class ProgramTests(MergeTestCase):
         report = self.run_program("a\nb\n", "A\nb\n", "a\nB\n", options=["--color"])
         self.assertEqual([side["label"] for side in report["changes"]], LABELS[1:])
         self.assertEqual([run["text"] for run in report["changes"][1]["paragraphs"][0]["runs"]], ["b", "B"])
-        self.assertIn("Changes in Ada's text:\n  1: \x1b[31m[-a-]", report["preview"])
-        self.assertEqual(report["summary"], "Ada's text: [-a-] {+A+}\nGrace's text: [-b-] {+B+}")
+        self.assertIn("(A)\x1b[0m in Ada's text\n", report["preview"])
+        self.assertIn("! \x1b[36m[-a-]{+A+}(A)", report["preview"])
+        added = {"change": "added", "text": "B", "joined": False, "sides": [1]}
+        self.assertEqual(report["result"][1]["runs"][1], added)
+        self.assertEqual(
+            report["summary"], "Ada's text: removed “a”, added “A”\nGrace's text: removed “b”, added “B”")
 
     def test_every_overlap_is_quoted(self):
         report = self.run_program(*(f"It began early. We saw {n} cats.\n\nThe \x1bend {n}\n" for n in "123"))

@@ -6,7 +6,8 @@ import { make } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
 import { isWorkingOn } from "./state.js";
-import { openMerge, openVersions } from "./texts.js";
+import { openMerge } from "./merge.js";
+import { openVersions } from "./texts.js";
 import { attempt, say } from "./toast.js";
 import * as words from "./words.js";
 

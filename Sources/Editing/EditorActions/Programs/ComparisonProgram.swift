@@ -16,7 +16,10 @@ struct TextFile {
 enum ComparisonProgram: String {
     case diff, merge, compare
 
-    private struct Failure: Decodable { let error: String }
+    private struct Failure: Decodable {
+        let error: String
+        let editorText: String
+    }
 
     /// LibreOffice's Python bindings belong to the system's Python.
     private static let python = "/usr/bin/python3"
@@ -35,7 +38,8 @@ enum ComparisonProgram: String {
         if result.terminationStatus.isSuccess || self == .merge && !output.isEmpty { return output }
         let failure = try? APICoding.decode(Failure.self, from: output)
         throw Problem(
-            .failed, detail: failure?.error ?? "the comparison ended unexpectedly; try again")
+            .failed, detail: failure?.error ?? "the comparison ended unexpectedly; try again",
+            forEditor: failure?.editorText)
     }
 
     /// Finds the package beside the installed program, or in the checkout in which it was built.

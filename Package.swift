@@ -18,6 +18,10 @@ let subprocess: [Target.Dependency] = [
     .product(name: "Subprocess", package: "swift-subprocess"),
     .product(name: "SystemPackage", package: "swift-system"),
 ]
+let certificates: [Target.Dependency] = [
+    .product(name: "SwiftASN1", package: "swift-asn1"),
+    .product(name: "X509", package: "swift-certificates"),
+]
 let documentShell: [Target.Dependency] = [
     "BylineClient", "DocumentIO", "Documents", "PrivateFiles",
 ]
@@ -90,7 +94,7 @@ let daemon: [Target] = [
     module("Daemon/Discovery", on: ["CAvahi", logging]),
     module(
         "Daemon/Transport",
-        on: nio + [
+        on: nio + certificates + [
             "NewsroomValues", "Replication", logging, crypto, tls,
             .product(name: "NIOTLS", package: "swift-nio"),
         ]),
@@ -125,11 +129,10 @@ let daemon: [Target] = [
         ]),
     module(
         "Daemon/Seats",
-        on: nio + subprocess + [
+        on: nio + certificates + subprocess + [
             "BylineClient", "LocalAPI", "PrivateFiles", "QRCodes", "Vocabulary", logging, crypto,
             http,
-            lifecycle, tls, .product(name: "SwiftASN1", package: "swift-asn1"),
-            .product(name: "X509", package: "swift-certificates"),
+            lifecycle, tls,
         ]),
     program(
         "Daemon/bylined",

@@ -20,11 +20,12 @@ struct KeyEnvelopeTests {
 
     @Test func `another library parses the certificate and verifies its signature`() throws {
         let key = Curve25519.Signing.PrivateKey()
+        let secret = try KeyEnvelope.privateKey(key)
         let script = """
             from cryptography import x509
             from cryptography.hazmat.primitives.serialization import load_der_private_key
             shown = x509.load_der_x509_certificate(bytes(\(try KeyEnvelope.certificate(of: key))))
-            for owner in shown, load_der_private_key(bytes(\(KeyEnvelope.privateKey(key))), None):
+            for owner in shown, load_der_private_key(bytes(\(secret)), None):
                 owner.public_key().verify(shown.signature, shown.tbs_certificate_bytes)
             print(shown.not_valid_before.year, shown.not_valid_after.year)
             """

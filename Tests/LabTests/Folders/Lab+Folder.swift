@@ -72,6 +72,10 @@ extension Lab {
         if (try? Command.run(["cp", "-l"] + programs)) == nil {
             try Command.run(["cp", "-f"] + programs)
         }
+        try Command.run("install", "-d", "-m", "755", "\(scratch)/share/byline")
+        try Command.run(
+            "cp", "-r", "\(Command.root.path)/Sources/Editing/Comparison",
+            "\(scratch)/share/byline/comparison")
         try await body(scratch)
     }
 }

@@ -3,64 +3,13 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Two copies synced by a real Syncthing, which uses only the lab's network.
+    /// Two copies synced by a real Syncthing.
     @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
     struct FolderSyncthing {
-        private static let version2 = "\(Command.root.path)/.build/syncthing/bin/syncthing"
-
-        private func startSyncthing(on stations: [Workstation], version: Int = 1) throws -> [Child]
-        {
-            // The checkout may be closed to other users.
-            let program = version == 1 ? "syncthing" : "\(stations[0].home)/syncthing"
-            if version == 2 { try Command.run("cp", Self.version2, program) }
-            let ids = try stations.map { station in
-                try station.sh(
-                    version == 1
-                        ? "syncthing generate --home ~/st --no-default-folder >&2; "
-                            + "syncthing serve --home ~/st --device-id"
-                        : "\(program) generate --home ~/st >&2; \(program) device-id --home ~/st"
-                ).trimmingCharacters(in: .newlines)
-            }
-            let devices = zip(ids, stations).map { id, station in
-                "<device id=\"\(id)\"><address>tcp://\(station.host.address):22000</address>"
-                    + "</device>"
-            }
-            let off = [
-                "globalAnnounceEnabled", "localAnnounceEnabled", "relaysEnabled", "natEnabled",
-                "crashReportingEnabled", "startBrowser",
-            ].map { "<\($0)>false</\($0)>" }
-            return try stations.map { station in
-                let settings = """
-                    <configuration version="36">
-                    <folder id="articles" path="\(station.folder)" type="sendreceive"
-                      rescanIntervalS="2" fsWatcherEnabled="true" fsWatcherDelayS="1">
-                    <minDiskFree unit="%">0</minDiskFree><maxConflicts>10</maxConflicts>
-                    \(ids.map { "<device id=\"\($0)\"/>" }.joined())</folder>
-                    \(devices.joined())<gui enabled="false"/>
-                    <options><listenAddress>tcp://\(station.host.address):22000</listenAddress>
-                    \(off.joined())<urAccepted>-1</urAccepted>
-                    <autoUpgradeIntervalH>0</autoUpgradeIntervalH>
-                    <stunKeepaliveStartS>0</stunKeepaliveStartS>
-                    <reconnectionIntervalS>5</reconnectionIntervalS></options></configuration>
-                    """
-                try station.sh(#"printf %s "$1" > ~/st/config.xml"#, settings)
-                return try station.start([
-                    "env", "STNOUPGRADE=1", "STMONITORED=1", program, "serve", "--home",
-                    "\(station.home)/st", "--no-browser", "--no-restart",
-                ])
-            }
-        }
-
-        private func arrives(_ text: String, in name: String, on station: Workstation) async throws
-        {
-            try await eventually("\(name) arrives on \(station.host)", within: .seconds(60)) {
-                try station.text(of: name).contains(text)
-            }
-        }
-
         @Test(
             "the rules of 0.5.0 are repaired, so a colleague's move spares the holder's swap file",
-            .enabled(if: FileManager.default.fileExists(atPath: version2), "needs Syncthing 2"),
+            .enabled(
+                if: FileManager.default.fileExists(atPath: Syncthing.version2), "needs Syncthing 2"),
             arguments: [1, 2])
         func movedDirectory(version: Int) async throws {
             try await Lab.withFolder("--copy", "--write-ignores") { station in
@@ -73,15 +22,15 @@ extension LabSuite {
                         '(?d).*.sw?' '(?d).#*' '(?d).*.kate-swp' '#escape=|' > .stignore
                     """#)
                 try await ada.startWatcher()
-                let running = try startSyncthing(on: [ada, grace], version: version)
+                let running = try Syncthing.start(on: [ada, grace], version: version)
                 defer { for process in running { process.send(SIGKILL) } }
                 try ada.sh("mkdir desk; echo Hello > desk/news.md")
-                try await arrives("Hello", in: "desk/news.md", on: grace)
+                try await Syncthing.arrives("Hello", in: "desk/news.md", on: grace)
                 let vim = try Terminal.vim(ada, "desk/news.md")
                 try vim.type("A unsaved", "Escape", ":preserve", "Enter")
                 try await grace.sees("Ada", holding: "desk/news.md", as: "unsaved")
                 try grace.sh("mv desk politics")
-                try await arrives("Hello", in: "politics/news.md", on: ada)
+                try await Syncthing.arrives("Hello", in: "politics/news.md", on: ada)
                 try await eventually("the old name goes", within: .seconds(60)) {
                     !FileManager.default.fileExists(atPath: ada.path("desk/news.md"))
                 }
@@ -90,7 +39,7 @@ extension LabSuite {
                 }
                 try vim.type(":w", "Enter")
                 try await grace.seesSave(of: "desk/news.md", on: ada)
-                try await arrives("Hello unsaved", in: "desk/news.md", on: grace)
+                try await Syncthing.arrives("Hello unsaved", in: "desk/news.md", on: grace)
                 try await steadily("her save is no overwrite", for: .seconds(4)) {
                     try (ada.alerts("fileChanged") + grace.alerts("fileChanged"))
                         .allSatisfy { !$0.contains("overwritten") }
@@ -129,9 +78,9 @@ extension LabSuite {
                         try station.sh("byline notices --keep").contains("compare the two")
                     }
                 }
-                let running = try startSyncthing(on: [ada, grace])
+                let running = try Syncthing.start(on: [ada, grace])
                 defer { for process in running { process.send(SIGKILL) } }
-                try await arrives("By Ada.", in: "story.md", on: grace)
+                try await Syncthing.arrives("By Ada.", in: "story.md", on: grace)
                 try await grace.isTold(
                     "fileChanged", "it has the text of Ada on host-1 (")
                 try await grace.isTold("fileChanged", "), and story.sync-conflict-")
@@ -148,10 +97,10 @@ extension LabSuite {
             try await Lab.withFolder("--copy", "--write-ignores") { station in
                 try station.sh("mkdir .stfolder")
             } _: { ada, grace in
-                let running = try startSyncthing(on: [ada, grace])
+                let running = try Syncthing.start(on: [ada, grace])
                 defer { for process in running { process.send(SIGKILL) } }
                 try grace.sh("echo Start > story.md")
-                try await arrives("Start", in: "story.md", on: ada)
+                try await Syncthing.arrives("Start", in: "story.md", on: ada)
                 try await ada.expectFileEvents(of: "syncthing") {
                     try grace.sh("echo Second > story.md")
                 }
@@ -170,28 +119,28 @@ extension LabSuite {
             try await Lab.withFolder("--copy", "--write-ignores") { station in
                 try station.sh("mkdir .stfolder; echo '!keep.md' > .stignore")
             } _: { ada, grace in
-                let running = try startSyncthing(on: [ada, grace])
+                let running = try Syncthing.start(on: [ada, grace])
                 defer { for process in running { process.send(SIGKILL) } }
                 try ada.sh("echo Hello > news.md")
-                try await arrives("Hello", in: "news.md", on: grace)
+                try await Syncthing.arrives("Hello", in: "news.md", on: grace)
                 let vim = try Terminal.vim(ada, "news.md")
                 try await eventually("they are planted") { grace.markers.count == 3 }
                 try grace.sh("echo Back > reply.md")
                 try vim.type("A again", "Escape", ":w", "Enter")
-                try await arrives("Hello again", in: "news.md", on: grace)
-                try await arrives("Back", in: "reply.md", on: ada)
+                try await Syncthing.arrives("Hello again", in: "news.md", on: grace)
+                try await Syncthing.arrives("Back", in: "reply.md", on: ada)
                 #expect(ada.markers == [".news.md.swp"])
                 #expect(try grace.text(of: ".news.md.swp").hasPrefix("b0Byline"))
                 try ada.sh("mv news.md latest.md")
                 try await grace.sees("Ada", holding: "latest.md")
-                try await arrives("Hello again", in: "latest.md", on: grace)
+                try await Syncthing.arrives("Hello again", in: "latest.md", on: grace)
                 try await grace.seesFree("news.md")
                 #expect(try (ada.listing().alerts + grace.listing().alerts).map(\.text) == [])
 
                 try grace.sh("echo Overwritten > latest.md")
                 try await ada.isTold("fileChanged", "overwritten")
                 try await grace.isTold("fileChanged", "overwritten on this machine")
-                try await arrives("Overwritten", in: "latest.md", on: ada)
+                try await Syncthing.arrives("Overwritten", in: "latest.md", on: ada)
                 try vim.type(":q!", "Enter")
                 try await eventually("they go", within: .seconds(20)) { grace.markers.isEmpty }
                 #expect(try ada.alerts("fileChanged").count == 1)

@@ -1,0 +1,164 @@
+import BylineClient
+import Foundation
+import Testing
+
+@testable import DocumentIO
+@testable import Documents
+@testable import EditorActions
+
+/// A home with the folder Articles, and no daemon.
+@Suite struct EditorActionsTests {
+    private let scratch: Scratch
+    private let home: HomeLocation
+    private let path: String
+    private let article = "Articles/lead.md"
+    private let base = "One.\n\nTwo.\n\nThree.\n"
+    private let own = "Mine.\n\nTwo.\n\nThree.\n"
+    private let adas = "One.\n\nTwo.\n\nHers.\n"
+
+    init() throws {
+        scratch = try Scratch()
+        home = try HomeLocation(home: scratch.root + "/h")
+        path = try scratch.write(article, own)
+        try WatchedFolders(in: home).add(request("Articles", mode: .share), among: [])
+    }
+
+    private func request(_ directory: String, mode: FolderMode?) -> FolderRequest {
+        FolderRequest(
+            path: Path.join(scratch.root, directory), name: nil, mode: mode, writesIgnores: false)
+    }
+
+    private func revision(_ text: String) -> String { Array(text.utf8).revision }
+
+    private func keep(_ texts: String...) throws {
+        for text in texts {
+            try VersionStore(in: home.state).keep(
+                text: Array(text.utf8), of: article, because: .opened)
+        }
+    }
+
+    private func conflict() async throws -> LocalConflict {
+        let texts = [(own, "you"), (adas, "Ada on host-1")].map { text, author in
+            var listed = ConflictText(revision(text), madeFrom: revision(base), among: [])
+            listed.author = author
+            return listed
+        }
+        try ConflictStore(in: home.state).update(article, at: path) { $0.add(texts) }
+        return try await LocalConflict.required(path, in: home)
+    }
+
+    private func problem(_ action: () async throws -> Any) async -> Problem.Code? {
+        do {
+            _ = try await action()
+            return nil
+        } catch {
+            return (error as? Problem)?.code
+        }
+    }
+
+    @Test func `a folder's documents are listed until the folder is removed`() async throws {
+        try scratch.write("Articles/.hidden.md")
+        #expect(try await DocumentList(in: home).articles == [article])
+        try WatchedFolders(in: home).remove(scratch.root + "/Articles")
+        #expect(try await DocumentList(in: home).articles == [])
+        #expect(await problem { try WatchedFolders(in: home).remove(scratch.root) } == .notWatched)
+    }
+
+    @Test func `a folder of unknown mode is added only after an answer`() async throws {
+        try scratch.write("Sport/match.md")
+        let sport = request("Sport", mode: nil)
+        #expect(await problem { try WatchedFolders(in: home).add(sport, among: []) } == .modeNeeded)
+        #expect(Files.names(in: sport.path) == ["match.md"])
+        try WatchedFolders(in: home, dialogue: Dialogue(ask: { _ in "c" })).add(sport, among: [])
+        #expect(try FolderSettings.load(from: home).entry(of: sport.path)?.mode == .copy)
+    }
+
+    @Test(arguments: [
+        "#!/bin/sh\n", "[Desktop Entry]\n", "# x\n \t[Desktop Entry]\n", "\u{FEFF}[Desktop Entry]",
+    ])
+    func `a program that is named like a text is not opened`(content: String) async throws {
+        try scratch.write(article, content)
+        #expect(
+            await problem { try await WatchedDocument(article, in: home).open() } == .notOpenable)
+    }
+
+    @Test func `a version is restored beside the unchanged document`() async throws {
+        try keep(base)
+        let versions = try KeptVersions(of: path, in: home)
+        #expect(try Files.text(of: versions.restore(revision(base)).path) == base)
+        #expect(Files.text(of: path) == own)
+        #expect(await problem { try versions.restore("xyz") } == .noVersion)
+    }
+
+    @Test func `a file is compared with its last version that differs`() async throws {
+        #expect(
+            await problem { try await TextPair(path, other: nil, in: home) } == .nothingToCompare)
+        try keep(base, own)
+        let pair = try await TextPair(path, other: nil, in: home)
+        #expect(try await pair.markedDifferences(hasColours: false).contains("[-One.-]{+Mine.+}"))
+        try scratch.write(article, "%PDF-1.7")
+        let failure = await #expect(throws: Problem.self) { try await pair.differences() }
+        #expect(failure?.description.contains("lead.md") == true)
+        #expect(failure?.editorText.contains("`") == false)
+    }
+
+    @Test func `a merge is proposed once the other text and the base are kept`() async throws {
+        let conflict = try await conflict()
+        let rival = try conflict.rival(nil)
+        #expect(
+            await problem { try await MergeProposal(of: rival, in: conflict) } == .textElsewhere)
+        try keep(adas)
+        #expect(try await !MergeProposal(of: rival, in: conflict).report.mergeable)
+        try keep(base)
+        #expect(
+            try await MergeProposal(of: rival, in: conflict).text
+                == Array("Mine.\n\nTwo.\n\nHers.\n".utf8))
+        #expect(Files.text(of: path) == own)
+    }
+
+    @Test func `versions name the authors and the merge after their conflict has ended`()
+        async throws
+    {
+        try keep(base, own, adas, "Merged.")
+        let conflict = try await conflict()
+        let rival = try conflict.rival(nil)
+        let resolution = conflict.view.resolution(of: rival, into: revision("Merged."), at: .now)
+        #expect(try await conflict.end(rival, resolution, isShared: true) == nil)
+        #expect(await problem { try await LocalConflict.required(path, in: home) } == .noConflict)
+        let versions = try KeptVersions(of: article, in: home).all
+        #expect(versions.map(\.author) == [nil, "you", "Ada on host-1", "you"])
+        #expect(versions.map(\.merged) == [nil, nil, nil, true])
+    }
+
+    @Test func `an article is not replaced while a save outside the conflict is on its way`()
+        async throws
+    {
+        let view = try await conflict().view
+        try view.checkCopy(.lacks(Revision(revision: revision(adas), by: .ada, at: .now)))
+        let later = Revision(revision: revision("Later."), by: .ada, at: .now)
+        #expect(throws: ReplacementRefusal.lacks(later)) { try view.checkCopy(.lacks(later)) }
+    }
+
+    @Test func `a refused replacement leaves the document, and no temporary file`() async throws {
+        let view = try await conflict().view
+        try scratch.sh("touch -d '-1 hour' Articles/.byline-1.tmp")
+        #expect(throws: ReplacementRefusal.fileChanged) {
+            try Replacement.write([], to: path, notes: DocumentNotes(in: home.state)) {
+                try view.checkFile(is: revision(base))
+            }
+        }
+        #expect(Files.text(of: path) == own)
+        #expect(Files.names(in: scratch.root + "/Articles").sorted() == [".byline", "lead.md"])
+    }
+
+    @Test func `a temporary file is removed only after its process has ended`() throws {
+        let temporary = try scratch.write("Articles/.byline-1.tmp")
+        let notes = DocumentNotes(in: home.state)
+        notes.registerTemporaryFile(temporary)
+        notes.removeAbandonedFiles()
+        #expect(!Files.isMissing(temporary))
+        try scratch.sh("cd h/versions/temporary; for key in *; do mv $key 9999999$key; done")
+        notes.removeAbandonedFiles()
+        #expect(Files.isMissing(temporary))
+    }
+}

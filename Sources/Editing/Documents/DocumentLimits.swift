@@ -1,4 +1,4 @@
-/// The times on which the decisions about a document rest, each with its reason.
+/// The timeouts, intervals and size limits of the document model, each with its reason.
 package enum DocumentLimits {
     /// Hexadecimal digits of a file's SHA-256 that name its revision.
     package static let revisionDigits = 16
@@ -26,17 +26,17 @@ package enum DocumentLimits {
     static let lateChange = Duration.seconds(2)
     /// A closed buffer waits this long for the daemon to record its last save.
     package static let lastSave = Duration.seconds(3)
-    /// A program's editor is not told of a shorter absence of the daemon.
+    /// The editor is warned only if the daemon is unreachable for longer than this.
     package static let briefAbsence = Duration.milliseconds(1_500)
     /// A window may save if its claim is still undecided after this time.
     package static let savePermission = Duration.milliseconds(2_500)
     /// A window that has saved for a hand-over stays read-only for this long, until the lock moves.
     static let handover = Duration.seconds(6)
-    /// The opening of a window that takes longer was cancelled.
+    /// If a window has not loaded within this time, assume that the editor cancelled opening it.
     static let opening = Duration.seconds(60)
     /// The delay that the answer "later" promises.
     package static let laterMinutes = 10
-    /// A marker whose program runs but does not have the file open counts for this long.
+    /// How long a marker stays valid while its program runs without having the file open.
     static let abandonedMarker = Duration.seconds(20)
     /// A claim may fail for this long before the editor is told.
     static let failingClaim = Duration.seconds(5)
@@ -44,13 +44,13 @@ package enum DocumentLimits {
     static let revisionDelay = Duration.seconds(2)
     /// The same for a window, which on a busy machine reports its save seconds after the write.
     static let windowRevisionDelay = Duration.seconds(15)
-    /// A daemon has a returning colleague's news within this time.
+    /// How long a daemon needs to catch up with a colleague who has reconnected.
     static let catchUp = Duration.seconds(3)
     /// A planted marker stays this long after a release, unless the last revision arrives.
     static let linger = Duration.seconds(300)
-    /// Planted markers outlast a restart of the daemon, but not its absence.
+    /// How long planted markers stay while the daemon is unreachable: enough for a restart.
     package static let daemonRestart = Duration.seconds(10)
-    /// The session for a notification's buttons stays open as long as they work.
+    /// How long a notification's buttons work, and so how long their session stays open.
     static let buttons = Duration.seconds(600)
     /// An article that was waited for is released if its file is not opened in this time.
     static let reservation = Duration.seconds(300)
@@ -67,13 +67,13 @@ package enum DocumentLimits {
     static let heldAlertPause = Duration.seconds(20)
     /// The shortest interval between two reports that the editor is active.
     package static let activity = Duration.seconds(30)
-    /// Before a request that has failed is sent again.
+    /// The delay before a failed request is retried.
     package static let retry = Duration.milliseconds(500)
 
-    /// Between looks while something is about to happen.
+    /// The scan interval while a save or a close is in progress.
     package static let busyPause = Duration.milliseconds(100)
-    /// Between looks while a document is open or a folder is polled.
+    /// The scan interval while a document is open or a folder is polled.
     package static let pollPause = Duration.milliseconds(500)
-    /// Between looks otherwise.
+    /// The scan interval when idle.
     package static let idlePause = Duration.seconds(2)
 }

@@ -13,13 +13,13 @@ package struct AgentClaims: Sendable {
     /// What a program does to get an article for its agent.
     package enum Step: Hashable, Sendable {
         case claim
-        /// It uses the lock of the agent's other program.
+        /// Use the lock that the agent's other program already holds.
         case share
-        /// It ends the claim of this session, and then claims.
+        /// End the named session's claim, and then claim the article.
         case replace(session: String)
     }
 
-    /// A text that differs for every process; empty if the process is unknown.
+    /// A unique identifier of the agent's process; empty if the process is unknown.
     package let process: String
     /// The name that the agent was given explicitly.
     private let name: String?
@@ -56,7 +56,8 @@ package struct AgentClaims: Sendable {
         return .replace(session: other)
     }
 
-    /// The agent's hook may have claimed first. With a line, a release would pass the article on.
+    /// Replaces a claim that the agent's guard hook made first. If colleagues are waiting, the
+    /// claim is shared instead, because releasing it would pass the article to them.
     package func serverStep(at lock: Lock?) -> Step {
         guard holds(lock, through: .guard), let session = lock?.guardSession else { return .claim }
         return lock?.line.isEmpty == true ? .replace(session: session) : .share

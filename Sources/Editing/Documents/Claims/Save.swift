@@ -7,13 +7,13 @@ package struct Save: Codable, Hashable, Sendable {
     package let revision: String?
     /// The revision that the text was made from.
     package var base: String?
-    /// The claim under which it was made, until the daemon has refused that.
+    /// The claim under which the save was made; cleared if the daemon rejects that claim.
     package var claim: String?
     /// The file's size, which stands in for a missing revision.
     var bytes: Int64?
     /// When it was made, in milliseconds since 1970.
     let time: Int64
-    /// Whether a program of the editor made it, and not just something on this machine.
+    /// Whether the save came from the editor's program, rather than an unknown local process.
     var isByProgram = true
     /// Whether it only withdraws the last save, and so competes with nothing.
     var isRevert: Bool?
@@ -23,7 +23,7 @@ package struct Save: Codable, Hashable, Sendable {
     var isStored = false
 }
 
-/// Every save counts: under the lock, just after its end, or without it.
+/// Records saves, whether made under the lock, just after it ended, or without it.
 extension Document {
     /// - Parameter claimID: the claim under which it was made; nil if there was none.
     mutating func queueSave(
@@ -63,8 +63,8 @@ extension Document {
         }
         if let lock = newsroom.obstacle { return announce(save, under: lock, age: age) }
         guard save.isStored else { return .done }
-        // Another process may have recorded it. If not, a claim does, and the daemons tell both
-        // editors if a colleague has saved from the same base.
+        // Another process may have recorded the save. Otherwise the next claim records it, and the
+        // daemons notify both editors if a colleague has saved from the same base.
         guard lookUp() == .done else { return .waiting }
         let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
         // A return to an earlier text has a recorded revision, but is a new save.
@@ -77,12 +77,12 @@ extension Document {
         if lock.holder.isSelf {
             // The watcher may yet join a claim that is not exclusive.
             guard claim.isExcluded || buffer != nil else { return .done }
-            // It must not be recorded later, over the agent's saves.
+            // Drop the save: recording it later would supersede the agent's saves.
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))
             return forgetSave()
         }
         let isHeard = newsroom.isHolderWatching || age < DocumentLimits.failingClaim
-        // Right after the daemons have met again, the lock may be one that has ended since.
+        // Just after the daemons reconnect, the lock shown may already have ended.
         let isLockCurrent =
             claim.inTouchSince.map {
                 !save.isAnnounced || self.age(of: $0) > DocumentLimits.catchUp

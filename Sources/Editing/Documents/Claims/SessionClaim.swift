@@ -18,20 +18,21 @@ package struct SessionClaim: Sendable {
         case none
         /// The session expired while the daemon was away.
         case lapsed
-        /// It lasts until the editor has the lock again, or the colleague's text.
+        /// The lock was lost. Cleared when the editor regains it or loads the colleague's text.
         case lost
     }
 
     /// Whether to claim the article when it is free.
     enum Intent: Sendable {
-        /// After a loss or a release, only new work ends this.
+        /// Do not claim. After a loss or a release, only new editing triggers another claim.
         case none
         case automatic
-        /// The editor has just begun to work, which verifies a lock while no colleague is here.
+        /// The editor has just begun to work. Such a claim also confirms an unverified lock while
+        /// no colleague is connected.
         case explicit
     }
 
-    /// What the open programs ask for.
+    /// The claim that the open programs need, and the state to report with it.
     struct Demand {
         var changes: ChangeState
         /// What colleagues see as the lock's context.
@@ -45,7 +46,7 @@ package struct SessionClaim: Sendable {
     var session = Session.none
     var hold = Hold.none
     fileprivate var interruption = Interruption.none
-    /// When the last tenure that has ended began. The newsroom's events may still show it.
+    /// The start time of the last ended tenure, used to ignore late events that still show it.
     var endedTenure: Timestamp?
     fileprivate(set) var intent = Intent.none
     /// Whether a local agent keeps the session out.
@@ -54,7 +55,7 @@ package struct SessionClaim: Sendable {
     var reported: ChangeState?
     var owesYieldAnswer = false
     var save: Save?
-    /// Since when the daemon has been in sync, with the holder here.
+    /// Since when the daemon has been in sync and connected to the holder.
     var inTouchSince: Duration?
     var nextClaim = Duration.zero
     var nextReport = Duration.zero
@@ -83,7 +84,7 @@ package struct SessionClaim: Sendable {
     /// The editor has opened the file, or begun to type.
     mutating func request() { intent = .explicit }
 
-    /// Follows the programs' need of the lock. An explicit request stays so while it is needed.
+    /// Sets whether the programs need the lock, without downgrading an explicit request.
     mutating func setNeeded(_ isNeeded: Bool) {
         intent = !isNeeded ? .none : intent == .explicit ? .explicit : .automatic
     }
@@ -121,7 +122,7 @@ extension Document {
         return send(.endSession(releases: releases))
     }
 
-    /// Brings the daemon in line with the open programs.
+    /// Claims the article if the open programs need it, and reports their saves and changes.
     mutating func hold(_ demand: SessionClaim.Demand) -> Progress {
         guard newsroom.isLive else { return .done }
         if needsClaim(demand) {
@@ -177,7 +178,7 @@ extension Document {
         guard newsroom.isLive else { return }
         if let lock, lock.isEditorsOwn {
             if case .pending(let own) = claim.hold { claim.hold = .held(own) }
-            // The editor has got it back by other means, such as `byline undo`.
+            // The editor has regained the lock by other means, such as `byline undo`.
             if lock.since != claim.endedTenure, claim.isLost {
                 claim.end(.lost)
                 claim.setNeeded(true)
@@ -206,7 +207,8 @@ extension Document {
         case .disconnected: claim.session = .connecting
         case .yield(let heir):
             guard !isWindow else { return yieldWindow() }
-            // Byline cannot make another program save. It secures a reported text, and says so.
+            // Byline cannot make this program save, so it keeps the unsaved text and warns the
+            // editor.
             guard buffer != nil else { return }
             claim.owesYieldAnswer = true
             if keepUnsavedText() { alert(.yielding(to: heir)) }
@@ -215,7 +217,7 @@ extension Document {
             if token >= claim.held?.token ?? 0 { lose(because: cause) }
         case .released:
             endTenure()
-            // After a gift, the colleague's lock may have been seen before this event.
+            // After `byline give`, the colleague's lock may have been seen before this event.
             if newsroom.colleaguesLock != nil,
                 watch.own.hasUnsavedChanges(at: now.monotonic)
             {
@@ -291,7 +293,7 @@ extension Document {
         guard answer.outcome == .held else {
             return claim.failure = (claim.failure?.since ?? now.monotonic, answer.text)
         }
-        // Whoever got the lock by other means has been told there.
+        // If the editor already held the lock, the program that acquired it has shown the note.
         if !wasMine, let handover = answer.lock?.handover, handover.note != nil {
             alert(.note(handover))
         }

@@ -6,7 +6,7 @@ struct Ancestry: Codable, Hashable, Sendable {
     struct Record: Codable, Hashable, Sendable {
         let save: Revision.Reference
         var base: Revision.Reference?
-        /// The base of the first save of its run.
+        /// The base of the first save in this save's run (one author's consecutive saves).
         var origin: Revision.Reference?
     }
 
@@ -44,7 +44,8 @@ struct Ancestry: Codable, Hashable, Sendable {
         records.removeAll { !revisions.contains($0.save.revision) && !kept.contains($0) }
     }
 
-    /// A save without the lock is first known by its revision and base, and may be recorded later.
+    /// Adds a record, or completes an existing one. A save without the lock is first known only by
+    /// its revision and base, and gets its stamp when a daemon records it.
     private mutating func add(_ new: Record) {
         let known = records.firstIndex { old in
             old.save.revision == new.save.revision && old.base?.revision == new.base?.revision

@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// One of the texts of a conflict, with what is known of it.
+/// One competing text of a conflict, with its author, time, location and ancestors.
 package struct ConflictText: Codable, Hashable, Sendable {
     package static let you = "you"
 
@@ -8,17 +8,17 @@ package struct ConflictText: Codable, Hashable, Sendable {
     /// "you", or a colleague's names.
     package var author: String?
     package var at: Timestamp?
-    /// The name of the sync tool's conflict file that has it.
+    /// The name of the sync tool's conflict file that contains this text.
     package var file: String?
-    /// Where that file was when the article moved to another directory.
+    /// The conflict file's directory, if the article has since moved to another one.
     package var directory: String?
-    /// The revisions that it is known to be made from, its base first.
+    /// The revisions of the text's known ancestors, nearest first.
     var lineage: [String]?
     /// The records behind ``lineage``. The conflict takes them over when the text is added.
     var ancestry: Ancestry?
-    /// What it is called while its author is unknown.
+    /// The label to show while the author is unknown.
     var name: String?
-    /// Whether it is listed only because the article had it beside a conflict file.
+    /// Whether the text is listed only because it was in the article when a conflict file appeared.
     var isBesideFile: Bool?
 
     package init(_ revision: String?, author: String? = nil, at: Timestamp? = nil) {
@@ -43,7 +43,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         extendLineage(from: SaveGraph(ancestry))
     }
 
-    /// What tells it from the other texts.
+    /// Identifies the text within its conflict.
     package var key: String { revision ?? file ?? "" }
     package var isOwn: Bool { author == Self.you }
     package var isOnlyTheFile: Bool { isBesideFile == true }
@@ -66,7 +66,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         return words + (at.map { " (\(wording.time($0)))" } ?? "")
     }
 
-    /// Adds what another note of the same text knows.
+    /// Fills in missing details from another record of the same text.
     mutating func learn(from other: Self) {
         (author, at, name) = (author ?? other.author, at ?? other.at, name ?? other.name)
         if other.file != nil { (file, directory) = (other.file, other.directory) }
@@ -80,7 +80,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         if found.count > ancestors.count { lineage = found }
     }
 
-    /// Continues its lineage with that of a text that it was made from.
+    /// If `earlier` is an ancestor of this text, appends its ancestors to this text's lineage.
     mutating func inherit(from earlier: Self) {
         guard let index = ancestors.firstIndex(of: earlier.key),
             index + earlier.ancestors.count >= ancestors.count

@@ -74,8 +74,8 @@ package struct ConflictView: Sendable {
 
     /// The revision of the last save that both the file and a rival descend from.
     ///
-    /// It is nil if that seems to be the rival itself. The texts would not compete if that were
-    /// true, and a merge from there would drop all the rival's changes.
+    /// Returns nil if the records name the rival itself as the base. Then the texts would not
+    /// compete, so the records are wrong, and such a merge would drop all the rival's changes.
     package func base(of rival: ConflictText) -> String? {
         let base = graph.commonBase(of: current.key, and: rival.key)
         return base == rival.key ? nil : base
@@ -97,7 +97,7 @@ package struct ConflictView: Sendable {
         let remaining = rivals.map(\.key).filter { $0 != rival.key }
         let fileLine = ([current.key] + current.ancestors).filter { !$0.isEmpty && $0 != rival.key }
         let rivalLine = [rival.key] + rival.ancestors.prefix { !fileLine.contains($0) }
-        // With the last rival, all other texts have led to the result.
+        // Resolving the last rival also resolves every other listed text.
         let rest = others.filter { remaining.isEmpty && !rivalLine.contains($0.key) }
         let ended = rivalLine + rest.filter { $0.file != nil }.map(\.key)
         let continued =

@@ -3,7 +3,7 @@ package import BylineClient
 /// Where a text of a conflict is on this machine.
 package enum TextPlace: String, Codable, Sendable {
     case file, conflictFile, version
-    /// It is only on a colleague's machine.
+    /// The text exists only on a colleague's machine.
     case colleague
 }
 
@@ -48,15 +48,15 @@ extension ConflictView {
         place(of: rival, kept: kept) != .colleague
     }
 
-    /// Ada's unsaved window would save over the merged text, so she must save it first.
+    /// Refuses while the editor has unsaved changes: saving them would overwrite the merged text.
     package func checkWindows(under lock: Lock?) throws(ReplacementRefusal) {
         if let lock, lock.isEditorsOwn, lock.changes?.state.isUnsaved == true {
             throw .unsavedWindow
         }
     }
 
-    /// Ada's file lacks Grace's last save. That is expected if the save is a text of the conflict.
-    /// Otherwise Ada must wait for it.
+    /// Refuses if the file is open outside Byline, or lacks a colleague's last save. A missing save
+    /// that is one of the conflict's texts is expected, and does not count.
     package func checkCopy(_ permission: Permission?) throws(ReplacementRefusal) {
         switch permission {
         case .openOutside(let outside): throw .openOutside(outside)
@@ -65,7 +65,8 @@ extension ConflictView {
         }
     }
 
-    /// Grace's next save arrives while Ada reads the result, which then lacks that save.
+    /// Refuses if the file has changed. For example, Grace's next save arrives while Ada reads the
+    /// merged text, which then lacks that save.
     ///
     /// - Parameter revision: the file's revision at another moment, or a prefix of it.
     package func checkFile(is revision: String) throws(ReplacementRefusal) {

@@ -4,14 +4,14 @@ package import BylineClient
 package struct OpenConflict: Codable, Hashable, Sendable {
     package let article: String
     package private(set) var texts: [ConflictText] = []
-    /// The texts that have left the list. Their notices may come again.
+    /// The keys of texts removed from ``texts``, so that a repeated notice does not add them again.
     private var resolved: [String] = []
-    /// Those of them that were merged or discarded. Before 0.10.0, they were not told apart.
+    /// The resolved texts that were merged or discarded. Nil in data stored before 0.10.0.
     private var ended: [String]? = []
     // These outlast the conflict, because a later one may descend from it. Nil before 0.11.0.
     private var storedAncestry: Ancestry?
     private var storedMerges: [Merge]?
-    /// The texts that have been listed, with only their authors.
+    /// The revision and author of each text that is or was part of the conflict.
     private var authors: [ConflictText]?
 
     package init(of article: String) { self.article = article }
@@ -29,7 +29,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         ((authors ?? []) + texts).last { $0.revision == revision && $0.author != nil }?.author
     }
 
-    /// Combines its own records with the daemon's.
+    /// Builds the graph from the conflict's stored ancestry and the daemon's recorded saves.
     func graph(with saves: [Revision]) -> SaveGraph {
         var all = ancestry
         all.add(Ancestry(saves))
@@ -56,7 +56,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     // MARK: New texts
 
-    /// Adds texts that compete. A text replaces the one that its author has continued with it.
+    /// Adds competing texts. An author's later text replaces the earlier text that it continues.
     package mutating func add(_ new: [ConflictText]) {
         let displaced = new.filter { $0.file != nil }
         let isPast = { [self] (text: ConflictText) in
@@ -147,8 +147,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
     }
 
-    /// Whether one text continues the other. An author continues the earlier text, unless the
-    /// lineage shows another start.
+    /// Whether one text continues the other. Two texts by the same author are assumed to do so,
+    /// unless the later text's lineage shows a different base.
     private func areOneLine(_ one: ConflictText, _ other: ConflictText) -> Bool {
         guard one.author ?? one.name == other.author ?? other.name else { return false }
         let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)
@@ -174,7 +174,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         closeUnlessDisputed()
     }
 
-    /// Takes note that a person has resolved a text, here or on another machine.
+    /// Records that a person has merged or discarded a text, here or on another machine.
     package mutating func apply(_ resolution: Resolution, by author: String) {
         if let merge = resolution.merge { record(merge, by: author) }
         end(resolution.ended)
@@ -193,7 +193,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         closeUnlessDisputed()
     }
 
-    /// Hands its texts to the conflict of the name that the article has now.
+    /// After a rename, moves the texts to the conflict stored under the article's new name.
     ///
     /// - Parameter directory: where the article was.
     package mutating func move(to other: inout OpenConflict, from directory: String) {

@@ -6,9 +6,9 @@ package struct Resolution: Codable, Hashable, Sendable {
     package static let actionType = "byline-folder/resolved"
 
     package let article: String
-    /// The text that was merged or discarded, and those that only it was made from.
+    /// The merged or discarded text, and its ancestors that the file's text does not share.
     package let ended: [String]
-    /// The file's text at that time, and those that it was made from.
+    /// The file's text before the resolution, followed by its ancestors.
     package let continued: [String]
     /// The revision that the file has afterwards.
     package let result: String?
@@ -17,7 +17,7 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// Nil if the text was discarded, so that the file is unchanged.
     package var merge: Merge? {
         guard let result, let file = continued.first, result != file else { return nil }
-        // A text that equals the result is continued, and not ended.
+        // If the other text equals the result, it is listed in `continued` instead of `ended`.
         let other = continued.contains(result) ? result : ended.first
         return other.map { Merge(result: result, file: file, other: $0) }
     }

@@ -76,7 +76,7 @@ struct SaveGraph {
         return Set(revisions).count == 1 ? revisions[0] : nil
     }
 
-    /// The saves with a revision, without those that have led to another of them.
+    /// The saves that have this revision, except any that is an ancestor of another such save.
     private func latestSaves(of revision: String) -> Link {
         let all = indexes(of: revision)
         return all.filter { save in
@@ -84,7 +84,7 @@ struct SaveGraph {
         }
     }
 
-    /// The result includes the save itself.
+    /// The save itself, and the ancestors that are reached through unambiguous links.
     private func certainAncestors(of save: Int) -> Set<Int> {
         reach(from: [save]) { _, link in link.count == 1 }
     }
@@ -105,7 +105,7 @@ struct SaveGraph {
         saves.indices.filter { saves[$0].revision == revision }
     }
 
-    /// Only a stamp identifies a save.
+    /// Finds a save by its stamp. A revision alone is ambiguous, because a text can recur.
     private func index(of save: Revision.Reference) -> Int? {
         guard let stamp = save.stamp else { return nil }
         return saves.firstIndex { $0.stamp == stamp && $0.revision == save.revision }

@@ -4,9 +4,9 @@ internal import BylineClient
 /// saves the file, and is stored so that it outlasts a restart of Byline.
 package struct Base: Codable, Hashable, Sendable {
     package var revision: String?
-    /// Where the file must not be opened, this stands in for the hash.
+    /// The file's size and time, used instead of a hash where the file must not be opened.
     var listed: ListedCopy?
-    /// The text that a buffer had then.
+    /// The hash of the buffer's text at that load or save.
     var text: TextID?
 }
 
@@ -52,7 +52,8 @@ extension Document {
         }
     }
 
-    /// Tells both editors that this one has saved over a text that the saved one was not made from.
+    /// Warns both editors that this editor has overwritten a newer save with text based on an older
+    /// revision.
     ///
     /// - Parameters:
     ///   - save: nil where the file cannot be read.

@@ -1,4 +1,5 @@
-/// A program whose markers are known. This file is the table of all that tells them apart.
+/// An editor program whose marker files (lock or swap files) Byline recognizes. All differences
+/// between the programs are listed in this file.
 package enum EditorProgram: String, CaseIterable, Sendable {
     case libreOffice = "LibreOffice"
     case vim = "Vim"
@@ -30,15 +31,15 @@ package enum EditorProgram: String, CaseIterable, Sendable {
         }
     }
 
-    /// What a program's marker and process show.
+    /// How to interpret a program's marker file and process.
     package struct Rules: Sendable {
-        /// How its process is found, with a part of its executable's name.
+        /// How to find the program's process. The string is part of the executable's name.
         package enum Process: Hashable, Sendable {
             case opensDocument(String)
             case opensMarker
-            /// The marker names it.
+            /// The marker contains the process ID.
             case hasPID(String)
-            /// It runs only on other machines.
+            /// The program runs only on other machines, so there is no process to find.
             case none
         }
 
@@ -47,17 +48,17 @@ package enum EditorProgram: String, CaseIterable, Sendable {
             case hidden, flag
             /// The first change recreates the marker with a flag, which stays set after a save.
             case stickyFlag
-            /// The marker exists only while there are any.
+            /// The marker exists only while there are unsaved changes.
             case presence
         }
 
-        /// What shows that it has saved the file.
+        /// The evidence that the program has saved the file.
         package enum Saves: Sendable {
-            /// It writes its marker just before.
+            /// The program rewrites its marker just before each save.
             case renewedMarker
-            /// It then writes the file's time into its marker.
+            /// After a save, the program writes the file's modification time into its marker.
             case documentTime
-            /// Only the number of bytes that its process has written.
+            /// The only evidence is the number of bytes that the process has written.
             case output
         }
 
@@ -65,9 +66,9 @@ package enum EditorProgram: String, CaseIterable, Sendable {
         package let process: Process
         package let changes: Changes
         package var saves = Saves.output
-        /// Whether it reuses or deletes the marker of its own crash without a question.
+        /// Whether the program reuses or deletes a marker left by a crash without prompting.
         package var ignoresLeftover = false
-        /// False if only the marker's owner tells whose it is.
+        /// Whether the marker contains a user name. Otherwise the file's owner identifies the user.
         package var namesUser = true
 
         package var opensDocument: Bool { if case .opensDocument = process { true } else { false } }
@@ -82,7 +83,7 @@ extension MarkerName {
         case swap
         case emacs, kate, microsoftOffice, inCopy
 
-        /// What stands before and after the document's name, and the rule for sync tools.
+        /// The marker name's prefix and suffix, and the pattern that makes sync tools ignore it.
         package var naming: (prefix: String, suffix: String, ignoreRule: String?) {
             switch self {
             case .libreOffice: (".~lock.", "#", ".~lock.*")
@@ -94,7 +95,7 @@ extension MarkerName {
             }
         }
 
-        /// The program that is taken for its writer unless its bytes name another one.
+        /// The program assumed to have written such a marker, unless its content names another.
         package var program: EditorProgram {
             EditorProgram.allCases.first { $0.rules.marker == self } ?? .libreOffice
         }

@@ -1,4 +1,4 @@
-/// What a name in a folder shows about its file.
+/// Classifies files by name: documents, partial downloads and conflict files.
 package enum FileName {
     /// Whether it is a document, and not a hidden, temporary or backup file.
     package static func isDocument(_ name: String) -> Bool {
@@ -9,7 +9,7 @@ package enum FileName {
             && (first != UInt8(ascii: "~") || MarkerName(name) == nil)
     }
 
-    /// Whether Syncthing or Nextcloud receives a colleague's file in it.
+    /// Whether this names a temporary file into which Syncthing or Nextcloud downloads.
     package static func isDownload(_ name: String) -> Bool {
         if name.hasPrefix(".syncthing.") || name.hasPrefix("~syncthing~") { return true }
         let suffix = name.split(separator: ".").last ?? ""

@@ -1,8 +1,8 @@
 package import BylineClient
 
-/// What the file system says about a file. It changes whenever the file does.
+/// A file's metadata from `stat`, compared between scans to detect changes.
 package struct FileStamp: Hashable, Sendable {
-    /// What stays the same when a file is renamed.
+    /// The device and inode, which a rename does not change.
     package struct Identity: Hashable, Sendable {
         package let device: UInt64
         package let inode: UInt64
@@ -25,7 +25,7 @@ package struct FileStamp: Hashable, Sendable {
         )
     }
 
-    /// Whether this is that file under another name. A new file may reuse an inode.
+    /// Whether this is `other` renamed. Size and time must match too, because inodes are reused.
     package func isRename(of other: FileStamp) -> Bool {
         (identity, size, modified) == (other.identity, other.size, other.modified)
     }
@@ -45,7 +45,7 @@ package struct FileSigns: Sendable {
     package var tellsLocalChanges = false
     /// A marker of a program that does not use Byline.
     package var outside: FolderReport.OpenOutside?
-    /// Whether a marker keeps a window from opening it for editing.
+    /// Whether a marker prevents a window from opening the file for editing.
     package var hasWindowMarker = false
     package var conflictFiles: [ConflictFile] = []
     /// If there are conflict files, the revisions that this editor has saved.
@@ -62,14 +62,14 @@ package struct FileSigns: Sendable {
 /// What the kernel has reported about a file.
 package struct FileActivity: Sendable {
     package var wasChanged = false
-    /// Whether the last write was a sync tool's moving its download there; nil without a write.
+    /// Whether the last write was a sync tool moving its download into place; nil without a write.
     package var wasDownloaded: Bool?
     /// Reports may be missing, because the folder was away or the kernel dropped some.
     package var hasGap = false
 
     package init() {}
 
-    /// A write that is no download.
+    /// The activity of a write by a local program, as opposed to a sync tool's download.
     package static var written: FileActivity {
         var activity = FileActivity()
         (activity.wasChanged, activity.wasDownloaded) = (true, false)
@@ -89,9 +89,9 @@ package struct FileContent: Hashable, Sendable {
     package let digest: String
     /// Its stamp after the read.
     package var stamp: FileStamp?
-    /// Why no copy was made.
+    /// Why the content could not be copied for keeping as a version.
     package var problem: String?
-    /// Its text, if a buffer is compared with it.
+    /// The hash of the text, if needed for comparison with a buffer.
     package var text: TextID?
     /// Whether a buffer must have this text after a save. Editors disagree about other encodings
     /// than UTF-8, and about a lone carriage return.

@@ -4,7 +4,7 @@ struct KnownFile: Sendable {
     var signs: FileSigns?
     /// Nil if the file did not exist.
     var stamp: FileStamp?
-    /// Nil also where the file must not be opened.
+    /// Nil if the file is missing, unreadable, or must not be opened.
     var content: FileContent?
     /// When a new stamp was last accepted.
     var written: Duration?

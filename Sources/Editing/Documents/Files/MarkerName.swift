@@ -29,7 +29,7 @@ package struct MarkerName: Hashable, Sendable {
 
     package var fileName: String { kind.naming.prefix + document + kind.naming.suffix }
 
-    /// Which of the files beside the marker it stands for.
+    /// Finds the marker's document among the file names in the same directory.
     package func document(among names: @autoclosure () -> [String]) -> String? {
         switch kind {
         case .microsoftOffice:

@@ -2,7 +2,7 @@ package import BylineClient
 
 /// What the model knows of the article's recorded saves.
 struct SaveHistory: Sendable {
-    /// The last answer; nil if the daemon was away.
+    /// The result of the last lookup; nil if the daemon was unreachable.
     var records: Records?
     var isCurrent = false
     /// The last revision of a colleague that has been on this machine.
@@ -30,10 +30,10 @@ extension Document {
         return revisions?.missingSave(from: revision, stamp, isCheckout: isCheckout, now: now.wall)
     }
 
-    /// Asks the daemon, unless that has been done since the last news.
+    /// Fetches the recorded saves from the daemon, unless the cached result is still current.
     mutating func lookUp() -> Progress {
         guard !history.isCurrent else { return .done }
-        // News that arrives before the answer clears this again.
+        // Set before sending, so that an event during the request invalidates the result.
         history.isCurrent = true
         return send(.lookUp)
     }
@@ -55,7 +55,8 @@ extension Document {
         }
         // A writer that still has the earlier text is stale now.
         if revision == last.revision { history.restart = nil }
-        // A file that the last save has just replaced is no earlier text that was put back.
+        // Detect an earlier text restored on purpose. The stamp must be current, because the last
+        // save may have replaced the file since it was read.
         if let revision, revision != last.revision, revisions.known.contains(revision),
             file.signs?.stamp == file.stamp, conflicts.isEmpty, !isCheckout,
             saveThatMayArrive == nil

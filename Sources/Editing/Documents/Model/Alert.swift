@@ -1,13 +1,13 @@
 package import BylineClient
 
-/// A message for the editor. It states only known facts as facts.
+/// A message for the editor. Its wording distinguishes known facts from guesses.
 package enum Alert: Hashable, Sendable {
     /// What is known of the author of a change.
     package enum Source: Hashable, Sendable {
         case thisMachine, anotherMachine, unknown
-        /// Not the program in which the editor has the file open.
+        /// A program other than the named one, in which the editor has the file open.
         case outside(String)
-        /// A colleague's own machine knows that the colleague made it.
+        /// The colleague's watcher has confirmed that the colleague made the change.
         case colleague(Holder)
         /// A colleague's file has changed, by whatever program.
         case copy(Holder)
@@ -21,7 +21,7 @@ package enum Alert: Hashable, Sendable {
     case arrived(Revision)
     /// The file has a text that the program may not have loaded. Nil if its save is unknown.
     case outdated(Revision?)
-    /// The editor has saved over such a text.
+    /// The editor has saved over a newer text that the program may not have loaded.
     case savedOverNewer(Revision?)
     /// A colleague has saved over this editor's revision, from an older text.
     case replaced(revision: String, by: Holder)
@@ -31,12 +31,12 @@ package enum Alert: Hashable, Sendable {
     case savedUnderOldName(movedTo: String)
     case saveBlocked
     case conflict(Conflict)
-    // A buffer's unsaved text is kept right before these.
+    // A buffer's unsaved text is kept as a version just before each of the next three alerts.
     case yielding(to: Holder?)
     case lost(cause: String)
     case released
 
-    /// The event under which the watcher shows it.
+    /// The name of the event that the watcher publishes for this alert.
     package var event: EventName {
         switch self {
         case .held, .openOutside, .unprotected, .yielding, .lost, .released: .fileHeld

@@ -2,13 +2,13 @@ package import BylineClient
 
 /// One file in a folder, as one process on this machine knows it. See Architecture.md, Documents.
 ///
-/// ``reduce(_:at:)`` is the only way to change it. A shell performs the effects in order, and then
-/// passes on their answers. After every observation the model compares what is with what should be,
-/// so a missed observation costs only time.
+/// ``reduce(_:at:)`` is the only way to change it. The shell (the calling code, which does all I/O)
+/// performs the returned effects in order and passes back their results. The model reconciles
+/// actual and desired state after every observation, so a missed one only causes a delay.
 package struct Document: Sendable {
     /// How the process learns what the editor's program does.
     package enum Role: Sendable {
-        /// It infers that from markers and timing.
+        /// The process infers the program's actions from marker files and timing.
         case watcher
         /// The program reports its text.
         case buffer
@@ -24,7 +24,7 @@ package struct Document: Sendable {
         case never
     }
 
-    /// What does not change while the file is open.
+    /// Settings that stay fixed while the file is open.
     package struct Setup: Sendable {
         package var role: Role
         package var access: Access
@@ -169,13 +169,13 @@ package struct Document: Sendable {
 /// How far a step of the model has come.
 enum Progress {
     case done
-    /// It has emitted an effect that must be answered, and runs again after the answer.
+    /// The step has emitted an effect, and runs again when the result arrives.
     case waiting
 }
 
 /// The time of an observation.
 package struct ClockReading: Hashable, Sendable {
-    /// The time since some moment, which never jumps. The model's own moments are of this clock.
+    /// Monotonic time from an arbitrary start. The model uses it for timeouts and ages.
     package let monotonic: Duration
     /// The time since 1970, as in files and locks.
     package let wall: Duration

@@ -24,13 +24,13 @@ package enum Effect: Hashable, Sendable {
     case unblockSave(program: Int)
     case openSession
     case send(Request)
-    /// Tells the other watchers.
+    /// Notifies the colleagues' watchers of a change that ignored the lock.
     case broadcast(ChangeNotice)
     case reportActivity
     /// Claims another article by hand, and then releases this one.
     case moveClaim(Lock, to: String)
     case alert(Alert)
-    /// Answers a writer.
+    /// Grants or refuses an agent's request to write.
     case permit(Permission)
     /// Answers a window that is about to save.
     case permitSave(refusal: String?)
@@ -52,7 +52,7 @@ package enum Request: Hashable, Sendable {
 
 /// The text of a new version.
 package enum KeptText: Hashable, Sendable {
-    /// What an earlier read has copied.
+    /// The file content that an earlier read has copied.
     case content(FileContent)
     /// The text that the program has reported.
     case buffer

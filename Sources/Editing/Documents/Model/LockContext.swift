@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// What documents say about themselves in the context of their claims, and read from locks.
+/// Builds and reads a claim's context, which describes the holder's program to other processes.
 extension Lock {
     /// The context of a claim by a program that reports its text.
     static let reporterContext = JSONValue.object([

@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// What a shell tells the model.
+/// An input to the document model: a scan, an event, or the result of an effect.
 package enum Observation: Sendable {
     case scan(Scan)
     /// A program reports on its text. The file is nil while its folder is unavailable.
@@ -84,7 +84,7 @@ package struct ArticleView: Sendable {
     }
 }
 
-/// What the daemon knows now. It is ahead of the events.
+/// The result of querying the daemon directly, which can be newer than its event stream.
 package struct Records: Sendable {
     package let lock: Lock?
     package let revisions: RevisionList
@@ -130,7 +130,7 @@ package enum SessionEvent: Hashable, Sendable {
 package enum Choice: Sendable {
     /// The editor is about to take, ask or wait, which needs the session.
     case session
-    /// The daemon's answer to that.
+    /// The daemon's answer to a take, ask or wait request.
     case answer(LockAnswer)
     /// The daemon's answer to a take-over of this claim.
     case takeOver(LockAnswer, of: String?)

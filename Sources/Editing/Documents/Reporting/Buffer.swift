@@ -26,10 +26,10 @@ package struct BufferText: Sendable {
 /// A program's buffer, and how it relates to the file.
 package struct Buffer: Sendable {
     package enum Event: Sendable {
-        /// Also after a reload, and when a restarted server is sent the unsaved text.
+        /// The file was opened or reloaded, or a restarted server was sent the unsaved text.
         case opened
         case changed
-        /// Programs also say this after writing another file.
+        /// The program reports a save. It may have written another file, so this needs verifying.
         case saved
         /// The reported text is about to be replaced, or to become unknown, by a faulty message.
         case interrupted
@@ -45,7 +45,7 @@ package struct Buffer: Sendable {
     var due: Event?
     package internal(set) var base = Base()
     var window: Window?
-    /// Whether the text came with changes, and with nothing to show what it was made from.
+    /// Whether the buffer was opened with unsaved changes and without a stored base.
     package internal(set) var isBaseGuessed = false
     var storedBase: Base?
     /// The last revision of the file that was kept, because a save of this text would replace it.
@@ -141,7 +141,7 @@ extension Document {
         } else if buffer?.isDirty == true, buffer?.text.revision != nil {
             confirmUnreadSave()
         }
-        // It may be closing because it cannot be saved, or the terminal may have gone.
+        // Keep the text: the buffer may be closing because saving failed or the terminal died.
         keepUnsavedText()
     }
 
@@ -187,7 +187,7 @@ extension Document {
         var new = Buffer(text: text, base: base(of: text))
         let onDisk =
             file.stamp == nil ? .empty : file.content.flatMap { $0.isComparable ? $0.text : nil }
-        // Without a comparison, another text right after a closing is a reload.
+        // If the file cannot be compared, treat a different text just after a close as a reload.
         let differs =
             onDisk.map { text.id ?? $0 != $0 }
             ?? (text.revision == nil && buffer?.isClosed == false && text.storedBase != nil)
@@ -204,7 +204,7 @@ extension Document {
     /// Stores the base, and keeps a text that the next save would replace without a trace.
     private mutating func secureBase() {
         guard let known = buffer else { return }
-        // Only unsaved changes of a window come back, in a recovery.
+        // A window needs a stored base only for crash recovery, which restores unsaved changes.
         if isWindow, !known.isDirty { return }
         if !known.isBaseGuessed, known.storedBase != known.base {
             buffer?.storedBase = known.base
@@ -241,7 +241,7 @@ extension Document {
     private mutating func followFile() {
         followListing()
         guard matchesFile, isBehindFile || buffer?.isDirty == true else { return }
-        // The file has come to hold the changed text, so that was saved.
+        // The file now matches the buffer. If the buffer had changes, they must have been saved.
         if buffer?.isDirty == true { confirmSave() } else { adoptFile() }
     }
 

@@ -1,7 +1,7 @@
 internal import BylineClient
 
-/// The same for a window, which shows each message as a bar with buttons, and reloads by itself.
-/// Its editor may never have opened a terminal, so no bar names a command or the daemon.
+/// The lock messages for a window, which shows each as a bar with buttons and reloads by itself.
+/// The editor may never have used a terminal, so no bar names a command or the daemon.
 extension LockView {
     package var bars: [Message] {
         guard !document.isDaemonAway else {
@@ -148,7 +148,7 @@ extension LockView {
         return Message(.unprotected, .error, "Byline could not tell your colleagues, so \(risk)")
     }
 
-    /// What the last holder has left behind, until the first save.
+    /// Shows the previous holder's note and unsaved changes, until this editor's first save.
     private var handoverBar: Message? {
         guard let lock, lock.isEditorsOwn, let handover = lock.handover, !handover.from.isSelf,
             lock.lastRevision.map({ !$0.by.isSelf || $0.at < lock.since }) ?? true

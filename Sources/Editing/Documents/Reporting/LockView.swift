@@ -31,7 +31,7 @@ package struct LockView {
         package let code: Code
         package let severity: Severity
         package let text: String
-        /// In a window, its buttons.
+        /// The buttons that a window shows with the message.
         package var actions: [Offer] = []
         package var offersCopy = false
 

@@ -1,6 +1,7 @@
 internal import BylineClient
 
-/// What a program reports that has no text to send, but can reload, save and refuse a save.
+/// An event from a program such as LibreOffice, which does not send its text but can reload, save
+/// and cancel a save.
 package enum WindowEvent: Sendable {
     /// What the text of a loaded window was made from.
     package enum Source: Sendable {
@@ -28,13 +29,13 @@ package enum YieldResult: String, Decodable, Sendable {
     case saved, copied, failed
 }
 
-/// What a buffer without a text knows in addition.
+/// The extra state of a buffer whose program reports window events instead of text.
 struct Window: Sendable {
     enum Mode: Hashable, Sendable {
-        /// The editor may yet cancel that.
+        /// The file is loading, and the editor may still cancel.
         case opening(since: Duration)
         case readOnly, editable
-        /// It still shows its text, but cannot save it.
+        /// The window has closed the file. It still shows the text, but cannot save it.
         case detached
     }
 
@@ -57,9 +58,9 @@ struct Window: Sendable {
     var ignoresWarnings = false
     /// The colleagues who had the document open first; nil until the daemon has answered.
     var earlierViewers: Set<String>?
-    /// Since when only another's marker keeps the window read-only.
+    /// Since when another program's marker has been the only reason to stay read-only.
     var markedSince: Duration?
-    /// The beginning of the colleague's tenure for which the window has saved.
+    /// The start time of the colleague's tenure, if the window saved to hand the lock over.
     var savedForTenure: Timestamp?
 }
 
@@ -81,11 +82,11 @@ extension Document {
             return false
         }
         if case .opening = window.mode { return false }
-        // The last holder's marker is about to go, and one reload will do.
+        // Wait for the previous holder's marker to disappear, to avoid reloading twice.
         if isMine, window.markedSince.map({ age(of: $0) < DocumentLimits.reopening }) == true {
             return false
         }
-        // A save takes several steps.
+        // A save takes several steps, so wait for the file to settle before reloading.
         let isSettled = file.written.map { age(of: $0) >= DocumentLimits.settle } ?? true
         guard !isBehindFile || isSettled || revision != nil && revision == lastSave?.revision else {
             return false
@@ -154,7 +155,7 @@ extension Document {
             switch source {
             case .file: currentBase
             case .base(let base): base
-            // It equals no file, so that it is never saved over one.
+            // This base matches no file, so the window is never allowed to overwrite one.
             case .unknown: Base(listed: ListedCopy(nil, at: now))
             }
         buffer?.base = base
@@ -166,7 +167,7 @@ extension Document {
     private mutating func modify(_ isModified: Bool) {
         if isModified {
             if buffer?.isDirty == false { claim.request() }
-            // A copy lacks what is typed now.
+            // The text saved or copied for the hand-over lacks this edit, so yield again.
             if case .answered? = window?.yield, claim.isHeld { window?.yield = .none }
         } else {
             claim.end(.lost)
@@ -180,7 +181,7 @@ extension Document {
 
     mutating func recordWindowSave(from base: String?) {
         guard file.stamp != nil else { return }
-        // The program has not asked, or has not waited for the answer.
+        // A stale save is possible if the program did not ask for permission, or did not wait.
         if let replaced = othersSave(of: buffer?.endangered.take()), base != nil,
             replaced.revision != base
         {
@@ -228,13 +229,13 @@ extension Document {
             refusal != nil || claim.isHeld && !claim.isPending || isDaemonAway
                 || age(of: since) > DocumentLimits.savePermission
         {
-            // A program may fail to stop its save.
+            // Keep the file's text even after a refusal, because the program may save anyway.
             keep(file.content, because: refusal == nil ? .opened : .replaced)
             window.saving = refusal == nil ? .permitted : .refused
             emit(.permitSave(refusal: refusal))
         }
         self.window = window
-        // It may have been changed as the lock moved, or while no server was running.
+        // Keep any changes that were typed while the lock moved, or while no server was running.
         if newsroom.obstacle != nil, !claim.isHeld, window.yield == .none { yieldWindow() }
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             closeBuffer(isDiscarded: true)

@@ -7,7 +7,7 @@ package enum WriterEvent: Sendable {
     case claimed
     /// An agent is about to write under its lock.
     case asksToWrite(claim: String, revision: String?)
-    /// An agent's hook asks. The agent itself makes sure that it has read the file.
+    /// An agent's hook asks for permission to write. The agent itself checks that it read the file.
     case hookAsks(claim: String)
     /// The agent has the base that its hook has stored.
     case inherits(Base)
@@ -17,7 +17,7 @@ package enum WriterEvent: Sendable {
     case commandEnded(isIdle: Bool)
 }
 
-/// Whether an agent may go ahead. Doubt never permits.
+/// Whether an agent may write. Permission is refused whenever the state is uncertain.
 package enum Permission: Hashable, Sendable {
     case granted
     /// The daemon does not confirm the lock, or the revision that the agent has named.
@@ -30,10 +30,10 @@ package enum Permission: Hashable, Sendable {
 
 struct Writer: Sendable {
     var due: WriterEvent?
-    /// Whether the file has been read for that event.
+    /// Whether the file has been read for the event in ``due``.
     var hasRead = false
     var check: CheckOutcome?
-    /// The file as the writer knows it; nil if it has not said when it read it.
+    /// The state of the file when the writer read it; nil if no read was reported.
     var copy: Base?
 }
 

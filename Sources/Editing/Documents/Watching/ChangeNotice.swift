@@ -22,7 +22,7 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
     /// The revision that the new content was made from, if the sender knows that.
     package var base: String?
 
-    /// What tells one change from the next.
+    /// Identifies the change by its result, so that each change is reported only once.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }
 
     /// "was overwritten", "was deleted" or "was renamed to X".

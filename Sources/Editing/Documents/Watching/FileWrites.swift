@@ -2,12 +2,13 @@ internal import BylineClient
 
 /// What has happened to the file on the disk.
 struct FileWrites: Sendable {
-    /// The file before any program was found, unless that has turned out to be a save.
+    /// The file's stamp before any program was found; nil if that text turned out to be a save.
     private(set) var firstStamp: FileStamp?
     private(set) var change: PendingChange?
     /// What the kernel has reported since the last verdict.
     private(set) var activity = FileActivity()
-    /// Where the file cannot be read: since when a new time alone is no change.
+    /// For an unreadable file, the time of the last write. The server may update the modification
+    /// time shortly afterwards, which does not count as a change.
     private(set) var lastTouched = Duration.zero
     /// Where the file cannot be read: whether this editor made the last save.
     private(set) var isOwnText = false
@@ -19,10 +20,10 @@ struct FileWrites: Sendable {
         (firstStamp, lastTouched, activity) = (stamp, now, FileActivity())
     }
 
-    /// Takes a text that has arrived while no program had the file open.
+    /// Resets ``firstStamp`` to a text that arrived while no program had the file open.
     mutating func restart(with stamp: FileStamp?) { firstStamp = stamp }
 
-    /// The first text has turned out to be a save.
+    /// Treats the text found at the first scan as a local write, as after Save As.
     mutating func judgeFirstText() { (firstStamp, activity) = (nil, .written) }
 
     mutating func add(_ report: FileActivity, at now: Duration) {
@@ -46,7 +47,7 @@ struct FileWrites: Sendable {
     @discardableResult
     mutating func takeMove() -> (article: String, stamp: FileStamp?)? { movedTo.take() }
 
-    /// Returns the earlier ones.
+    /// Replaces the list of conflicts, and returns the previous list.
     @discardableResult
     mutating func replaceConflicts(with new: [Conflict]) -> [Conflict] {
         exchange(&conflicts, with: new)
@@ -69,7 +70,7 @@ struct FileWrites: Sendable {
     /// Accepts a change without a verdict.
     mutating func skipChange(at now: Duration) { (change, lastTouched) = (nil, now) }
 
-    /// Forgets the signs that have had their verdict.
+    /// Clears the pending change and the kernel's reports once they have been judged.
     mutating func conclude() { (change, activity) = (nil, FileActivity()) }
 }
 
@@ -82,7 +83,7 @@ struct PendingChange: Sendable {
     let newsroom: ArticleView
     /// This editor's claim at that time.
     let ownClaim: String?
-    /// When the first of the texts was written that have replaced each other without a verdict.
+    /// When the first write was seen, if several have followed each other without a verdict.
     var unexplainedSince: Duration?
     var content: FileContent?
     /// Whether a read since the last scan has found the file changing again.

@@ -9,7 +9,7 @@ package struct ProgramSigns: Hashable, Sendable {
         /// Another program's marker, or one that is being written.
         case other
         case planted
-        /// The watcher has replaced it, when the program's text was made from this revision.
+        /// The watcher has replaced the marker to block saves. `revision` is the program's base.
         case replaced(revision: String)
     }
 
@@ -25,7 +25,7 @@ package struct ProgramSigns: Hashable, Sendable {
     package var hasFileOpen = false
     /// How many bytes the process has written to anything.
     package var bytesWritten: Int64?
-    /// Whether the kernel reports none of its saves, as it spells the directory differently.
+    /// Whether inotify misses the program's saves, because it spells the directory differently.
     package var bypassesWatch = false
     /// Whether the document was written on this machine after the marker had appeared.
     package var hasWritten = false
@@ -45,7 +45,7 @@ package struct ProgramSigns: Hashable, Sendable {
     package init(id: Int, _ program: EditorProgram) { (self.id, self.program) = (id, program) }
 }
 
-/// A program that has the document open, as far as its signs tell.
+/// A program that has the document open, judging by its marker file and process.
 package struct MarkedProgram: Hashable, Sendable {
     package var id: Int { signs.id }
     private(set) var signs: ProgramSigns
@@ -56,21 +56,21 @@ package struct MarkedProgram: Hashable, Sendable {
     private var hasLoadedChange = false
     /// Where the file cannot be read: whether another machine has written it since it was loaded.
     private(set) var hasMissedWrite = false
-    /// The file of which the editor has been told that it is newer than the program's text.
+    /// The file's stamp when the editor was last warned that the program's text is outdated.
     private(set) var announcedFile: FileStamp?
-    /// Whether the model has reacted to its opening.
+    /// Whether the model has handled the program's opening of the document.
     private var isKnown = false
-    /// Since when it seems closed. It may be open again a moment later.
+    /// Since when the document has seemed closed. The program may reopen it a moment later.
     private(set) var closed: Duration?
     /// Whether it has ended and left its marker behind.
     private(set) var hasCrashed = false
-    /// Whether the editor has done something, and has begun to type.
+    /// Events not handled yet: any activity by the editor, and the first unsaved change.
     private var wasUsed = true
     private var becameDirty = false
 
     private var isDirty = false
     private var hasSaved = false
-    /// Whether the next change of the file is the save with which it was opened.
+    /// Whether the file's next change is the Save As that gave the document this name.
     private var isSavingAs: Bool
     /// When it last lost its unsaved changes, since 1970.
     private var becameClean: Duration?
@@ -99,9 +99,9 @@ package struct MarkedProgram: Hashable, Sendable {
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
 
-    /// What colleagues are told about its text.
+    /// The state of unsaved changes to report to colleagues.
     func changes(at now: Duration) -> ChangeState {
-        // The machine may shut down before the lock is released.
+        // Report a clean close at once: the machine may shut down before the lock is released.
         if let closed, !hasCrashed, signs.marker == nil, now - closed > DocumentLimits.busyPause {
             return .unchanged
         }
@@ -115,7 +115,7 @@ package struct MarkedProgram: Hashable, Sendable {
         return isUnknown ? .possiblyUnsaved : isDirty ? .unsaved : .unchanged
     }
 
-    /// Whether it is closed for good.
+    /// Whether the document has been closed for long enough to rule out a save or a reload.
     func hasEnded(at now: Duration) -> Bool {
         // The kernel's report of the last write may come a scan after the end of the process.
         let isCertain = !signs.isRunning && signs.readsMarker
@@ -203,7 +203,8 @@ package struct MarkedProgram: Hashable, Sendable {
 
     /// Returns whether the base to store has changed, and which one it is.
     mutating func updateStoredBase() -> (isNew: Bool, base: String?) {
-        // A marker that shows only changes begins with a change of the current text.
+        // If a marker exists only during unsaved changes, no base is stored while it is absent: the
+        // next change starts from the file's current text.
         let hasNone =
             rules.changes == .presence && !hasOwnMarker
             || closed != nil && rules.changes != .stickyFlag
@@ -219,7 +220,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     // MARK: Saves
 
-    /// Takes a scan that found the file unchanged.
+    /// After a scan that found the file unchanged, updates the base if the program has reloaded.
     mutating func detectReload(_ file: FileStamp?, revision: String?, at now: Duration) {
         (olderOutput, newerOutput) = (newerOutput, signs.bytesWritten)
         (hasLoadedChange, isSavingAs) = (false, false)
@@ -294,7 +295,7 @@ package struct MarkedProgram: Hashable, Sendable {
         !isDirty && becameClean.map { file.changed - $0 < DocumentLimits.formatting } == true
     }
 
-    /// The file's change has been examined, so the signs so far say nothing about the next one.
+    /// Clears the evidence of a save after a verdict, so that it is not applied to the next change.
     mutating func resetSignsOfSave(_ revision: String?, isOwnSave: Bool, at now: Duration) {
         if hasLoadedChange { (base, hasMissedWrite) = (revision, false) }
         (hasLoadedChange, isSavingAs) = (false, false)

@@ -1,10 +1,10 @@
 internal import BylineClient
 
-/// What the editor has been told about a file, and what may have to be told.
+/// Tracks the warnings about a file that the editor has received, and the checks still due.
 struct Notices: Sendable {
-    /// What is told once, for as long as it lasts.
+    /// A condition that is reported only once while it lasts.
     enum Topic: Hashable {
-        /// The daemon has named the new holder.
+        /// The lock was lost, and the daemon has already notified the editor.
         case loss
         case failingClaim, blockedSave
         case conflictFile(String)
@@ -27,11 +27,11 @@ struct Notices: Sendable {
 
     func has(_ topic: Topic) -> Bool { topics.contains(topic) }
 
-    /// Records a notice, and returns whether it is news.
+    /// Marks a topic as reported, and returns whether this is the first time.
     @discardableResult
     mutating func markReported(_ topic: Topic) -> Bool { topics.insert(topic).inserted }
 
-    /// Makes a topic news again, and returns whether it had been reported.
+    /// Allows a topic to be reported again, and returns whether it had been reported.
     @discardableResult
     mutating func forget(_ topic: Topic) -> Bool { topics.remove(topic) != nil }
 

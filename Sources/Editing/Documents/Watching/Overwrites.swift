@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// Reports a change in spite of a lock to both editors, once.
+/// Reports a change that ignored a lock, once to each of the two editors.
 extension Document {
     /// Tells this editor, and the other watchers if they cannot see the change for themselves.
     mutating func raise(
@@ -9,7 +9,7 @@ extension Document {
     ) {
         guard let lock, watch.notices.markReported(.change(notice.outcome)) else { return }
         if lock.holder.isSelf { markAnnounced() }
-        // On a share of unknown origin, every watcher sees the change and none can claim it.
+        // On a share, every watcher sees the change, so only the writer's machine broadcasts it.
         let isHere = origin == .local || setup.isCopy && origin != .remote
         if isHere {
             var notice = notice

@@ -11,13 +11,13 @@ struct OwnDocument: Sendable {
         case rewritten
     }
 
-    /// What the daemon knows of the editor's work, each with the time of the last report.
+    /// Whether the editor's latest activity was reported to the daemon, and the last report's time.
     private enum Work { case reported(Duration?), unreported(Duration?) }
 
     private(set) var programs: [MarkedProgram] = []
     private(set) var state = State.open
     private var work = Work.reported(nil)
-    /// Whether the language server knows when their document is closed.
+    /// Whether the language server also tracks these programs, and so reports their closing.
     private(set) var wasReportedOn = false
     /// Whether a blocked save may be allowed again, once the editor holds the article.
     private(set) var mayResume = false
@@ -72,9 +72,10 @@ struct OwnDocument: Sendable {
         if scan.file?.activity.wasDownloaded != nil, state == .closed { state = .rewritten }
     }
 
-    /// Moves on by one scan.
+    /// Updates the editor's activity and the open or closed state after a scan.
     mutating func advance() {
-        // If a program shows no typing, any report would soon call its editor idle.
+        // Skip programs whose markers do not show typing: after one report of activity and no more,
+        // the editor would wrongly appear idle.
         for index in programs.indices
         where programs[index].takeUse() && programs[index].rules.changes != .hidden {
             if case .reported(let last) = work { work = .unreported(last) }

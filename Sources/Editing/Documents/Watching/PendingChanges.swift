@@ -17,7 +17,8 @@ extension Document {
         watch.writes.updateChange(isMoving: false)
         let earlier = watch.writes.change
         guard earlier == nil || earlier?.stamp != stamp else { return }
-        // What was still waiting for its verdict is gone from the disk now.
+        // This write has replaced content that had no verdict yet, so keep that content as a
+        // version.
         keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
         let change = PendingChange(
             stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
@@ -79,7 +80,7 @@ extension Document {
         }
         (file.stamp, file.content) = (watch.writes.change?.stamp, new)
         watch.writes.conclude()
-        // A file that is back can go again.
+        // The file exists again, so a later deletion or rename must be reported again.
         if file.stamp != nil { watch.notices.forget(.change(ChangeNotice.nothing)) }
     }
 

@@ -1,9 +1,9 @@
 internal import BylineClient
 
-/// Follows what the text of each program with a marker was made from.
+/// Tracks the base revision of each program that has a marker.
 extension Document {
-    /// Has the file judged as a save if a program wrote it before it was found, as "save as"
-    /// does. The kernel's report of that may come a scan later.
+    /// Treats the file's first text as a save if a program wrote it before the watcher found the
+    /// program, as with Save As. The kernel may report that write one scan later.
     mutating func detectSaveAs() {
         guard let first = watch.writes.firstStamp, first == file.stamp,
             let stamp = file.signs?.stamp,
@@ -42,12 +42,13 @@ extension Document {
         return .done
     }
 
-    /// The editor has just been told of the file's new text.
+    /// Records that the editor was notified of the file's new text, to avoid a second warning.
     mutating func markAnnounced() {
         watch.own.updatePrograms { [file] in $0.markAnnounced(of: file.stamp) }
     }
 
-    /// Records that git has discarded this editor's last save. Colleagues would wait for it.
+    /// Records that git has discarded this editor's last save, so that colleagues stop waiting for
+    /// that save to arrive.
     mutating func recordRevert() -> Progress {
         guard setup.isCopy, newsroom.isLive, lock == nil, watch.writes.change == nil,
             claim.save == nil

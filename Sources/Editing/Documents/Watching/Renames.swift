@@ -41,8 +41,8 @@ extension Document {
         accept(nil)
         let isKept = lock != nil && found == nil && keep(old, because: .replaced)
         if let found { follow(to: found, stamp: stamp) }
-        // Syncthing gives a name its normal form. The article stays, but the program's file has
-        // gone.
+        // Syncthing normalizes the Unicode form of names. The article is the same, but the path
+        // that the program has open no longer exists.
         guard found?.article != article else {
             watch.writes.rememberMove(to: article, stamp)
             return .done
@@ -70,7 +70,7 @@ extension Document {
             if lock.lasting == true {
                 emit(.moveClaim(lock, to: name.article))
             } else if watch.own.programs.isEmpty {
-                // Another program's session holds the old name, and decides when both end.
+                // Another program's session holds the old name. The new lock ends with that lock.
                 transfer.formerArticle = watch.own.takeFormerArticle() ?? article
                 watch.writes.rememberMove(to: name.article, stamp)
             }

@@ -26,8 +26,8 @@ extension Document {
             isReported: origin != .local && watch.notices.has(.change(notice.outcome)),
             holderRecordsSaves: false)
         if wasMine, origin == .local, newsroom.hasReporter || change.newsroom.hasReporter {
-            // A program that reports its saves has made this one, unless it is still as unsaved
-            // as before.
+            // Attribute the write to the program that reports its saves, unless that program still
+            // reports the same unsaved changes as before.
             let before = change.newsroom.lock?.changes
             facts.hasReporter = true
             facts.isLastRevision =
@@ -35,7 +35,7 @@ extension Document {
                 || before.map { $0.since.since1970 > now.wall - age - DocumentLimits.flicker }
                     == true
         }
-        // The writer's own watcher may name the writer, or a program may report the save.
+        // Delay the alarm: the writer's watcher or program may still report this write.
         let patience =
             facts.hasReporter
             ? revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
@@ -63,8 +63,8 @@ extension Document {
         return .done
     }
 
-    /// Takes the file as this editor finds it on getting the lock. No revision shows that a
-    /// change was the last holder's save.
+    /// Accepts the file's state when this editor gets the lock. Without a hash, the previous
+    /// holder's last save would look like an overwrite.
     mutating func acceptPredecessorsSave() {
         guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
         if signs.stamp?.size != file.stamp?.size { markUnreadWrite(isMissed: true) }
@@ -76,7 +76,8 @@ extension Document {
         watch.own.updatePrograms { $0.markUnreadWrite(isMissed: isMissed) }
     }
 
-    /// Keeps and names this editor's last save, between the end of the program and the release.
+    /// Reads the editor's last save to keep it and record its revision. Reading is safe only after
+    /// the program has exited and before the lock is released.
     mutating func keepLastSave() -> Progress {
         guard setup.access == .whenIdle, file.signs != nil, file.stamp != nil,
             watch.writes.isOwnText,
@@ -86,7 +87,7 @@ extension Document {
         watch.writes.markText(isOwn: false)
         guard watch.own.state != .rewritten, !watch.own.programs.contains(where: \.signs.isRunning),
             let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held,
-            // A claim by hand stands for a program that the watcher cannot see.
+            // After a manual claim, a program unknown to the watcher may still be saving.
             lock.lasting != true || watch.lock.isFromColleague
         else { return .done }
         return ask(.lastSave, .read(isIdle: true))

@@ -2,11 +2,11 @@ internal import BylineClient
 
 /// Keeps the editor from working on a file that is held, stale or lost.
 extension Document {
-    /// Tells the editor who has a file that was just opened.
+    /// Warns the editor that a colleague holds the file that was just opened.
     mutating func warnOfHolder() {
         guard watch.notices.due.contains(.holder) else { return }
         guard let lock = newsroom.obstacle, !lock.holder.isSelf else {
-            // A document whose claim is still undecided may yet lose.
+            // Keep the check due while the claim is undecided, because a colleague may still win.
             if isMine || watch.own.programs.isEmpty { watch.notices.finish(.holder) }
             // After a take-over, the marker is the last holder's.
             if let outside = openOutside, isMine, !watch.lock.isFromColleague {
@@ -33,12 +33,12 @@ extension Document {
         guard lookUp() == .done else { return .waiting }
         if revisions != nil { watch.notices.finish(.staleCopy) }
         guard let save = missingSave else { return .done }
-        // The lock follows the opening within a moment, and must not warn again.
+        // Opening the file and getting the lock both trigger this check. Warn only once.
         let isKnown = watch.notices.awaitedSave.map {
             $0.save.revision == save.revision && age(of: $0.since) < DocumentLimits.failingClaim
         }
         watch.notices.expect(save, since: now.monotonic)
-        // A program that reports on the document shows this itself.
+        // A program that uses the language server shows its own warning about a stale copy.
         if isKnown != true, !newsroom.hasReporter { alert(.stale(save)) }
         return .done
     }
@@ -102,7 +102,7 @@ extension Document {
             return
         }
         guard !isMine else { return emit(.unblockSave(program: program.id)) }
-        // Nothing has changed, and the marker names a holder who has gone.
+        // The file is unchanged and the colleague has released it, so claim it to unblock saving.
         claim.setNeeded(true)
         scanAgain(within: DocumentLimits.busyPause)
     }

@@ -23,7 +23,7 @@ struct Watch: Sendable {
 
     mutating func takeScan() -> Bool { exchange(&isScanNew, with: false) }
 
-    /// Returns whether these are the first signs of the file.
+    /// Starts watching at the first scan that can see the folder, and returns true only then.
     mutating func begin(with signs: FileSigns?, at now: Duration) -> Bool {
         guard let signs, phase == .awaitingFile else { return false }
         phase = .watching
@@ -36,7 +36,7 @@ struct Watch: Sendable {
 
 /// What the watcher's shell reads from the model.
 extension Document {
-    /// Whether it no longer needs watching.
+    /// Whether the watcher can stop tracking this document.
     package var isFinished: Bool {
         lock == nil && watch.own.programs.isEmpty && claim.session == .none && claim.save == nil
             && watch.lock.shown.lock == nil && watch.notices.awaitedSave == nil
@@ -59,12 +59,12 @@ extension Document {
         watch.own.programs.map { ($0.id, $0.closed == nil) }
     }
 
-    /// The digests of what has been read, and may still be kept.
+    /// The digests of file contents that have been read and may still be kept as versions.
     package var contentsInUse: [String] {
         [file.content, watch.writes.change?.content].compactMap { $0?.digest }
     }
 
-    /// What the folder's report must say about this file, a sentence each.
+    /// The warnings about this file for the folder's report, one sentence each.
     package var warnings: [String] {
         let failure = watch.notices.has(.failingClaim) ? claim.problem.map(Alert.unprotected) : nil
         return [failure].compactMap(\.self)

@@ -47,10 +47,10 @@ struct WatchedLock: Sendable {
 
     var isFromColleague: Bool { if case .received = tenure { true } else { false } }
 
-    /// Whether the lock came for an open document, unlike a free article claimed by hand.
+    /// Whether closing the document releases the lock. A manual claim of a free article stays.
     var endsWithDocument: Bool { wasOpenWithoutLock || isFromColleague }
 
-    /// Takes the current lock, and returns the previous tenure.
+    /// Updates ``tenure`` from the current lock, and returns its previous value.
     mutating func follow(_ lock: Lock?) -> Tenure {
         guard let lock else { return exchange(&tenure, with: .free) }
         let hasWaited = exchange(&wasInLine, with: lock.line.contains { $0.who.isSelf })
@@ -76,8 +76,8 @@ struct WatchedLock: Sendable {
         (wasOpenWithoutLock, reservedUntil, buttonsUntil) = (false, nil, .zero)
     }
 
-    /// Returns whether a session without a document waits in line, keeps what it has waited for, or
-    /// serves a notification.
+    /// Returns whether the session is still needed with no document open: to wait in line, to
+    /// reserve an article after waiting, or to serve a notification's buttons.
     mutating func keepsSession(under lock: Lock?, endedTenure: Timestamp?, at now: Duration) -> Bool
     {
         wasOpenWithoutLock = false

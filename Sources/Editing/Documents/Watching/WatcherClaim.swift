@@ -35,7 +35,7 @@ extension Document {
             isOpen && (watch.own.mayResume || !watch.own.programs.contains(where: \.isBlocked))
         if newsroom.colleaguesLock != nil, !claim.isHeld {
             watch.lock.markOpenWithoutLock()
-            // Reading is not editing.
+            // An editor who is only reading must not get the lock when the colleague releases it.
             if demand.changes != .unsaved { claim.setNeeded(false) }
         }
         watch.lock.restartReservation()

@@ -15,9 +15,9 @@ struct WriteFacts: Hashable, Sendable {
     enum Verdict: Sendable {
         /// This editor saved it.
         case ownSave
-        /// It is a recorded save, or no evidence shows that it ignored a lock.
+        /// The write is a recorded save, or there is no evidence that it ignored a lock.
         case expected
-        /// It was written in spite of the lock.
+        /// The write ignored the lock.
         case overwrite
     }
 
@@ -27,17 +27,20 @@ struct WriteFacts: Hashable, Sendable {
     var isByOwnProgram: Bool?
     /// Whether the holder's program on this machine records its own saves, so none is inferred.
     var hasReporter = false
-    /// It is the article's last recorded revision.
+    /// Whether the content is the article's last recorded revision.
     var isLastRevision = false
-    /// It is an earlier revision, or what the holder started from, and may arrive late by sync.
+    /// Whether the content is an earlier revision or the holder's base, which sync may deliver
+    /// late.
     var isLateArrival = false
-    /// It was written on a share before a colleague passed the lock to this editor.
+    /// Whether the content was written on a share before a colleague passed the lock to this
+    /// editor.
     var predatesHandover = false
     /// A colleague's watcher has reported this content as an overwrite.
     var isReported = false
     /// Whether the holder's machine records saves. If not, they look like overwrites.
     var holderRecordsSaves = true
-    /// No sync tool wrote it, and a colleague held the article at the last contact.
+    /// Whether the write was not a sync tool's, and a colleague held the article at the last
+    /// contact.
     var bypassesLastKnownLock = false
 
     var isSaveByOwnProgram: Bool { verdict == .ownSave && isByOwnProgram == true }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Documents
 
-/// What a window is told, from one state of its document.
+/// The message bars that a window shows for each state of its document.
 @Suite struct BarTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
     private var document = Document("a.odt", .init(.buffer, access: .always))
@@ -40,7 +40,7 @@ import Testing
         observe(.scan(Scan(view, signs)))
     }
 
-    @Test mutating func `her agent's place in line is not hers`() {
+    @Test mutating func `an agent's place in line is not shown as its editor's`() {
         let agent = Holder(
             member: "bb", editor: "Grace", device: "host-2", isSelf: true, agent: "Scribe")
         for (waiter, place) in [(agent, nil), (.me, 1)] {
@@ -60,7 +60,7 @@ import Testing
         #expect(texts.first?.contains("not saved, because the file may have changed") == true)
     }
 
-    @Test mutating func `a hand-over that has saved everything is no alarm`() {
+    @Test mutating func `a hand-over that saved all changes shows information, not a warning`() {
         report(.yielded(.saved))
         see(lock(of: .ada))
         #expect(LockView(of: document).bars.map(\.severity) == [.information])
@@ -75,7 +75,7 @@ import Testing
         #expect(view.bars.first?.text.hasPrefix("Ada on host-1 has") == true)
     }
 
-    @Test mutating func `a reader without a daemon can start it, and no bar names a command`() {
+    @Test mutating func `a bar offers to start a stopped daemon, and no bar names a command`() {
         see(lock(of: .me, state: .unverified))
         let unverified = texts
         see(lock(of: .ada), absence: .seconds(5))
@@ -84,7 +84,7 @@ import Testing
         #expect(!(unverified + texts).contains { $0.contains("`") || $0.contains("daemon") })
     }
 
-    @Test mutating func `a detached window is out of the way, and still needs a reload`() {
+    @Test mutating func `a detached window no longer blocks the holder, but needs a reload`() {
         see(lock(of: .ada))
         #expect(document.isInColleaguesWay)
         report(.detached)

@@ -3,7 +3,7 @@ import DocumentSimulator
 import Documents
 import Testing
 
-/// Every writer has a base, and no text is dropped without a word.
+/// Each writer's base revision is tracked, and no text is lost without a warning.
 @Suite struct BaseTests {
     @Test(arguments: [Scenario.Act.close, .kill], [false, true])
     func `unsaved text is kept when its program ends`(end: Scenario.Act, isHeld: Bool) {
@@ -12,7 +12,7 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Program.nano, .vim], [false, true])
-    func `a waiting window is told to reload, and its save is reported to both`(
+    func `a waiting window is told to reload, and its stale save is reported to both editors`(
         program: Scenario.Program, restarts: Bool
     ) {
         let result = play(
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Program.nano, .vim])
-    func `on SMB, her script's write is no save from her stale window`(program: Scenario.Program) {
+    func `on SMB, a script's write is not reported as a stale save`(program: Scenario.Program) {
         let result = play(.smb, [program, .vim], ada(.open), grace(.sed), ada(.sed))
         #expect(!result.alerts[0].contains(.savedOverNewer(nil)))
     }
@@ -39,7 +39,7 @@ import Testing
         #expect(play(.syncthing, [.vim, .neovim], steps, grace(.type, .saveAnyway)).forks == 2)
     }
 
-    @Test func `a lock that comes after an agent's wait does not permit its write`() {
+    @Test func `an agent may not write a file that changed while it waited for the lock`() {
         let result = play(
             .nfs, [.vim, .vim], ada(.open), grace(.agentWaits), ada(.type, .save, .close),
             grace(.agentWrites))
@@ -64,7 +64,8 @@ import Testing
         #expect(play(.git, [.vim, .vim], ada(.open), saves).alerts.map(\.count) == [3, 3])
     }
 
-    @Test func `her own save right after the share is back does not make her window stale`() {
+    @Test
+    func `saving just after the share reconnects does not make the editor's own window stale`() {
         var scenario = Scenario(
             .smb, [.libreOffice, .vim],
             [
@@ -76,7 +77,7 @@ import Testing
         #expect(DocumentRun(scenario).result.alerts == [[], []])
     }
 
-    @Test func `on SMB, a save that does not fit the file's size stays in doubt`() {
+    @Test func `on SMB, the lock is kept when a reported save does not match the file's size`() {
         let result = play(
             .smb, [.neovim, .vim], ada(.open, .type, .sed), ada(.writeOther, after: 400),
             grace(.open))

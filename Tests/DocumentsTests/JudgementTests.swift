@@ -98,7 +98,9 @@ import Testing
             ("the border (conflict of 2027-01-15).md", nil),
             ("on the conflicted copy of a contract.md", nil),
         ] as [(String, String?)])
-    func `a conflict file names its document`(name: String, original: String?) {
+    func `a document's name is derived from its conflict file's name`(
+        name: String, original: String?
+    ) {
         #expect(FileName.original(ofConflict: name) == original)
     }
 }

@@ -7,7 +7,7 @@ import Testing
 @Suite struct OpenConflictTests {
     private let now = Timestamp(milliseconds: 100)
 
-    /// A text of the author with its revision's first letter.
+    /// Makes a text whose author is the first letter of its revision.
     private func text(
         _ revision: String, at time: Int64, from lineage: String..., in file: String? = nil
     ) -> ConflictText {
@@ -79,7 +79,7 @@ import Testing
         #expect(conflict.texts.map(\.key) == ["a1", "g1"])
     }
 
-    @Test func `a resolution that arrives before its conflict ends it all the same`() {
+    @Test func `a conflict does not open if its resolution arrived first`() {
         let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
         let view = ConflictView(conflict(fork), revision: "g1", saves: [])
         var late = conflict()
@@ -88,7 +88,7 @@ import Testing
         #expect(!late.isOpen)
     }
 
-    @Test func `a text that she has saved since is not ended by a colleague's merge`() {
+    @Test func `a colleague's merge does not resolve a later save that it did not include`() {
         let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
         let view = ConflictView(conflict(fork), revision: "g1", saves: [])
         var own = conflict(fork, [text("a2", at: 3, from: "a1"), fork[1]])
@@ -96,7 +96,7 @@ import Testing
         #expect(own.texts.map(\.key) == ["a2", "m"])
     }
 
-    @Test func `two lost texts of one author both stay`() {
+    @Test func `two overwritten texts by one author both stay in the conflict`() {
         let conflict = conflict(
             [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")],
             [text("a2", at: 3, from: "g1", "b"), text("g2", at: 4, from: "g1", "b")])
@@ -105,7 +105,7 @@ import Testing
         #expect(Set(conflict.neededRevisions).isSuperset(of: ["a1", "a2", "g1", "b"]))
     }
 
-    @Test func `a conflict follows its article there and back`() {
+    @Test func `a conflict moves with its article to another directory and back`() {
         var (old, new) = (threeTexts, OpenConflict(of: "Published/a.md"))
         old.move(to: &new, from: "/in")
         #expect(!old.isOpen && new.texts.map(\.directory) == [nil, "/in", "/in"])
@@ -115,7 +115,7 @@ import Testing
 
     // MARK: In the simulated office
 
-    @Test func `after the holder's next save, her comparison still has her lost text`() {
+    @Test func `a colleague's text stays in the conflict after the holder saves over it`() {
         let result = play(
             .nfs, [.vim, .vim], grace(.open, .type, .save), ada(.open, .type, .saveAnyway, .close),
             grace(.type, .saveAnyway))
@@ -137,7 +137,7 @@ import Testing
         #expect(result.rivals.joined().allSatisfy { $0.base == 0 })
     }
 
-    @Test func `an overwrite after the holder's quick restart alarms her`() {
+    @Test func `an overwrite is still reported to the holder after a quick restart`() {
         let result = play(.syncthing, [.vim, .vim], ada(.open, .type, .upgradeDaemon), grace(.sed))
         #expect(result.texts(of: 0).contains { $0.contains("overwritten") })
     }

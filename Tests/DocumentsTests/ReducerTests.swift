@@ -3,7 +3,7 @@ import Testing
 
 @testable import Documents
 
-/// Whole lists of effects.
+/// Checks the exact effects that the reducer returns for each observation.
 @Suite struct ReducerTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
     private let signs = FileSigns(.with(modified: .seconds(1), changed: .seconds(1)))
@@ -52,7 +52,7 @@ import Testing
         return document
     }
 
-    @Test func `a changed text is claimed at its opening, with the last holder's note`() {
+    @Test func `opening an unsaved buffer claims the article and shows the last holder's note`() {
         #expect(restartedServer().claim.isHeld)
     }
 
@@ -66,7 +66,7 @@ import Testing
             ])
     }
 
-    @Test func `a loss ends with a new tenure, and not with a late view of the old one`() {
+    @Test func `a lost lock stays lost after a late event, until the editor holds it again`() {
         var (document, view) = (restartedServer(), view)
         #expect(
             document.reduce(.session(.lost(token: 1, cause: "taken")), at: time)
@@ -81,7 +81,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a save at home outlasts a lock that ended while the daemons were apart`(isSynced: Bool) {
+    func `an offline save is not dropped because of an outdated lock`(isSynced: Bool) {
         var document = Document("a.md", .init(.watcher, access: .always))
         var save = Save(revision: "ab", base: "cd", time: 990_000)
         save.isAnnounced = true
@@ -98,7 +98,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a restarted watcher is silent about a conflict that she has merged`(isMerged: Bool) {
+    func `a restarted watcher does not report an already merged conflict`(isMerged: Bool) {
         var (document, signs) = (Document("a.md", .init(.watcher, access: .always)), signs)
         signs.conflictFiles = [ConflictFile(name: "a.sync-conflict.md", revision: "ab")]
         (signs.ownRevisions, signs.mergedRevisions) = (["ab"], isMerged ? ["ab"] : [])

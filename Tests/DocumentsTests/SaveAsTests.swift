@@ -14,7 +14,7 @@ import Testing
         (old, written), (old, finished), (written, written), (written, finished),
         (finished, finished),
     ])
-    func `a text that the first read finds is a save`(scanned: FileStamp, read: FileStamp) {
+    func `Save As during the first scan is kept as a save`(scanned: FileStamp, read: FileStamp) {
         #expect(keptVersions(scanned: scanned, read: read) == [.opened, .saved])
     }
 
@@ -22,7 +22,7 @@ import Testing
         #expect(keptVersions(scanned: Self.old, read: Self.old) == [.opened])
     }
 
-    /// Every read finds one text. The kernel's report of the write comes after the first scan.
+    /// All reads give the same text. The kernel's report of the write comes after the first scan.
     private func keptVersions(scanned: FileStamp, read: FileStamp) -> [VersionReason] {
         var document = Document("a.md", .init(.watcher, access: .always))
         var program = ProgramSigns(id: 1, .vim)

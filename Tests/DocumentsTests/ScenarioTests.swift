@@ -19,13 +19,13 @@ import Testing
     // MARK: "Saved", and permission to write
 
     @Test(arguments: [Scenario.Storage.syncthing, .smb])
-    func `writing another file is no save`(storage: Scenario.Storage) {
+    func `writing a buffer to another file does not save the article`(storage: Scenario.Storage) {
         let result = play(storage, [.neovim, .vim], ada(.open, .type, .writeOther))
         #expect(result.holder == 0 && result.isUnsaved)
     }
 
     @Test(arguments: [Scenario.Storage.syncthing, .nfs, .smb])
-    func `sed over an unsaved buffer is no save of hers`(storage: Scenario.Storage) {
+    func `running sed on a file with an unsaved buffer is an overwrite`(storage: Scenario.Storage) {
         let result = play(storage, [.neovim, .vim], ada(.open, .type, .sed))
         #expect(
             result.isUnsaved
@@ -56,7 +56,7 @@ import Testing
     // MARK: Text that leaves an article
 
     @Test(arguments: [Scenario.Program.vim, .nano, .neovim])
-    func `a save at home is reported after a night, and so is the conflict file`(
+    func `an offline save and its conflict file are reported after a reboot`(
         program: Scenario.Program
     ) {
         let result = play(
@@ -83,7 +83,7 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Storage.syncthing, .git])
-    func `a write at home by a program without a marker is reported to both`(
+    func `an offline write by a program without a marker is reported to both editors`(
         storage: Scenario.Storage
     ) {
         let result = play(storage, [.vim, .vim], grace(.open), ada(.home), ada(.sed), ada(.home))
@@ -91,7 +91,7 @@ import Testing
         #expect(result.alerts[1].map(\.event) == [.fileChanged])
     }
 
-    @Test func `a look at another branch does not make a stale copy current`() {
+    @Test func `checking out another git branch does not make a stale copy current`() {
         let result = play(
             .git, [.vim, .vim], ada(.open, .type, .save, .close), grace(.checkOut),
             grace(.open, .type, .save))
@@ -114,7 +114,7 @@ import Testing
         #expect(result.alerts == [[], [], []] && result.holder == 0)
     }
 
-    @Test func `a change in a colleague's copy names her machine, and not her`() {
+    @Test func `a change in a colleague's copy is attributed to the machine, not the person`() {
         let result = play(.git, [.vim, .vim], ada(.open), grace(.sed))
         #expect(
             result.texts(of: 0).map {
@@ -147,7 +147,7 @@ import Testing
         #expect(play(storage, [.vim, .vim], ada(.open), grace(.open), ada(.close)).holder == nil)
     }
 
-    @Test func `a reader who begins to type does take it`() {
+    @Test func `a reader takes the free lock by starting to type`() {
         #expect(
             play(.nfs, [.vim, .vim], ada(.open), grace(.open), ada(.close), grace(.type)).holder
                 == 1)

@@ -8,7 +8,7 @@ import Testing
     private static let older = FileStamp.with(modified: .zero, changed: .zero)
 
     @Test(arguments: [(old, 30), (older, 1), (nil, 1)] as [(FileStamp?, Int)])
-    func `only a backup of this text delays the alarm about a missing file, and not for ever`(
+    func `Vim's backup of the current text delays the missing-file alarm by 30 seconds`(
         backup: FileStamp?, delay: Int
     ) {
         var document = Document("a.md", .init(.watcher, access: .always))

@@ -8,7 +8,7 @@ import Testing
     private static let storages = [Scenario.Storage.syncthing, .nfs, .smb]
 
     @Test(arguments: storages)
-    func `reading locks nothing`(storage: Scenario.Storage) {
+    func `opening a window without typing takes no lock`(storage: Scenario.Storage) {
         let result = play(storage, [.window, .window], ada(.open), grace(.open))
         #expect(result.holder == nil)
         #expect(result.windows.map { $0?.isReadOnly } == [storage != .syncthing, false])
@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(arguments: storages)
-    func `a reader follows the holder's saves, except on SMB`(storage: Scenario.Storage) {
+    func `a read-only window reloads the holder's saves, except on SMB`(storage: Scenario.Storage) {
         let result = play(storage, [.window, .window], grace(.open), ada(.open, .type, .save))
         #expect(
             result.windows[1]?.isReadOnly == true

@@ -73,6 +73,18 @@ import Testing
         #expect(graph.commonBase(of: "m", and: "g2") == "g1")
     }
 
+    @Test(arguments: ["a1", "a2"])
+    func `a merge is remembered even if its result equals an earlier text`(result: String) {
+        var conflict = OpenConflict(of: "a.md")
+        var own = ConflictText("a2", author: "you")
+        own.lineage = ["a1", "b"]
+        conflict.add([own, ConflictText("g1", madeFrom: "b", among: [])])
+        let view = ConflictView(conflict, revision: "a2", saves: [])
+        let resolution = view.resolution(
+            of: view.rivals[0], into: result, at: Timestamp(milliseconds: 0))
+        #expect(resolution.merge == Merge(result: result, file: "a2", other: "g1"))
+    }
+
     @Test func `a missed save of an older daemon is not taken for an earlier one with its hash`() {
         let steps: [(String, UInt64, String, UInt64?)] = [
             ("a1", 1, "b", nil), ("g1", 2, "a1", 1), ("a3", 3, "b", 2),

@@ -160,8 +160,10 @@ extension Resolution {
     fileprivate init?(_ action: EmittedAction) {
         guard action.type == Self.actionType, let payload = action.content.payload,
             let resolution = try? APICoding.decode(Self.self, from: APICoding.encode(payload)),
-            (resolution.ended + resolution.continued + [resolution.article, resolution.result])
-                .allSatisfy({ $0?.utf8.count ?? 0 <= Limits.articleBytes })
+            (resolution.ended + resolution.continued + [
+                resolution.article, resolution.result, resolution.merge?.other,
+            ])
+            .allSatisfy({ $0?.utf8.count ?? 0 <= Limits.articleBytes })
         else { return nil }
         self = resolution
     }

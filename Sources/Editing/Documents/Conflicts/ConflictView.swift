@@ -93,6 +93,7 @@ package struct ConflictView: Sendable {
     package func resolution(of rival: ConflictText, into result: String? = nil, at time: Timestamp)
         -> Resolution
     {
+        let merged = result == nil ? nil : rival.key
         let result = result ?? current.revision
         let remaining = rivals.map(\.key).filter { $0 != rival.key }
         let fileLine = ([current.key] + current.ancestors).filter { !$0.isEmpty && $0 != rival.key }
@@ -105,7 +106,8 @@ package struct ConflictView: Sendable {
             + rivalLine.filter { $0 == result }
         return Resolution(
             article: article, ended: ended.filter { !remaining.contains($0) && $0 != result },
-            continued: continued.filter { !remaining.contains($0) }, result: result, at: time)
+            continued: continued.filter { !remaining.contains($0) }, result: result, at: time,
+            merged: merged)
     }
 
     /// The texts whose conflict files a merge makes obsolete: the rival, and earlier texts of the

@@ -13,12 +13,14 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// The revision that the file has afterwards.
     package let result: String?
     package let at: Timestamp
+    /// The text that was merged into the result; nil if it was discarded, and before 0.11.0.
+    let merged: String?
 
-    /// Nil if the text was discarded, so that the file is unchanged.
+    /// Nil if the text was discarded.
     package var merge: Merge? {
-        guard let result, let file = continued.first, result != file else { return nil }
-        // If the other text equals the result, it is listed in `continued` instead of `ended`.
-        let other = continued.contains(result) ? result : ended.first
+        guard let result, let file = continued.first else { return nil }
+        // An older version's merge shows only in the changed file.
+        let other = merged ?? (result == file ? nil : ended.first)
         return other.map { Merge(result: result, file: file, other: $0) }
     }
 }

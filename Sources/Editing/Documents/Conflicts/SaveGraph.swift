@@ -38,7 +38,7 @@ struct SaveGraph {
         }
         for merge in merges {
             let results = indexes(of: merge.result)
-            let index = merge.result == merge.other ? results.last : results.first
+            let index = results.last { bases[$0]?.revision == merge.file } ?? results.last
             if let index { named.append((index, merge.other)) }
         }
         link(named)

@@ -67,7 +67,7 @@ package struct ConflictEdit {
         } catch let refusal as ReplacementRefusal {
             throw Problem(refusal, of: file.article)
         }
-        if let merge = resolution.merge {
+        if let merge = resolution.merge, merge.result != merge.file {
             let request = LockRequest {
                 ($0.session, $0.revision, $0.base) = (session, merge.result, merge.file)
             }

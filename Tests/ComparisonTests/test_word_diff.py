@@ -73,8 +73,10 @@ class WordDiffTests(unittest.TestCase):
 
     def assert_refused(self, content, cause):
         result = diff(content, content)
-        self.assertEqual((result.returncode, result.stdout), (1, ""))
-        self.assertRegex(result.stderr, f"^byline: cannot compare Ada's text: it is {cause}.*; .*\n$")
+        self.assertEqual((result.returncode, result.stderr), (1, ""))
+        failure = json.loads(result.stdout)
+        self.assertRegex(failure["error"], f"^cannot compare Ada's text: it is {cause}.*; .*$")
+        self.assertRegex(failure["editorText"], f"^Byline cannot compare Ada's text. It is {cause}[^`;]*[.]$")
 
     def test_only_changed_paragraphs_are_shown(self):
         self.assert_changes("Top\n\nA red car.\nEnd", "Top\n\nA big car.\nEnd", "3: A [-red-]{+big+} car.")
@@ -223,20 +225,19 @@ class WordDiffTests(unittest.TestCase):
     def test_rtf_and_doc_are_sent_to_writer(self):
         for content in (b"{\\rtf1 text}", b"\xd0\xcf\x11\xe0" + bytes(64)):
             self.assert_refused(content, "not plain text, ODT or DOCX, but ")
-            self.assertIn("; use `byline compare`", diff(content, content).stderr)
+            self.assertIn("; use `byline compare`", diff(content, content).stdout)
 
-    def test_an_error_is_json_only_on_request(self):
-        plain, reported = (diff(b"%PDF-1.7", "a", "--json", *flag) for flag in ((), ("--report-errors",)))
-        self.assertEqual((plain.returncode, plain.stdout), (1, ""))
-        self.assertEqual((reported.returncode, reported.stderr), (1, ""))
-        self.assertEqual(f"byline: {json.loads(reported.stdout)['error']}\n", plain.stderr)
+    def test_an_error_is_the_same_with_and_without_json(self):
+        plain, reported = (diff(b"%PDF-1.7", "a", *flag) for flag in ((), ("--json",)))
+        self.assertEqual((reported.returncode, reported.stdout, reported.stderr), (1, plain.stdout, ""))
+        self.assertEqual(list(json.loads(reported.stdout)), ["error", "editorText"])
 
     def test_a_path_must_name_a_file(self):
         with tempfile.TemporaryDirectory() as scratch:
             for path, cause in ((scratch, "not a regular file"), (f"{scratch}/gone", "No such file")):
                 result = run_program("--", path, "-a", path, "b")
                 self.assertEqual(result.returncode, 1)
-                self.assertRegex(result.stderr, f"^byline: cannot compare -a: .*{cause}")
+                self.assertRegex(json.loads(result.stdout)["error"], f"^cannot compare -a: .*{cause}")
 
 
 if __name__ == "__main__":

@@ -1,11 +1,16 @@
 """The program behind `byline diff`, `byline merge` and `byline compare`.
 
     /usr/bin/python3 -I -B DIRECTORY diff|merge|compare OPTIONS -- PATH LABEL ...
+
+If `diff` or `compare` fails, it exits with 1, and its only output is {error, editorText}: the message
+for a terminal, and whole sentences without a command.
 """
 
 import importlib
 import signal
 import sys
+
+from byline_comparison.failure import Failure, report_failure
 
 # Only one is imported, because `office` needs python3-uno.
 PACKAGES = {"diff": "diff", "merge": "merge", "compare": "office"}
@@ -17,7 +22,11 @@ def main(command: str = "", *arguments: str) -> None:
     # As an exception, a signal also removes temporary files and ends child processes.
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda received, _: sys.exit(128 + received))
-    sys.exit(importlib.import_module(f"byline_comparison.{PACKAGES[command]}.command").main(arguments))
+    try:
+        module = importlib.import_module(f"byline_comparison.{PACKAGES[command]}.command")
+    except Failure as failure:
+        sys.exit(report_failure(failure))
+    sys.exit(module.main(arguments))
 
 
 if __name__ == "__main__":

@@ -194,8 +194,10 @@ class OfficeCompareTests(unittest.TestCase):
         return (self.home / "used").read_bytes()
 
     def assert_fails(self, result, cause):
-        self.assertEqual((result.returncode, result.stdout), (1, ""))
-        self.assertRegex(result.stderr, f"^byline: .*{cause}.*; .*\n$")
+        self.assertEqual((result.returncode, result.stderr), (1, ""))
+        failure = json.loads(result.stdout)
+        self.assertRegex(failure["error"], f"^(?!byline: ).*{cause}.*; .*$")
+        self.assertRegex(failure["editorText"], "^[A-Z][^`;]*[.]$")
         self.sees_nothing_left()
 
     def convert(self, extension, **contents):
@@ -264,7 +266,7 @@ class OfficeCompareTests(unittest.TestCase):
         self.assertNotRegex(str(zipfile.ZipFile(io.BytesIO(stored)).namelist()), "revision")
 
     def test_it_only_looks_without_the_lock(self):
-        reason = "Grace on host-2 holds it, so you can only look"
+        reason = "You can only look. Grace holds it."
         self.assertIn(reason, self.opens(b"a", b"b", {"mayUse": False, "reason": reason})[0])
         self.sees_nothing_left()
         self.sees_bar(reason)
@@ -307,7 +309,7 @@ class OfficeCompareTests(unittest.TestCase):
         self.assert_fails(self.compare(b"a", b"b", DISPLAY=""), "no display")
         self.assert_fails(self.compare(b"a", b"b", PATH=str(self.folder)), "LibreOffice is not in PATH")
         self.assert_fails(self.compare(b"a", b"b", flags="-ISB"), "python3-uno")
-        failing = "raise SystemExit('byline: the daemon is down; start it')"
+        failing = "raise SystemExit('the daemon is down; start it')"
         self.assert_fails(self.compare(b"a", b"b", MAY_USE, resolver=failing), "the daemon is down")
         for content, cause in (
             (archive({"ppt/presentation.xml": ""}), "not a text document"),

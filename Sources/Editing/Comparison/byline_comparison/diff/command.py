@@ -8,14 +8,11 @@ extension. Tracked changes count as accepted. Exits with 1 if a file cannot be c
   "removed" or "added". `joined` is true if no space precedes the run, as in Chinese.
 - `otherDifferences` names what else differs. `same` is true if both lists are empty.
 - `guessedEncodings` is {old, new}, each with the name of the guessed encoding, or null.
-
-With --json and --report-errors, a failure is printed as {error}, and nothing goes to standard error.
 """
 
 import argparse
 import json
 import signal
-import sys
 from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
@@ -23,17 +20,17 @@ from pathlib import Path
 from byline_comparison.diff.remainder import other_differences
 from byline_comparison.diff.report import render_report
 from byline_comparison.diff.words import compare
-from byline_comparison.failure import Failure
+from byline_comparison.failure import USE_COMPARE, Failure, report_failure
 from byline_comparison.formats.texts import MAX_SECONDS, printable, read
 
 
 def time_out(*_: object) -> None:
-    raise Failure(f"the comparison took more than {MAX_SECONDS} seconds", "use `byline compare`")
+    raise Failure(f"the comparison took more than {MAX_SECONDS} seconds", command=USE_COMPARE)
 
 
 def parse_arguments(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    for flag in ("--color", "--json", "--report-errors"):
+    for flag in ("--color", "--json"):
         parser.add_argument(flag, action="store_true")
     for name in ("old_path", "old_label", "new_path", "new_label"):
         parser.add_argument(name)
@@ -58,7 +55,7 @@ def print_differences(options: argparse.Namespace) -> None:
             }
             print(json.dumps(report, default=asdict, ensure_ascii=False), file=output)
         else:
-            output.writelines(render_report(paragraphs, others, old, new, options.color))
+            output.write("".join(render_report(paragraphs, others, old, new, options.color)))
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -66,12 +63,8 @@ def main(arguments: Sequence[str]) -> int:
     try:
         print_differences(options)
         return 0
-    except Failure as failure:
-        message = str(failure)
     except OSError as error:
-        message = f"cannot write the comparison: {error}; check the free disk space"
-    if options.json and options.report_errors:
-        print(json.dumps({"error": message}))
-    else:
-        print(f"byline: {message}", file=sys.stderr)
-    return 1
+        cause = "the comparison cannot be written"
+        return report_failure(Failure(cause, "check the free disk space", detail=str(error)))
+    except Exception as error:
+        return report_failure(error)

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import NamedTuple
 from xml.parsers import expat
 
-from byline_comparison.failure import Failure, Unreadable
+from byline_comparison.failure import USE_COMPARE, Failure, Unreadable
 
 MIB = 1 << 20
 MAX_FILE_BYTES = 128 * MIB  # Includes pictures, which are never unpacked.
@@ -28,11 +28,11 @@ MAX_ELEMENTS = 1_000_000
 MAX_SECONDS = 60
 
 # Each is the cause and the advice of a failure.
-DAMAGED = "it is damaged", "try to repair it in LibreOffice, or choose a text from `byline versions`"
+DAMAGED = "it is damaged", "try to repair it in LibreOffice", "choose a text from `byline versions`"
 ENCRYPTED = "it is encrypted", "save a copy without a password, and compare that"
-UNSUPPORTED = "it is not plain text, ODT or DOCX", "for a spreadsheet, use `byline compare`"
-OLD_FORMAT = "it is not plain text, ODT or DOCX, but an older format such as .doc", "use `byline compare`"
-RTF = "it is not plain text, ODT or DOCX, but RTF", "use `byline compare`"
+UNSUPPORTED = "it is not plain text, ODT or DOCX", "", "for a spreadsheet, use `byline compare`"
+OLD_FORMAT = "it is not plain text, ODT or DOCX, but an older format such as .doc", "", USE_COMPARE
+RTF = "it is not plain text, ODT or DOCX, but RTF", "", USE_COMPARE
 
 ZIP_SIGNATURE = b"PK\x03\x04"
 BODY = "Text"

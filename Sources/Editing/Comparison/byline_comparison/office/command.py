@@ -10,13 +10,11 @@ import contextlib
 import json
 import os
 import signal
-import sys
 import tempfile
-import traceback
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from byline_comparison.failure import Failure
+from byline_comparison.failure import Failure, report_failure
 from byline_comparison.office.connection import running_office
 from byline_comparison.office.copies import make_copy
 from byline_comparison.office.marks import Comparison
@@ -43,7 +41,7 @@ def reason_to_only_look(comparison: Comparison, resolver: Resolver | None) -> st
     if not resolver:
         return "Neither file changes."
     if not resolver.greeting["mayUse"]:
-        return one_line(resolver.greeting["reason"]).removesuffix(".") + "."
+        return one_line(resolver.greeting["reason"])
     if comparison.obstacles:
         return f"This window cannot replace the article, because {comparison.obstacles[0]}."
     return None
@@ -61,7 +59,7 @@ def compare(options: argparse.Namespace, let_go: Callable[[], None]) -> None:
         other = make_copy(options.other_path, options.other_label, scratch / "other")
         if file.format.program != other.format.program:
             raise Failure(
-                f"cannot compare {file.label} with {other.label}: only one is a spreadsheet; "
+                f"of {file.label} and {other.label}, only one is a spreadsheet",
                 "name two files of the same kind")
         office = cleanup.enter_context(running_office())
         window = office.on_main_thread(lambda: Window(Comparison(office, file, other), title))
@@ -77,9 +75,10 @@ def compare(options: argparse.Namespace, let_go: Callable[[], None]) -> None:
 
         if resolver and not reason:
             window.serve(resolver, report)
-        else:
-            office.on_main_thread(lambda: window.explain(advice))
-            report()
+            return
+        office.on_main_thread(lambda: window.explain(advice))
+    # After the cleanup, which may still fail.
+    report()
 
 
 def run(options: argparse.Namespace, let_go: Callable[[], None] = lambda: None) -> int:
@@ -87,13 +86,10 @@ def run(options: argparse.Namespace, let_go: Callable[[], None] = lambda: None) 
     try:
         compare(options, let_go)
         return 0
-    except Failure as failure:
-        print(f"byline: {failure}", file=sys.stderr)
     except SystemExit as interruption:
         return int(interruption.code or 0)
-    except Exception:
-        traceback.print_exc()
-    return 1
+    except Exception as error:
+        return report_failure(error)
 
 
 def run_detached(options: argparse.Namespace) -> int:
@@ -102,6 +98,7 @@ def run_detached(options: argparse.Namespace) -> int:
 
     def let_go() -> None:
         os.chdir("/")
+        # The caller reads the output until every process has closed it.
         with open(os.devnull, "r+b") as nothing:
             for stream in range(3):
                 os.dup2(nothing.fileno(), stream)

@@ -9,14 +9,13 @@ import os
 import secrets
 import shutil
 import subprocess
-import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from typing import Any, TypeVar
 
-from byline_comparison.failure import Failure
+from byline_comparison.failure import USE_DIFF, Failure
 
 try:
     import uno
@@ -26,7 +25,7 @@ try:
     from com.sun.star.task import XInteractionHandler
     from com.sun.star.util import XCloseListener
 except ImportError:
-    sys.exit("byline: cannot control LibreOffice: python3-uno is missing; install it, or use `byline diff`")
+    raise Failure("LibreOffice cannot be controlled without python3-uno", "install it", USE_DIFF) from None
 
 # UNO's objects have no static types.
 UnoObject = Any
@@ -51,7 +50,7 @@ def properties(**values: object) -> tuple[UnoObject, ...]:
 
 def failure_of(error: UnoObject) -> Failure:
     """UNO's exceptions cannot pass a generator's `with` block, which sets their traceback."""
-    return Failure(f"LibreOffice failed: {error.Message}; try again, or use `byline diff`")
+    return Failure("LibreOffice failed", "try again", USE_DIFF, detail=error.Message)
 
 
 class Button(unohelper.Base, XSingleComponentFactory, XServiceInfo):  # type: ignore[misc]
@@ -131,7 +130,7 @@ class Office:
             if not result.done():
                 raise
         if not result.done():
-            raise Failure("this version of LibreOffice cannot be controlled; use `byline diff`")
+            raise Failure("this version of LibreOffice cannot be controlled", command=USE_DIFF)
         return result.result()
 
     def dispatch(self, document: UnoObject, command: str, **arguments: object) -> None:
@@ -152,9 +151,9 @@ def start_office(*options: str) -> subprocess.Popen[bytes]:
     """Starts LibreOffice without a window. If it already runs, the process passes on the options."""
     program = shutil.which("soffice") or shutil.which("libreoffice")
     if not program:
-        raise Failure("LibreOffice is not in PATH; install libreoffice-writer, or use `byline diff`")
+        raise Failure("LibreOffice is not in PATH", "install libreoffice-writer", USE_DIFF)
     if not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
-        raise Failure("there is no display for LibreOffice; run this on your desktop, or use `byline diff`")
+        raise Failure("there is no display for LibreOffice", "run this on your desktop", USE_DIFF)
     # With a Python extension, LibreOffice crashes if another python3 is first in PATH.
     environment = {**os.environ, "PATH": f"/usr/bin:{os.environ.get('PATH', os.defpath)}"}
     return subprocess.Popen(
@@ -169,9 +168,10 @@ def connect(address: str, process: subprocess.Popen[bytes]) -> UnoObject:
         with contextlib.suppress(UnoError):
             return resolver.resolve(f"uno:{address}StarOffice.ServiceManager")
         if process.poll():
-            raise Failure("LibreOffice could not start; run `soffice` to see why, or use `byline diff`")
+            raise Failure("LibreOffice could not start", command=f"run `soffice` to see why, or {USE_DIFF}")
         time.sleep(0.1)
-    raise Failure(f"LibreOffice did not answer in {CONNECT_SECONDS} seconds; close its dialogs and try again")
+    raise Failure(
+        f"LibreOffice did not answer in {CONNECT_SECONDS} seconds", "close its dialogs and try again")
 
 
 @contextlib.contextmanager

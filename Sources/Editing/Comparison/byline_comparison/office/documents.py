@@ -28,8 +28,9 @@ def load(office: Office, copy: Copy, **options: object) -> UnoObject:
         if document := office.desktop.loadComponentFromURL(copy.path.as_uri(), "_blank", 0, arguments):
             return document
     raise Failure(
-        f"LibreOffice cannot open {copy.label}; check that libreoffice-{copy.format.program.lower()} "
-        "is installed, and that the file is not damaged")
+        f"LibreOffice cannot open {copy.label}",
+        f"check that libreoffice-{copy.format.program.lower()} is installed, "
+        "and that the file is not damaged")
 
 
 @contextlib.contextmanager

@@ -2,7 +2,7 @@
 
 import time
 
-from byline_comparison.failure import Failure
+from byline_comparison.failure import USE_DIFF, Failure
 from byline_comparison.office.connection import Office, UnoObject, constant, struct
 from byline_comparison.office.content import BODY, TABLES, Content
 from byline_comparison.office.copies import NATIVE, TEXT, Copy, like_original
@@ -35,7 +35,7 @@ def add_preamble(document: UnoObject, lines: tuple[str, ...]) -> None:
 def remove_preamble(document: UnoObject) -> None:
     for line in PREAMBLE:
         if first_paragraph(document).String != line:
-            raise Failure("Writer could not compare the beginnings of the texts; use `byline diff`")
+            raise Failure("Writer could not compare the beginnings of the texts", command=USE_DIFF)
         # A paragraph's `dispose` would also delete the footnotes of the next one.
         first_paragraph(document).String = ""
         cursor = document.Text.createTextCursorByRange(document.Text.Start)

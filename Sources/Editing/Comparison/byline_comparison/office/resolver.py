@@ -8,7 +8,6 @@ its input ends.
 import contextlib
 import json
 import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -48,15 +47,13 @@ def running_resolver(command: list[str]) -> Iterator[Resolver]:
             process = subprocess.Popen(
                 command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, bufsize=0)
         except OSError as error:
-            raise Failure(f"cannot run {command[0]}: {error.strerror}; install Byline again") from None
+            raise Failure("a part of Byline cannot run", "install it again", detail=str(error)) from None
         resolver = Resolver(process)
         try:
             if not resolver.greeting:
                 errors.seek(0)
-                if message := errors.read().decode(errors="replace").strip():
-                    print(message, file=sys.stderr)
-                    sys.exit(1)
-                raise Failure("the article could not be claimed", "try again")
+                message = errors.read().decode(errors="replace").strip()
+                raise Failure("the article could not be claimed", "try again", detail=message)
             yield resolver
         finally:
             resolver.release()

@@ -44,3 +44,25 @@ test("changes that are possibly unsaved count as unsaved", () => {
   const states = ["unsaved", "possiblyUnsaved", "saved", "unchanged", undefined];
   assert.deepEqual(states.filter((state) => words.isUnsaved({ changes: { state } })), ["unsaved", "possiblyUnsaved"]);
 });
+
+test("a message gets only a capital and a period, and an article keeps its case", () => {
+  assert.equal(words.sentence("the daemon is down; run `bylined`"), "The daemon is down; run `bylined`.");
+  assert.equal(words.sentence("lead.md is free."), "lead.md is free.");
+  assert.equal(words.sentence("lead.md is free", "lead.md"), "lead.md is free.");
+});
+
+test("an article is named without its folder only if the newsroom has one folder", () => {
+  const ids = ["News/city/lead.md", "Newsletter/lead.md"];
+  const names = (own, other) => {
+    words.learn([{ ...ada, folders: own }, { ...grace, folders: other }]);
+    return ids.map(words.articleName);
+  };
+  assert.deepEqual(names(["News"], ["News"]), ["city/lead.md", "Newsletter/lead.md"]);
+  assert.deepEqual(names(["News"], ["Sport"]), ids);
+  assert.deepEqual(names(), ids);
+});
+
+test("an author's name is shortened only if it is a member's", () => {
+  words.learn([grace]);
+  assert.deepEqual(["Grace on desk", "Grace on desktop"].map(words.author), ["Grace", "Grace on desktop"]);
+});

@@ -7,6 +7,7 @@ import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
 import { isWorkingOn } from "./state.js";
 import { openMerge } from "./merge.js";
+import { answerText } from "./messages.js";
 import { openVersions } from "./texts.js";
 import { attempt, say } from "./toast.js";
 import * as words from "./words.js";
@@ -50,11 +51,9 @@ const answerTimes = [
  */
 export async function send(article, verb, body) {
   const answer = await onLock(article, verb, body);
-  if (!answer.isDone) throw new Error(answer.text, { cause: answer.refusal });
-  const handover =
-    answer.outcome === "held" && answer.lock?.handover?.state !== "unknown" && answer.lock?.handover?.text;
-  const parts = [answer.text.replace(/^you hold /, "you now hold "), handover, answer.warning].filter(Boolean);
-  say(parts.map((part) => words.plain(part, article)).join(" "), answer.warning ? "bad" : "good");
+  const text = answerText(answer, article);
+  if (!answer.isDone) throw new Error(text, { cause: answer.refusal });
+  say(text, answer.warning ? "bad" : "good");
 }
 
 export class Acts {
@@ -73,11 +72,10 @@ export class Acts {
     const { article, name, lock, past } = row;
     // An article keeps its desk and title, whoever has it next.
     const names = { desk: (lock ?? past)?.desk ?? undefined, title: (lock ?? past)?.title ?? undefined };
-    const sheet = (/** @type {string} */ title) => new Sheet(title, { article });
     const mustAsk = isGuestFile(lock, this.#board());
     /** @param {(HTMLElement | false)[]} fields */
     const release = (...fields) =>
-      sheet(`Release ${name}`).fill(
+      new Sheet(`Release ${name}`).fill(
         [mustAsk && changesField(), ...fields],
         [{ label: "Release", run: (all) => withChanges(article, all, (values) => send(article, "release", values)) }],
       );
@@ -93,11 +91,11 @@ export class Acts {
         case "history":
           return this.#history(row);
         case "note":
-          return sheet(`Claim ${name}`).fill(claimFields(names), [
+          return new Sheet(`Claim ${name}`).fill(claimFields(names), [
             { label: "Claim", run: (values) => send(article, "claim", values) },
           ]);
         case "confirm":
-          return sheet(`Keep ${name}`).fill(
+          return new Sheet(`Keep ${name}`).fill(
             [
               paragraph(
                 "No colleague is in, and one may have taken it after you left. Check that you have the latest text.",
@@ -113,7 +111,7 @@ export class Acts {
             !row.isFile && !mustAsk && field("Revision that you saved (optional)", "revision"),
           );
         case "ask":
-          return sheet(`Ask ${words.holder(lock?.holder)} for ${name}`).fill(
+          return new Sheet(`Ask ${words.holder(lock?.holder)} for ${name}`).fill(
             [field("Message (optional)", "message"), select("Time to answer", "seconds", answerTimes, "120")],
             [
               {
@@ -123,15 +121,15 @@ export class Acts {
             ],
           );
         case "give":
-          return lock && this.#give(sheet(`Give ${name}`), lock);
+          return lock && this.#give(new Sheet(`Give ${name}`), lock);
         case "take":
-          return lock && this.#take(sheet(`Take over ${name}`), lock);
+          return lock && this.#take(new Sheet(`Take over ${name}`), lock);
         case "withdraw":
           return send(article, "release");
         default:
           return send(article, verb, ["claim", "wait"].includes(verb) ? names : {});
       }
-    }, article);
+    });
   }
 
   /**
@@ -141,7 +139,7 @@ export class Acts {
    */
   reserve(article, onDone) {
     const about = "It has no file, so this protects no document. Colleagues see that the story is yours.";
-    new Sheet(`Reserve ${words.quoted(article)}`, { article }).fill(
+    new Sheet(`Reserve ${words.quoted(article)}`).fill(
       [paragraph(about), ...claimFields({})],
       [
         {
@@ -182,7 +180,7 @@ export class Acts {
           label: "Give",
           run: (all) => {
             const { article } = lock;
-            attempt(() => withChanges(article, all, (values) => send(article, "give", values)), article);
+            attempt(() => withChanges(article, all, (values) => send(article, "give", values)));
           },
         },
       ],

@@ -1,6 +1,7 @@
 // How a page signs in, and sends the requests that may take longer than the Redux module waits.
 
 import { isSeat, kept, redeem, takeCode } from "./connection.js";
+import { errorText } from "./messages.js";
 
 const signInAdvice = isSeat
   ? "Ask the colleague who invited you for a new link."
@@ -34,7 +35,7 @@ export async function request(path, body) {
     throw new Error(unreachable);
   });
   if (answer.outcome) return { ...answer, isDone: response.ok };
-  if (!response.ok) throw new Error(answer.detail, { cause: response.status });
+  if (!response.ok) throw new Error(errorText(path, answer), { cause: response.status });
   return answer;
 }
 

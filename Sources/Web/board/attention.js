@@ -8,6 +8,7 @@ import { make, reconcile, setText } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { guestCards } from "./guest.js";
 import { openInvite } from "./invite.js";
+import { eventText, isTakeover, requestAdvice } from "./messages.js";
 import { avatar } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { conflictsOf } from "./state.js";
@@ -37,20 +38,19 @@ const requestKey = (article, member) => `request\n${article}\n${member}`;
  * @param {Board} board
  * @returns {Card}
  */
-function requestCard({ article = "", by, message, until, text }, board) {
-  const [who, name] = [words.capital(words.holder(by)), words.shortName(article)];
+function requestCard(question, board) {
+  const { article = "", by, message, until } = question;
+  const [who, name] = [words.capital(words.holder(by)), words.articleName(article)];
   const lock = board.locks.find((one) => one.article === article);
   const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
-  const left = until === null ? 0 : secondsUntil(until);
-  const timed = `If you stay idle, it passes to ${who} in ${left < 100 ? `${left} s` : `${Math.round(left / 60)} min`}.`;
   const give = () => answer({ answer: "give" });
   const giveFile = () =>
-    new Sheet(`Give ${name} to ${words.holder(by)}`, { article }).fill(
+    new Sheet(`Give ${name} to ${words.holder(by)}`).fill(
       [changesField()],
       [{ label: "Give", run: (values) => withChanges(article, values, give) }],
     );
   const reply = () =>
-    new Sheet(`Answer ${who}`, { article }).fill(
+    new Sheet(`Answer ${who}`).fill(
       [field("Message", "message")],
       [
         { label: "In 10 min", run: (values) => answer({ answer: "later", seconds: 600, ...values }) },
@@ -63,12 +63,7 @@ function requestCard({ article = "", by, message, until, text }, board) {
     editor: by?.editor,
     article,
     headline: `${who} would like ${name}.${message ? ` ${words.quoted(message)}` : ""}`,
-    advice:
-      lock && words.isUnsaved(lock)
-        ? "Save first: you may have unsaved changes."
-        : left > 0 && text.endsWith("passes to them")
-          ? timed
-          : "It stays yours unless you give it.",
+    advice: requestAdvice(question, lock, secondsUntil(until ?? 0)),
     ended: `${who}'s request for ${name} has ended.`,
     choices: [
       { label: "Give", verb: "give", style: "primary", run: isGuestFile(lock, board) ? giveFile : give },
@@ -95,9 +90,9 @@ const yieldCards = ({ yields, locks }) =>
       kind: "yield",
       editor: to.editor,
       choices: [],
-      headline: `Save ${words.shortName(article)} now.`,
+      headline: `Save ${words.articleName(article)} now.`,
       advice: `It goes to ${words.holder(to)} in ${secondsUntil(until)} s.`,
-      ended: `The time to save ${words.shortName(article)} is over.`,
+      ended: `The time to save ${words.articleName(article)} is over.`,
     }));
 
 /**
@@ -106,17 +101,16 @@ const yieldCards = ({ yields, locks }) =>
  * @param {Choice[]} choices
  * @returns {Card}
  */
-function eventCard({ event, article, editorText, text, by, at }, key, choices) {
-  const told = words.clean(editorText ?? words.plain(text, article));
-  const name = article && words.shortName(article);
+function eventCard(event, key, choices) {
+  const { article, by, at } = event;
   return {
     key,
     article,
     choices,
     editor: by?.editor,
-    kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event) ? "note" : "alarm",
-    headline: name && !told.includes(name) ? `${name}: ${told}` : told,
-    advice: at && !/\d\d:\d\d/.test(told) ? words.capital(words.time(at)) : "",
+    kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event.event) ? "note" : "alarm",
+    headline: eventText(event),
+    advice: at && !isTakeover(event) ? words.capital(words.time(at)) : "",
   };
 }
 
@@ -178,7 +172,7 @@ function tourCard({ locks, members, self }, dispatch) {
     return { ...card, headline: "Try it: open any article.", advice: "It becomes yours when you begin to work on it." };
   return {
     ...card,
-    headline: `${words.shortName(own.article)} is yours.`,
+    headline: `${words.articleName(own.article)} is yours.`,
     advice: `${others.length > 3 ? "Your colleagues" : words.list(others)} can see that. Close it when you have finished.`,
   };
 }
@@ -275,10 +269,10 @@ function cardView() {
       if (verbs(card) !== verbs(shown)) {
         buttons.replaceChildren(
           ...card.choices.map(({ label, verb, style }, index) =>
-            button(label, () => attempt(shown.choices[index].run, card.article), {
+            button(label, () => attempt(shown.choices[index].run), {
               class: style,
               "data-verb": verb,
-              "aria-label": card.article && `${label}: ${words.shortName(card.article)}`,
+              "aria-label": card.article && `${label}: ${words.articleName(card.article)}`,
             }),
           ),
         );

@@ -15,6 +15,7 @@ import { openDeviceLink, returnTo } from "./guest.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
+import { eventText } from "./messages.js";
 import { News } from "./news.js";
 import { askToNotify, notify } from "./notifications.js";
 import { isOwnError } from "./own-errors.js";
@@ -110,12 +111,12 @@ class Page {
   #hear(event) {
     if (event.event === "snapshot") words.learn(this.#board().members);
     for (const news of this.#news.of(event, this.#store.getState().byline)) {
-      log(words.plain(news.text, news.article));
+      log(eventText(news));
       if (isSeat) notify(news);
     }
     if (event.event === "lost") unsay();
     if (!event.editorText) return;
-    const text = words.clean(event.editorText);
+    const text = eventText(event);
     if (["given", "joined", "yield"].includes(event.event)) say(text);
     else setText(element(["lost", "fileChanged"].includes(event.event) ? "alarm" : "news"), text);
   }

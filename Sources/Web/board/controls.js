@@ -13,8 +13,15 @@ export const element = /** @type {(id: string) => HTMLElement} */ (byID);
 /** @type {(text: string, className?: string) => HTMLElement} */
 export const paragraph = (text, className) => make("p", { text, class: className, dir: "auto" });
 
-/** @type {(error: unknown, article?: string) => string} */
-export const causeOf = (error, article) => words.plain(error instanceof Error ? error.message : String(error), article);
+/**
+ * Folds away what may name a command.
+ * @type {(...parts: HTMLElement[]) => HTMLElement}
+ */
+export const technicalDetails = (...parts) =>
+  make("details", {}, make("summary", { text: "For your administrator" }), ...parts);
+
+/** @type {(error: unknown) => string} */
+export const causeOf = (error) => words.sentence(error instanceof Error ? error.message : String(error));
 
 /**
  * @param {string} text
@@ -96,17 +103,15 @@ export class Sheet {
   #body = make("div", { class: "stack", tabindex: -1 });
   #problem = make("p", { class: "problem", role: "alert" });
   #buttons = make("div", { class: "buttons" });
-  #article;
   #isBusy = false;
   /** @type {Action[]} */
   #actions = [];
 
   /**
    * @param {string} title
-   * @param {{article?: string, isWide?: boolean}} [options]
+   * @param {{isWide?: boolean}} [options]
    */
-  constructor(title, { article, isWide = false } = {}) {
-    this.#article = article;
+  constructor(title, { isWide = false } = {}) {
     this.#form = make(
       "form",
       { class: "stack" },
@@ -159,7 +164,7 @@ export class Sheet {
       await work();
     } catch (error) {
       this.fill([]);
-      setText(this.#problem, causeOf(error, this.#article));
+      setText(this.#problem, causeOf(error));
     }
   }
 
@@ -173,7 +178,7 @@ export class Sheet {
     try {
       if ((await run(valuesOf(this.#form))) !== true) this.#dialog.close();
     } catch (error) {
-      setText(this.#problem, causeOf(error, this.#article));
+      setText(this.#problem, causeOf(error));
     } finally {
       this.#setBusy(false);
     }

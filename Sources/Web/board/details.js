@@ -1,7 +1,7 @@
 // The section Details: warnings, folders, this machine, and the log of events.
 
 import { isSeat } from "./connection.js";
-import { button, element } from "./controls.js";
+import { button, element, paragraph, technicalDetails } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
 import { openRemoval } from "./folders.js";
 import { mayAskToNotify } from "./notifications.js";
@@ -24,7 +24,7 @@ export function renderDetails(board) {
     warnings.length ? ` (${warnings.length} warning${warnings.length > 1 ? "s" : ""})` : "",
   );
   reconcile(element("warnings"), warningViews, warnings, String, (/** @type {string} */ text) => ({
-    element: make("li", { text: words.plain(text) }),
+    element: warningItem(text, daemon.warningDetails?.find((one) => one.text === text)?.editorText),
     update() {},
   }));
   if (isSeat) return renderSeat(board);
@@ -32,6 +32,15 @@ export function renderDetails(board) {
   const who = self ? `${self.editor} on ${self.device}. ` : "";
   setText(element("self"), words.clean(`${who}Byline ${daemon.version}, policy ${daemon.policy}.`));
   element("rejoin").hidden = members.length > 1 && !hasWarning(board, "excluded");
+}
+
+/**
+ * @param {string} text
+ * @param {string} [editorText]
+ */
+function warningItem(text, editorText) {
+  const full = paragraph(words.sentence(text));
+  return make("li", {}, ...(editorText ? [paragraph(words.clean(editorText)), technicalDetails(full)] : [full]));
 }
 
 /** @param {Board} board */

@@ -1,11 +1,11 @@
-// The doctor's findings: the cause for the editor, and the fix for whoever looks after the machine.
+// The doctor's findings: a sentence for the editor, with the cause and the fix folded away.
 
 import { request } from "./api.js";
-import { Sheet, paragraph } from "./controls.js";
+import { Sheet, paragraph, technicalDetails } from "./controls.js";
 import { make } from "./dom.js";
 import * as words from "./words.js";
 
-/** @typedef {{code: string, cause: string, fix: string, commands: string[]}} Finding */
+/** @typedef {{code: string, cause: string, fix: string, commands: string[], editorText?: string}} Finding */
 
 export const examining = "Examining this machine and its network, for up to 10 seconds…";
 
@@ -13,16 +13,13 @@ export const examining = "Examining this machine and its network, for up to 10 s
 export const examine = async () => (await request("/v1/machine/doctor")).findings;
 
 /** @type {(finding: Finding) => HTMLElement} */
-export function findingView({ code, cause, fix, commands }) {
-  const isTechnical = commands.length > 0 || fix.includes("`");
+export function findingView({ code, cause, fix, commands, editorText }) {
   return make(
     "div",
     { class: "finding", "data-code": code },
-    paragraph(words.plain(isTechnical ? cause : `${cause} ${fix}`)),
-    make(
-      "details",
-      {},
-      make("summary", { text: "For whoever looks after this machine" }),
+    paragraph(words.sentence(editorText ?? cause)),
+    technicalDetails(
+      paragraph(words.clean(cause)),
       paragraph(words.clean(fix)),
       make("pre", { text: commands.join("\n") }),
       paragraph(`Code: ${code}`, "faint"),

@@ -82,7 +82,7 @@ export class FolderChooser {
             here ? step("↑ Up", parentOf(here)) : "",
             ...(directory.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
           ),
-          directory.problem ? paragraph(words.plain(directory.problem), "faint") : this.#place(directory),
+          directory.problem ? paragraph(words.sentence(directory.problem), "faint") : this.#place(directory),
         ],
         [{ label: "Go to this place", style: "", run: (values) => this.#browse(values.path).then(() => true) }],
       );

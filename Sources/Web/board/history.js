@@ -1,6 +1,7 @@
 // Why an article is held, and who had it before: a day as a picture, and a sentence for each time.
 
 import { draw, make } from "./dom.js";
+import { tenureText } from "./messages.js";
 import * as words from "./words.js";
 
 /** So many of the last times are told in words. */
@@ -34,17 +35,17 @@ export class History {
       const id = encodeURIComponent(this.#article);
       const [why, history] = await Promise.all([this.#ask(`/v1/locks/${id}/why`), this.#ask(`/v1/history?article=${id}`)]);
       this.#show(history);
-      const text = why.sentences.map((sentence) => words.plain(sentence, this.#article)).join(" ");
+      const text = words.sentence(why.editorText ?? why.sentences.join("; "), this.#article);
       this.element.prepend(make("p", { class: "why", text }));
     } catch (error) {
-      this.element.replaceChildren(make("p", { class: "problem", text: words.plain(error.message) }));
+      this.element.replaceChildren(make("p", { class: "problem", text: words.sentence(error.message) }));
     }
   }
 
   #show({ tenures }) {
     this.#tenures = tenures;
     const newest = tenures.slice(-told).reverse();
-    const lines = newest.map((past) => make("li", { text: words.plain(past.text, this.#article).replaceAll(`${words.day(new Date())} `, "") }));
+    const lines = newest.map((past) => make("li", { text: tenureText(past) }));
     const more = tenures.length - newest.length;
     if (more > 0) lines.push(make("li", { text: `${more} earlier ones. Choose a day to see them.` }));
     if (lines.length === 0) lines.push(make("li", { text: "No previous holders." }));
@@ -80,7 +81,7 @@ export class History {
       ...parts.map(({ past, begin, end }) => draw("svg",
         { x: percent((begin - from) / length), height: "1.4em",
           width: percent(Math.max(shortest, (end - begin) / length)) },
-        draw("title", { text: past.text }),
+        draw("title", { text: tenureText(past) }),
         draw("rect", { class: past.holder.self ? "own" : "other", width: "100%", height: "100%" }),
         draw("text", { x: "0.3em", y: "1.05em", text: words.clean(past.holder.editor) }))));
   }

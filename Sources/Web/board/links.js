@@ -6,7 +6,7 @@ import * as words from "./words.js";
 /** @typedef {{member: string, editor: string, device: string, self: boolean}} Holder */
 /** @typedef {{kind: string, loss: number}} Path */
 /** @typedef {{holder: Holder, name: string, missing?: string, paths: Path[]}} Row */
-/** @typedef {{text: string, fault?: boolean}} Finding */
+/** @typedef {{text: string, editorText?: string, fault?: boolean}} Finding */
 /** @typedef {{rows: Row[], findings: Finding[]}} Report */
 
 /** Milliseconds between two requests. */
@@ -69,7 +69,8 @@ export class Links {
  * @param {Row[]} [map]
  */
 function show(found, map) {
-  fill("link-findings", found.map(({ text, fault }) => make("li", { class: fault && "fault", text: words.plain(text) })));
+  fill("link-findings", found.map(({ text, editorText, fault }) =>
+    make("li", { class: fault && "fault", text: words.sentence(editorText ?? text) })));
   const hasSymbols = (map?.length ?? 0) > inWords || narrow.matches;
   const whom = hasSymbols ? "member with the column's number" : "others";
   setText(byID("link-caption"), map ? `Each row shows how that member hears the ${whom}.` : "");

@@ -33,7 +33,7 @@ export function notify({ event, article = "", by, editorText }) {
   try {
     // The tag makes one notification of those of all her tabs.
     const options = { body: words.clean(editorText), tag: `${event} ${by?.member} ${article}` };
-    const notification = new Notification(words.shortName(article) || "Byline", options);
+    const notification = new Notification(words.articleName(article) || "Byline", options);
     notification.addEventListener("click", () => {
       window.focus();
       notification.close();

@@ -200,12 +200,12 @@ function openChange(one, verb) {
   const change = (/** @type {object} */ body) => request(`/v1/members/${verb}`, { member: one.member, ...body });
   sheet.load("Loading…", async () =>
     sheet.fill(
-      [paragraph(words.plain((await change({})).text)), isRemoval && field("Reason, which all members see", "reason")],
+      [paragraph(words.sentence((await change({})).text)), isRemoval && field("Reason, which all members see", "reason")],
       [
         {
           label: isRemoval ? "Remove permanently" : "Make admin",
           style: "danger",
-          run: async (values) => say(words.plain((await change({ ...values, confirmed: true })).text)),
+          run: async (values) => say(words.sentence((await change({ ...values, confirmed: true })).text)),
         },
       ],
     ),

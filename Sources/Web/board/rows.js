@@ -171,7 +171,7 @@ function describe(facts, board) {
  */
 function texts(authors) {
   const names = [...new Set(authors)].map((author) =>
-    author === "you" ? "yours" : `${words.plain(author).slice(0, -1)}'s`,
+    author === "you" ? "yours" : `${words.author(author)}'s`,
   );
   const count = authors.length > 2 ? `${authors.length} texts` : "two texts";
   return names.length > 1

@@ -33,7 +33,7 @@ export function showLink(sheet, { url, expires, qrCode, fingerprint, warnings = 
   sheet.fill(
     [
       paragraph(lead),
-      ...warnings.map((warning) => paragraph(words.plain(warning), "finding")),
+      ...warnings.map((warning) => paragraph(words.sentence(warning), "finding")),
       qrView(qrCode),
       address,
       status,

@@ -1,7 +1,7 @@
 // The seats on this machine, for colleagues without Byline: adding one, a new link, and removal.
 
 import { request } from "./api.js";
-import { Sheet, button, field, paragraph } from "./controls.js";
+import { Sheet, button, field, paragraph, technicalDetails } from "./controls.js";
 import { make } from "./dom.js";
 import { showLink } from "./seat-link.js";
 import { say } from "./toast.js";
@@ -24,7 +24,7 @@ export function openSeats() {
     const current = seats.filter(({ state }) => state !== "removed");
     return sheet.fill(
       [
-        problem && paragraph(words.clean(problem), "finding"),
+        problem && problemView(problem),
         paragraph("Guests use Byline in a browser. It works only while this machine is on."),
         field("The guest's name", "name", { required: true, maxlength: 64 }),
         current.length > 0 && make("ul", { class: "list", "aria-label": "Guests" }, ...current.map(seatView)),
@@ -44,6 +44,15 @@ async function makeLink(sheet, verb, name) {
   showLink(sheet, link, `Let ${words.clean(name)} scan this, or send the link privately: whoever has it can sign in.`);
   return true;
 }
+
+/** @type {(problem: string) => HTMLElement} */
+const problemView = (problem) =>
+  make(
+    "div",
+    { class: "finding" },
+    paragraph("Guests may not be able to reach this machine."),
+    technicalDetails(paragraph(words.sentence(problem))),
+  );
 
 /** @param {Seat} seat */
 function seatView({ name, signedIn, linkExpires }) {

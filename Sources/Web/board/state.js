@@ -32,8 +32,7 @@ import { Newsroom } from "./newsroom.js";
  */
 /**
  * @typedef {object} Room
- * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number,
- *   warningDetails?: {code: string, text: string}[]}} daemon
+ * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number}} daemon
  * @property {Person} self
  * @property {ListedLock[]} locks
  * @property {Person[]} members

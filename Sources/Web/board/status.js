@@ -29,7 +29,7 @@ export function selectStatus(board) {
   const { connection, daemon, folders } = board;
   if (connection.code === "unauthorized") return { tone: "bad", text: signedOut };
   if (["away", "refused"].includes(connection.status)) {
-    const text = isSeat && connection.code === "unavailable" ? words.plain(connection.cause ?? "") : unreachable;
+    const text = isSeat && connection.code === "unavailable" ? words.sentence(connection.cause ?? "") : unreachable;
     return { tone: "bad", text, label: "Try again", verb: "retry" };
   }
   const isKnown = daemon && (folders || isSeat);

@@ -3,25 +3,17 @@
 import { onDocument } from "./api.js";
 import { Sheet, button, paragraph } from "./controls.js";
 import { make } from "./dom.js";
+import { versionText } from "./messages.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
+/** @import { Version } from "./messages.js" */
 /** @import { Row } from "./rows.js" */
 /** @typedef {{change: string, text: string, joined: boolean}} Run */
 /** @typedef {{paragraphs: {part: string, runs: Run[]}[], otherDifferences: string[]}} Changes */
-/** @typedef {{revision: string, at: string, reason: string}} Version */
 
 /** Unchanged words that are shown on each side of a change. */
 const context = 15;
-
-/** @type {Record<string, string>} */
-const reasons = {
-  opened: "as you opened it",
-  saved: "as you saved it",
-  replaced: "before it was replaced or deleted",
-  unsaved: "your unsaved text",
-  conflicting: "written over the holder's text",
-};
 
 /** @param {Run} run */
 function runView({ change, text }) {
@@ -45,7 +37,7 @@ export const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
 /** @param {Row} row */
 export function openVersions(row) {
   const { article, name } = row;
-  const sheet = new Sheet(`Earlier versions of ${name}`, { article, isWide: true });
+  const sheet = new Sheet(`Earlier versions of ${name}`, { isWide: true });
   const restore = async (/** @type {Version} */ { revision }) => {
     const { path } = await onDocument(article, "restore", { revision });
     say(`The version is beside the article, as ${words.shortName(path)}. The article has not changed.`);
@@ -77,7 +69,7 @@ export function openVersions(row) {
         return make(
           "li",
           { "data-revision": version.revision },
-          make("p", {}, when, make("small", { text: reasons[version.reason] ?? "" })),
+          make("p", {}, when, make("small", { text: versionText(version) })),
           button("Differences", () => show(version), {
             class: "quiet",
             "data-verb": "diff",

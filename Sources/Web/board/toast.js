@@ -34,12 +34,11 @@ export function unsay() {
 /**
  * Runs `work`, and says why it has failed.
  * @param {() => unknown} work
- * @param {string} [article]
  */
-export async function attempt(work, article) {
+export async function attempt(work) {
   try {
     await work();
   } catch (error) {
-    say(causeOf(error, article), "bad");
+    say(causeOf(error), "bad");
   }
 }

@@ -1,4 +1,4 @@
-// An editor's words for times, people and the daemon's messages.
+// An editor's words for times, people and articles.
 
 /** @import { Holder, Lock } from "../redux/byline-redux.js" */
 /** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
@@ -12,6 +12,16 @@ export const clean = (text) => String(text).replace(harmful, "\ufffd");
 
 /** @type {(text: string) => string} */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/**
+ * Gives a message its capital and period, unless it has its period already.
+ * @param {string} message
+ * @param {string} [article] keeps its case at the beginning
+ */
+export function sentence(message, article) {
+  if (message.endsWith(".")) return clean(message);
+  return `${clean(article && message.startsWith(`${article} `) ? message : capital(message))}.`;
+}
 
 /** @type {(text: string) => string} */
 export const quoted = (text) => `“${clean(text)}”`;
@@ -79,25 +89,45 @@ export const at = (moment) =>
     .replace(/\d\d:\d\d$/, "at $&")
     .replace(/^\d/, "on $&");
 
-// MARK: People
+// MARK: People and articles
 
 /** @type {Named[]} */
 let members = [];
 /** @type {Map<string, number>} */
 let machines = new Map();
+/** The beginning of the ids in the newsroom's only folder; empty if it has none or several. */
+let folderPrefix = "";
 
 /**
- * Takes note of the members, because a machine is named only if its editor has two.
- * @param {Named[]} all
+ * Takes note of the members, because a machine is named only if its editor has two, and a folder only if
+ * the newsroom has two.
+ * @param {(Named & {folders?: string[]})[]} all
  */
 export function learn(all) {
-  members = all.toSorted((a, b) => b.editor.length + b.device.length - a.editor.length - a.device.length);
+  members = all;
+  const folders = [...new Set(all.flatMap((member) => member.folders ?? []))];
+  folderPrefix = folders.length === 1 ? `${folders[0]}/` : "";
   machines = new Map();
   for (const { editor } of all) machines.set(editor, (machines.get(editor) ?? 0) + 1);
 }
 
 /** @type {(who: Named) => string} */
 const name = ({ editor, device }) => clean((machines.get(editor) ?? 0) > 1 ? `${editor} on ${device}` : editor);
+
+/**
+ * What messages call an article. The daemon's `editorText` follows the same rule.
+ * @type {(article: string) => string}
+ */
+export const articleName = (article) => clean(article.slice(article.startsWith(folderPrefix) ? folderPrefix.length : 0));
+
+/**
+ * The short name of a text's author.
+ * @param {string} fullName such as "Grace on laptop"
+ */
+export function author(fullName) {
+  const member = members.find(({ editor, device }) => fullName === `${editor} on ${device}`);
+  return member ? name(member) : clean(fullName);
+}
 
 /**
  * "Grace", "Grace on laptop", "you" or "Grace's agent linter".
@@ -115,43 +145,3 @@ export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.
 
 /** @type {(lock: Lock) => string} */
 export const heldBy = (lock) => `${clean(lock.article)} is held by ${holder(lock.holder)} since ${time(lock.since)}`;
-
-// MARK: The daemon's messages
-
-/** @type {[RegExp, string][]} */
-const replacements = [
-  [/ \(token \d+[^)]*\)/g, ""],
-  [/, revision [0-9a-f]{16}\b/g, " after a save"],
-  [/, [0-9a-f]{16},/g, ""],
-  [/\bunverified\b/g, "not confirmed"],
-  [/\bthe lock passes\b/g, "it passes"],
-  [/\b(?:(?:the|your) (?:daemon|folder watcher)|bylined)\b/gi, "Byline"],
-];
-
-/**
- * Rewrites one of the daemon's messages as sentences, without those that name a command. Quotations and
- * the article's name stay as they are.
- * @param {string} message
- * @param {string} [article]
- */
-export function plain(message, article) {
-  /** @type {string[]} */
-  const kept = [];
-  const keep = (/** @type {string} */ words) => `\ufffc${kept.push(words) - 1}\ufffc`;
-  let text = clean(message).replaceAll("\ufffc", "");
-  for (const member of members)
-    text = text.replaceAll(`${member.editor} on ${member.device}`, () => keep(name(member)));
-  const own = article ? `|(?<!\\w)${clean(article).replace(/[^\w\s]/g, "\\$&")}(?!\\w)` : "";
-  text = text.replace(new RegExp(`"[^"]*"|\`[^\`]*\`${own}`, "g"), (found) => {
-    if (found.startsWith("`")) return "`";
-    return keep(found.startsWith('"') ? quoted(found.slice(1, -1)) : shortName(found));
-  });
-  for (const [pattern, words] of replacements) text = text.replace(pattern, words);
-  const sentences = text
-    .split(/[;.] /)
-    .filter((sentence) => sentence && !sentence.includes("`") && !sentence.startsWith("the last revision is"))
-    .map((sentence) => `${capital(sentence.replace(/\.$/, ""))}.`);
-  // A quotation may contain a name.
-  const restore = (/** @type {string} */ words) => words.replace(/\ufffc(\d+)\ufffc/g, (_, index) => kept[index]);
-  return restore(restore(sentences.join(" ") || "Byline could not do that."));
-}

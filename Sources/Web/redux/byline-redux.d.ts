@@ -74,6 +74,8 @@ export interface Lock {
   [more: string]: unknown;
 }
 export interface Waiter { who: Holder; asks: boolean; note?: string | null }
+/** What happens to an article if its holder does not answer a request for it. */
+export type AskOutlook = "kept" | "keptWhileUnsaved" | "passesIfIdle" | "passes" | string;
 /** An event of the daemon's; `openapi.yaml` describes its fields. */
 export interface NewsroomEvent {
   event: string;
@@ -82,6 +84,10 @@ export interface NewsroomEvent {
   lock?: Lock | null;
   by?: Holder | null;
   notice?: string | null;
+  /** For an event that concerns this editor: whole sentences without a command. */
+  editorText?: string;
+  /** For `asked`. */
+  ifUnanswered?: AskOutlook;
   [more: string]: any;
 }
 export interface Connection {
@@ -108,6 +114,7 @@ export interface Daemon {
   instance: string;
   /** What the editor should know, a sentence each. */
   warnings: string[];
+  warningDetails?: { code: string; text: string; editorText?: string }[];
 }
 /** The name of a saved version, which the CMS chooses. A number is converted to a string. */
 export type Revision = string | number;
@@ -182,6 +189,10 @@ export interface Answer {
   isDone: boolean;
   outcome: "held" | "pending" | "refused" | "released" | "saved" | "failed" | string;
   text?: string;
+  /** The answer as whole sentences without a command. */
+  editorText?: string;
+  /** For the outcome `asked`. */
+  ifUnanswered?: AskOutlook;
   lock?: Lock;
   [more: string]: unknown;
 }

@@ -1,0 +1,58 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ada, grace, load, local } from "./support.mjs";
+
+const { answerText, errorText, eventText, requestAdvice, tenureText, versionText } = await load("messages.js");
+
+test("an error is shown in the editor's wording, else by its route and code, else as it came", () => {
+  const problem = { error: "unavailable", detail: "run `byline status`" };
+  assert.equal(errorText("/v1/history", { ...problem, editorText: "lead.md has gone." }), "lead.md has gone.");
+  assert.match(errorText("/v1/history?article=lead", problem), /^The history is not available/);
+  assert.equal(errorText("/v1/invites", problem), "Run `byline status`.");
+});
+
+test("an answer has its warning once", () => {
+  const answer = { text: "you hold lead", warning: "lead is old" };
+  assert.equal(answerText(answer, "lead"), "You hold lead. lead is old.");
+  assert.equal(answerText({ ...answer, editorText: "It is yours, but old." }, "lead"), "It is yours, but old.");
+});
+
+test("a take-over names its article, even if its sentence contains that word", () => {
+  const event = { event: "lost", article: "over", reason: "takenOver", editorText: "Grace took over." };
+  assert.equal(eventText(event), "over: Grace took over.");
+  assert.equal(eventText({ ...event, reason: "tie", editorText: "You lost over." }), "You lost over.");
+});
+
+test("a request says what happens without an answer", () => {
+  for (const [ifUnanswered, state, seconds, advice] of [
+    ["kept", "saved", 60, "It stays yours unless you give it."],
+    ["passesIfIdle", "saved", 300, "If you stay idle, it passes to Grace in 5 min."],
+    ["passesIfIdle", "unsaved", 60, "Save first: you may have unsaved changes."],
+    ["keptWhileUnsaved", "saved", 60, "If you stay idle, it passes to Grace in 60 s."],
+    ["passes", "unsaved", 5, "It passes from your agent to Grace in 5 s."],
+  ]) assert.equal(requestAdvice({ by: grace, ifUnanswered }, { changes: { state } }, seconds), advice);
+});
+
+test("a tenure is described from its fields", () => {
+  const since = local("09:00");
+  assert.equal(tenureText({ holder: ada, since, end: null }), "You have had it since 09:00.");
+  for (const [end, text] of [
+    [{ way: "released", revision: "r42" }, "released, revision r42."],
+    [{ way: "given", by: ada, revision: "0123456789abcdef" }, "given to you after a save."],
+    [{ way: "a later version's" }, "how it ended is unknown."],
+    [
+      { way: "takenOver", by: ada, handover: { from: grace, state: "unsaved", note: "see `a`; b" } },
+      "taken over by you. Grace left a note: “see `a`; b”. Unsaved changes remained on desk.",
+    ],
+  ]) {
+    const tenure = { holder: grace, since, end: { at: local("10:00"), ...end } };
+    assert.equal(tenureText(tenure), `Grace had it from 09:00 until 10:00: ${text}`);
+  }
+});
+
+test("a version names a conflict's author, and a merge", () => {
+  const versions = [{}, { author: "Grace" }, { author: "you" }, { author: "you", merged: true }];
+  assert.deepEqual(
+    versions.map((version) => versionText({ reason: "opened", ...version })),
+    ["as you opened it", "Grace's text in a conflict", "your text in a conflict", "two texts merged by you"]);
+});

@@ -77,7 +77,8 @@ extension LabSuite {
             try await Lab.play("locks", of: "file_manager")
         }
 
-        @Test func `a conflict leads from its notification to one text`() async throws {
+        @Test(.enabled(if: Browser.problem == nil, "needs a browser"))
+        func `a conflict leads from its notification to one text`() async throws {
             try await Lab.play("syncthing", of: "conflicts")
         }
     }

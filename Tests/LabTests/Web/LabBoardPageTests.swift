@@ -82,7 +82,8 @@ extension LabSuite {
                 }
                 #expect(try browser.title == "The Daily Example")
                 let happened = try events(in: browser)
-                #expect(happened.contains { $0.hasPrefix("You lost budget") }, "\(happened)")
+                #expect(
+                    happened.contains { $0.hasPrefix("budget: Grace took over") }, "\(happened)")
                 let complaints = try browser.console()
                 #expect(complaints == [])
             }
@@ -191,7 +192,7 @@ extension LabSuite {
                 for (number, window) in try browser.windows().enumerated() {
                     try browser.show(window)
                     try await eventually("each window hears of it") {
-                        try events(in: browser).contains("Grace claimed story.")
+                        try events(in: browser).contains("Grace on host-2 claimed story.")
                             && browser.showsLiveBoard
                     }
                     try await reserve("own-\(number)", in: browser)
@@ -241,7 +242,7 @@ extension LabSuite {
                     $0.contains("kept") && !$0.contains("verified") && !$0.contains("confirmed")
                 }
                 #expect(kept.count == 1, "\(told)")
-                #expect(told.filter { $0.contains("You lost mine") }.count == 1, "\(told)")
+                #expect(told.filter { $0.contains("mine: Grace took over") }.count == 1, "\(told)")
                 #expect(!told.contains { $0.hasPrefix("mine is") }, "it was told as a loss")
                 try await browser.press("\(row("story")) [data-verb=release]")
                 try await eventually("it can be used") {

@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import urllib.parse
 
 import compare_window
 from conflicts import document, revision, words_of
@@ -82,12 +83,27 @@ def articles(ada, grace):
     page.check("doctor")
 
 
+def ask_for_file_claimed_by_hand(page, ada, grace):
+    """The asker and the holder are told the same about a request that gets no answer."""
+    eventually("Grace knows the folder", lambda: any(one.get("folders") for one in grace.byline("who")))
+    answer = grace.byline("ask", STORY, "--within", "1h")
+    page.sees(".card", "Grace would like story.md", "It stays yours unless you give it")
+    # A new stream begins with the open requests.
+    watch = ada.start("watch", "--json", stdout=subprocess.PIPE)
+    asked = next(event for event in map(json.loads, watch.stdout) if event["event"] == "asked")
+    watch.terminate()
+    assert answer["ifUnanswered"] == asked["ifUnanswered"] == "kept", (answer, asked)
+    grace.byline("unwait", STORY)
+    page.sees_no(".card")
+
+
 def requests(ada, grace):
     ada.watch_folder()
     page = Page.on(ada)
     for article in (STORY, "ferry"):
         ada.byline("claim", article, "--wait")
         grace.sees("Ada", article=article)
+    ask_for_file_claimed_by_hand(page, ada, grace)
     ada.byline("unsaved", STORY)
     for article in ("ferry", STORY):
         grace.byline("ask", article, "Two minutes for the caption", "--within", "1h")
@@ -189,6 +205,8 @@ def texts(ada, grace):
     page.choose(PLAN, "versions")
     first = f"[data-revision='{revision('debates')}']"
     page.sees(first)
+    page.sees("dialog li", "Grace's text in a conflict")
+    page.sees("dialog li", "two texts merged by you")
     page.check("versions")
     page.click(f"{first} [data-verb=diff]")
     page.sees(".changes del", "debates")
@@ -224,6 +242,7 @@ def limits(ada, _grace):
         "run.md": "#!/bin/sh\n",
         "run.desktop": launcher,
         "run.txt": launcher,
+        "indented.txt": f" {launcher}",
         "run": "",
     }
     for name, text in {**programs, ".private/a.md": "A secret.\n"}.items():

@@ -7,11 +7,13 @@ import os
 import pathlib
 import re
 import subprocess
+import urllib.parse
 import zipfile
 
 import compare_window
 from harness import ROOT, main, start
 from notifications import Notifications
+from page import Page, record_opening
 from screen import Screen, patiently
 
 NAME = "budget.odt"
@@ -135,16 +137,23 @@ def is_warned(machine, conflict_file):
     return any(conflict_file.name in warning for warning in machine.byline("status")["warnings"])
 
 
-def merge_from_notification(ada, notifications):
+def merge_from_notification(ada, notifications, links):
     """Takes two actions."""
     offer = notifications.sees("a merge is offered", lambda one: "Merge" in one.keys_by_label)
     assert PLAN in offer.text and "Compare" in offer.keys_by_label, offer
     notifications.press(offer, "Merge")
-    changes = notifications.sees("the changes are shown", lambda one: "Use this text" in one.keys_by_label)
-    assert re.search("(?s)Grace.*Friday.*your text.*approves", changes.text), changes
+    link = patiently("the browser gets a link", lambda: links.exists() and links.read_text().strip())
+    assert urllib.parse.unquote(link.partition("&merge=")[2]) == f"Articles/{PLAN}", link
+    page = Page.on(ada, link)
+    page.sees(".merged p", "The council", "approves", "you")
+    page.sees(".merged p", "It meets on", "Friday", "Grace")
     assert "approves" not in words_of(ada.folder / PLAN)
-    notifications.press(changes, "Use this text")
-    notifications.sees("the merge is reported", lambda one: "are merged" in one.text)
+    assert not any("Use this text" in one.keys_by_label for one in notifications.shown)
+    page.click("dialog button", "Use this text")
+    page.sees("#outcome", "has both sets of changes")
+    page.send("Browser.close")
+    versions = output(ada, "versions", PLAN)
+    assert "you merged two texts" in versions and "the text of Grace" in versions, versions
     assert re.fullmatch("The council approves .* on Friday.", words_of(ada.folder / PLAN))
 
 
@@ -188,6 +197,7 @@ def compare_from_notification(screen, grace, notifications):
 
 
 def syncthing(ada, grace):
+    links = record_opening(ada.scratch, "x-scheme-handler/http")
     with Screen(ada.scratch, ada.environment) as screen:
         notifications = Notifications(screen)
         ada.stop_daemon()
@@ -205,7 +215,7 @@ def syncthing(ada, grace):
         sees_conflict(grace, "you", "Ada")
         patiently("the board's warnings name it", lambda: is_warned(ada, conflict_file))
 
-        merge_from_notification(ada, notifications)
+        merge_from_notification(ada, notifications, links)
         diff_by_command(ada, conflict_file)
         only_looks(screen, ada, grace)
         compare_from_notification(screen, grace, notifications)

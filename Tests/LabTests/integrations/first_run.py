@@ -218,6 +218,7 @@ def refusals(*machines):
     assert "10.77.0.1" in grace.run("byline", "peers").stdout
     grace.sees_setup_end()
 
+    run_released_page_commands(grace)
     grace.stop_daemon()
     grace.choose_in_menu().sees("#newsroom", "Gazette")
     grace.stop_daemon()
@@ -232,10 +233,31 @@ def refusals(*machines):
     assert grace.run("bylined", "setup", "--idle-seconds", "1").returncode == 0
 
 
+def fail_to_rejoin(page, grace, expired):
+    """The only member of a newsroom stays in it, with Byline running."""
+    before = grace.status()
+    page.paste(expired)
+    page.click("#welcome [type=submit]")
+    page.sees("#welcome .problem", "has expired")
+    after = eventually("her daemon runs again", grace.status)
+    assert all(after[field] == before[field] for field in ("newsroom", "self")), (before, after)
+    assert not (grace.home / ".local/state/byline.left-2").exists()
+
+
+def run_released_page_commands(desktop):
+    """Autostart entries and a running daemon of 0.10.0 use these."""
+    desktop.stop_daemon()
+    result = desktop.run("byline", "page", "start", "{}", stdin=subprocess.DEVNULL)
+    assert result.returncode == 0 and desktop.status(), result
+    result = desktop.run("byline", "page", "documents", "{}", stdin=subprocess.DEVNULL)
+    assert result.returncode == 1 and "restart Byline" in result.stderr, result
+
+
 def wrong_turn(*machines):
     ada, grace = map(Desktop, machines)
     ada.found()
     grace.sees_neighbour()
+    expired = ada.invite("--expires", "1s")
     home = grace.home / ".local/state/byline"
     result = grace.run("byline", "init", "Gazette", "--name", "Grace", "Okafor")
     assert result.returncode == 64 and '--name "Grace Okafor"' in result.stderr, result
@@ -258,7 +280,8 @@ def wrong_turn(*machines):
     page.sees(".finding[data-code=other-newsroom]", "another newsroom is on this network")
     page.click("dialog button", "Join another newsroom")
     page.sees("#leaving", "Gazette")
-    page.paste(ada.invite())
+    fail_to_rejoin(page, grace, expired)
+    page.fill("[name=invitation]", ada.invite())
     page.click("#welcome [type=submit]")
     page.sees("[data-editor=Ada][data-here=true]")
     assert grace.status()["newsroom"] == ada.status()["newsroom"]

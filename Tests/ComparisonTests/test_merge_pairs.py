@@ -30,7 +30,7 @@ def sentence(generator):
 
 
 def edited(generator, sentences):
-    """Half of the edits replace a word. The others add, cut or rewrite a sentence, or add or cut a paragraph."""
+    """Half replace a word. The others add, cut or rewrite a sentence, or add or cut a paragraph."""
     index, new = generator.randrange(len(sentences)), sentence(generator)
     before, old, after = sentences[:index], sentences[index], sentences[index + 1:]
     words = old.split()

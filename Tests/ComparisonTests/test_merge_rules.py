@@ -93,7 +93,7 @@ class RuleTests(MergeTestCase):
 
     def test_lines_that_stand_alone_merge(self):
         for base in (
-            "# A first heading\nThe second line.", "- first item.\n- second item.", "title: first\nby: second",
+            "# A first heading\nThe second line.", "- first item.\n- second item.", "on: first\nby: second",
             "Our first line.\nOur second line.", "First.\nSecond.",
         ):
             self.merged(base, base.replace("irst", "ormer"), base.replace("econd", "ubsequent"))

@@ -62,7 +62,8 @@ def make_foreign(path):
     optional = rb' (text:style-name="(Text_20_body|Table_20_Contents)"|office:value-type="string")'
     members["content.xml"] = re.sub(optional, b"", members["content.xml"])
     members["meta.xml"] = members["meta.xml"].replace(b"LibreOffice", b"Other")
-    members["META-INF/manifest.xml"] = re.sub(b"<[^<]*settings.xml[^>]*>", b"", members["META-INF/manifest.xml"])
+    manifest = "META-INF/manifest.xml"
+    members[manifest] = re.sub(b"<[^<]*settings.xml[^>]*>", b"", members[manifest])
     with zipfile.ZipFile(path, "w") as archive:
         for name, content in members.items():
             archive.writestr(name, content)

@@ -308,7 +308,8 @@ def scattered_edits(generator, spots):
         action = generator.choice([*ACTIONS, *["replace_word"] * 4])
         edit = Edit(action, generator.choice(spots), generator.randrange(1 << 32))
         if applies(action, edit.spot) and not any(
-            edit.spot.paragraph == one.spot.paragraph or reach(edit, spots) & reach(one, spots) for one in edits
+            edit.spot.paragraph == one.spot.paragraph or reach(edit, spots) & reach(one, spots)
+            for one in edits
         ):
             edits.append(edit)
     return edits[:3], edits[3:]

@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import urllib.parse
 
 import compare_window
 from conflicts import document, revision, words_of

@@ -115,7 +115,8 @@ def combine(
                 passages += overlap.passages
         else:
             shared = base[max(edit.start for edit in group):min(edit.stop for edit in group)]
-            quotations = (" ".join(map(quote, units)) for units in (shared, *versions, base[start:stop]))
+            touched = base[min(edit.start for edit in group):max(edit.stop for edit in group)]
+            quotations = (" ".join(map(quote, units)) for units in (shared, touched, *versions))
             passages.append(next(filter(str.strip, quotations), ""))
     if passages:
         raise Overlap(*passages)

@@ -1,6 +1,5 @@
 """Merges three ODT files, then reads the result again and verifies it."""
 
-import contextlib
 import unicodedata
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
@@ -112,16 +111,14 @@ def is_from_writer(package: Package) -> bool:
     return any(node.tag == "meta:generator" and "LibreOffice" in node.text() for node in nodes)
 
 
-def merge_from_resaved(original: Text, base: Package, *sides: Package) -> tuple[bytes, Package] | None:
+def resaved_base(original: Text, packages: list[Package]) -> Package | None:
     """Writer rewrites another program's markup at its first save, which looks like an edit on both sides."""
-    if not all(map(is_from_writer, sides)):
+    if not all(map(is_from_writer, packages[1:])):
         return None
-    with contextlib.suppress(Failure):
-        # If the words themselves conflict, Writer need not start.
-        check_prose([odt_outline(package.body()) for package in (base, *sides)])
-        if data := resave(original.data):
-            return merge_packages(read_text(original._replace(data=data)), *sides)
-    return None
+    # If the words themselves conflict, Writer need not start.
+    check_prose([odt_outline(package.body()) for package in packages])
+    data = resave(original.data)
+    return read_text(original._replace(data=data)) if data else None
 
 
 def merge_odt(texts: Sequence[Text]) -> bytes:
@@ -130,9 +127,9 @@ def merge_odt(texts: Sequence[Text]) -> bytes:
     try:
         data, merged = merge_packages(*packages)
     except Failure:
-        if not (second := merge_from_resaved(texts[0], *packages)):
+        if not (base := resaved_base(texts[0], packages)):
             raise
-        data, merged = second
+        data, merged = merge_packages(base, *packages[1:])
     verify_words([*(text.document for text in texts), read_document(data, ".odt")])
     outlines = [odt_outline(package.body()) for package in (*packages, merged)]
     check_tables(outlines)

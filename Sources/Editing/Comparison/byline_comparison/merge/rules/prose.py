@@ -80,7 +80,7 @@ def disturbs(base: list[str], addition: Edit, neighbour: Edit, names: set[str]) 
         return precedes and growth(neighbour) < 0
     lost, gained = lost_and_gained(base, neighbour)
     is_slight = neighbour.is_revision or growth(neighbour) == 0 and lost.total() <= REVISED_WORDS
-    changes_a_name = not names.isdisjoint(lost + gained)
+    changes_a_name = not names.isdisjoint([*lost, *gained])
     return not is_slight or precedes and changes_a_name
 
 

@@ -3,10 +3,11 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Current daemons on homes written by released versions.
+    /// Current daemons on homes written by released versions. This suite is in the default tier,
+    /// so it must pass on a busy machine.
     @Suite struct Upgrades {
         private static let policies = ["advisory", "quorum"]
-        private static let patience = Duration.seconds(30)
+        private static let patience = Duration.seconds(90)
 
         @Test(
             "each machine alone shows its members, locks, history and notices",
@@ -22,7 +23,7 @@ extension LabSuite {
                         try await start(host)
                         #expect(try host.status().policy == policy)
                         try expect(shown, on: host) { $0.holder.isSelf }
-                        try await host.stop()
+                        try await stop(host)
                     }
                 }
                 #expect(homes.shown.values.contains { !$0.notices.isEmpty })
@@ -150,6 +151,13 @@ extension LabSuite {
             try #require(host.isUnharmed, "the daemon of \(host) refused its home")
         }
 
+        /// Gives the daemon more time to end than `Host.stop`, which then checks its exit status.
+        private func stop(_ host: Host) async throws {
+            kill(try #require(host.pid), SIGTERM)
+            try await eventually("\(host) stops", within: Self.patience) { !host.isUnharmed }
+            try await host.stop()
+        }
+
         /// Waits until these hosts see each other and have the same state.
         private func meet(_ hosts: [Host]) async throws {
             try await eventually("\(hosts) meet", within: Self.patience) {
@@ -163,7 +171,8 @@ extension LabSuite {
         private func claim(
             _ article: String, on host: Host, seenBy others: [Host]
         ) async throws -> Lock {
-            try host.succeed("claim", article, "--wait", "20s")
+            let outcome = try host.run(["byline", "claim", article, "--wait", "60s"], seconds: 90)
+            try #require(outcome.status == 0, "\(outcome)")
             let lock = try #require(try host.lock(article))
             try await eventually("\(others) see the lock of \(article)", within: Self.patience) {
                 try ([host] + others).allSatisfy {
@@ -201,6 +210,10 @@ extension LabSuite {
         ) async throws {
             let hosts = Array(lab.hosts.prefix(3))
             try await meet(hosts)
+            // A daemon that sees the others may not have synced yet, and would refuse a save.
+            try await eventually("nobody is cut off", within: Self.patience) {
+                try hosts.allSatisfy { try $0.status().cutOffReason == nil }
+            }
             for host in hosts {
                 let shown = try #require(homes.shown[host.number])
                 try await eventually("\(host) shows all locks as held", within: Self.patience) {
@@ -208,8 +221,11 @@ extension LabSuite {
                 }
                 try expect(shown, on: host, besides: added) { _ in true }
                 for lock in shown.locks where lock.holder.isSelf {
-                    try host.succeed(
-                        "check", lock.article, "--token", "\(lock.token)", "--claim", lock.claim)
+                    try await eventually("\(host) may save", within: Self.patience) {
+                        try host.succeed(
+                            "check", lock.article, "--token", "\(lock.token)", "--claim", lock.claim
+                        ).status == 0
+                    }
                 }
             }
         }

@@ -16,11 +16,13 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PROGRAMS = os.environ["BYLINE_BIN"]
 STORY = "Articles/story.md"
+PATIENCE_SECONDS = 25
 children = []
 
 
-def eventually(what, probe, seconds=25):
+def eventually(what, probe, seconds=None):
     """Returns the first true result of the probe."""
+    seconds = seconds or PATIENCE_SECONDS
     end = time.monotonic() + seconds
     while True:
         is_last = time.monotonic() >= end
@@ -57,10 +59,14 @@ class Machine:
         }
         self.daemon = None
 
+    def launcher(self):
+        """Returns the command that runs another on this machine."""
+        return [f"{ROOT}/scripts/lab", "exec", str(self.number)]
+
     def start_daemon(self, environment=()):
         variables = [f"{name}={value}" for name, value in dict(environment).items()]
         with open(self.home.parent / "bylined.log", "a") as log:
-            command = [f"{ROOT}/scripts/lab", "exec", str(self.number), "env", *variables, "bylined"]
+            command = [*self.launcher(), "env", *variables, "bylined"]
             self.daemon = start(command, stdout=log, stderr=log)
         eventually("the daemon answers", lambda: self.run("status").returncode == 0)
 
@@ -96,7 +102,7 @@ class Machine:
     def sees_both(self):
         return [member["state"] for member in self.byline("who")] == ["here", "here"]
 
-    def sees_free(self, article=STORY, seconds=25):
+    def sees_free(self, article=STORY, seconds=None):
         eventually(f"host {self.number} sees {article} free", lambda: not self.lock(article), seconds)
 
     def sees_viewing(self, editor, articles):

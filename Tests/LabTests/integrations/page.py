@@ -1,4 +1,4 @@
-"""A headless Chromium in a lab host, operated with real clicks and keys over the DevTools protocol."""
+"""A headless Chromium, operated with real clicks and keys over the DevTools protocol."""
 
 import base64
 import contextlib
@@ -47,10 +47,12 @@ def record_opening(home, *kinds):
 
 
 class Page:
+    options = OPTIONS
+
     def __init__(self, url, launcher, profile):
         """`launcher` is the command that runs another in the host."""
         # Chromium reads commands from descriptor 3, and answers on 4.
-        command = f'exec chromium {OPTIONS} --remote-debugging-pipe --user-data-dir="$0" 3<&0 4>&1 >&2'
+        command = f'exec chromium {self.options} --remote-debugging-pipe --user-data-dir="$0" 3<&0 4>&1 >&2'
         self.process = start(
             [*launcher, "sh", "-c", command, profile],
             stdin=subprocess.PIPE,

@@ -1,0 +1,87 @@
+# shellcheck shell=bash
+# Runs the parts of scripts/test, and reports their results. Parts are jobs, so they record these in files.
+
+begin_parts() {
+    logs=$(mktemp -d)
+    failures=${root:?}/.build/failures/$(date +%Y%m%d-%H%M%S)
+    started_jobs=()
+    touch "$logs"/{passed,failed,skipped,causes}
+    trap clean_up EXIT
+    trap 'exit 130' INT TERM
+}
+
+# A run that crashed or was interrupted has ended neither its jobs nor its labs.
+clean_up() {
+    local job lab machine
+    for job in $(jobs -p); do kill -- "-$job" 2>/dev/null || true; done
+    for lab in "/tmp/byline-lab-$LAB_NAME"{,[a-z]*}; do
+        [[ ! -d $lab ]] || LAB_NAME=${lab#/tmp/byline-lab-} scripts/lab down || true
+    done
+    for machine in "/tmp/byline-machine-$LAB_NAME"{,[a-z]*}; do
+        [[ ! -d $machine ]] || LAB_NAME=${machine##*-} scripts/machine down || true
+    done
+    rm -rf "$logs"
+}
+
+last_line_of() { tail -n 1 "$logs/${1//\//.}"; }
+
+# skip NAME REASON
+skip() { printf '%s\t%s\n' "$2" "$1" >>"$logs/skipped"; }
+
+# record_skips LOG: finds the skips of Swift Testing, unittest and scripts/lint.
+record_skips() {
+    sed -nE -e 's/^➜ Test (.*) skipped(: "(.*)"|\.)$/\3\t\1/p' \
+        -e "s/^([^(]*[^( ]).* \.\.\. skipped ['\"](.*)['\"]$/\2\t\1/p" \
+        -e 's/^lint: skipped ([^:]*): (.*)/\2\t\1/p' "$1" >>"$logs/skipped"
+}
+
+# part NAME COMMAND...: runs a part; its failure is the run's.
+part() {
+    local name=$1 log=$logs/${1//\//.} kept=$failures/${1//[^[:alnum:]]/-} start=$SECONDS
+    shift
+    if (BYLINE_FAILURES=$kept "$@") >"$log" 2>&1 </dev/null; then
+        echo "$name" >>"$logs/passed"
+        rm -rf "$kept"
+        say "$name: $((SECONDS - start)) s: $(last_line_of "$name")"
+    else
+        echo "$name" >>"$logs/failed"
+        mkdir -p "$kept" && cp "$log" "$kept/output"
+        # Swift Testing marks so what has begun, passed or been skipped.
+        { grep -vE '^(◇|✔|➜)' "$log" || true; } | sed "s|^|$name: |" >&2
+        say "$name: FAILED after $((SECONDS - start)) s"
+        { grep -m 3 -A 5 -E 'recorded an issue|^(FAIL|ERROR|AssertionError): ' "$log" || tail -n 12 "$log"; } \
+            | cut -c 1-600 | sed "s|^|$name: |" >>"$logs/causes"
+    fi
+    record_skips "$log"
+}
+
+# start_part NAME COMMAND...: starts a part with a lab of its own, once fewer than two such parts a core run.
+start_part() {
+    while (($(jobs -rp | grep -cxF "$(printf '%s\n' "${started_jobs[@]}")") >= 2 * $(nproc))); do wait -n || true; done
+    LAB_NAME=${LAB_NAME}n${#started_jobs[@]} part "$@" &
+    started_jobs+=($!)
+}
+
+# Prints a line for each reason. Timed tests are only counted.
+list_skips() {
+    awk -F '\t' '
+        $1 == "runs in scripts/test --lab" { timed++; next }
+        { names[$1] = names[$1] (count[$1]++ ? "; " : "") $2 }
+        END {
+            for (reason in names) print "test: skipped (" reason "): " names[reason]
+            if (timed) print "test: timed tests, which run in scripts/test --lab: " timed
+        }' "$logs/skipped" | sort
+}
+
+# summarize LEFT-OUT: fails if a part has failed.
+summarize() {
+    list_skips >&2
+    [[ -z $1 ]] || say "left out: $1"
+    # A reader who has only the end of the output still learns why the run has failed.
+    cat "$logs/causes" >&2
+    say "finished after $SECONDS s"
+    [[ ! -s $logs/failed ]] \
+        || say "failed: $(paste -sd ';' "$logs/failed" | sed 's/;/; /g'); their output and screenshots are in $failures"
+    echo "$(wc -l <"$logs/passed") passed, $(wc -l <"$logs/failed") failed"
+    [[ ! -s $logs/failed ]]
+}

@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# The tools that each tier and subject of scripts/test needs, beyond those of scripts/bootstrap.
+
+# packages_of GROUP...: prints the Debian packages of tiers, of subjects, and of the groups that they share.
+packages_of() {
+    local group
+    for group; do
+        case $group in
+            quick) echo shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils ;;
+            default) packages_of quick && echo chromium vim xdg-utils python3-gi ;;
+            all)
+                packages_of default
+                echo systemd-container libpam-systemd lintian dpkg-dev python3-nftables prometheus \
+                    libreoffice-impress nginx-light
+                ;;
+
+            Desktop) packages_of windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 ;;
+            Doctor) echo faketime iptables wireguard-go wireguard-tools ;;
+            Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
+            Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
+            Network | Security) packages_of browser ;;
+            Web)
+                packages_of browser windows
+                echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws}
+                ;;
+
+            browser) echo chromium chromium-driver ;;
+            editors) echo libreoffice-{writer,calc} python3-uno vim nano emacs-nox tmux syncthing ;;
+            windows)
+                packages_of editors
+                echo xvfb openbox xdotool xterm imagemagick xdg-utils desktop-file-utils librsvg2-common \
+                    nautilus python3-{nautilus,dbus,gi} libreoffice-gtk3 gir1.2-gtk-3.0
+                ;;
+        esac
+    done
+}
+
+need_packages_of() {
+    local packages
+    mapfile -t packages < <(packages_of "$@" | tr ' ' '\n' | sort -u)
+    need_packages "${packages[@]}"
+}
+
+install_release_systems() {
+    scripts/lab firewall --install && scripts/lab guest --install && scripts/debian13 --install
+}
+
+# attempt_installation NAME COMMAND...: only in CI is the command's failure an error.
+attempt_installation() {
+    local remedy='run scripts/bootstrap --tests; --lab and --all need root'
+    if (NONINTERACTIVE=1 "${@:2}"); then
+        echo 'installed'
+    elif [[ ${CI:-} == true ]]; then
+        echo "could not be installed, and CI=true allows no run without them: $remedy"
+        return 1
+    else
+        skip "the checks that need the $1" "not installed: $remedy"
+        echo "could not be installed: $(last_line_of "$1")"
+    fi
+}
+
+# install_tools NAME COMMAND...
+install_tools() { part "$1" attempt_installation "$@"; }
+
+are_installed() { [[ $(last_line_of "$1") == installed ]]; }
+
+# install_tier_tools TIER [SUBJECT...]
+install_tier_tools() {
+    install_tools 'Debian tools' need_packages_of "$@"
+    if is_among Desktop "$@" || is_among Interfaces "$@" || is_among Web "$@"; then
+        install_tools 'Python tools' \
+            need_python_packages .build/python schemathesis==4.32.5 axe-core-python==0.1.0 mcp==2.4.1
+    fi
+    if is_among Desktop "$@"; then
+        install_tools 'editor Helix' need_conda_packages .build/editors helix=25.07.1
+    fi
+    if is_among Folders "$@"; then
+        install_tools 'newer Syncthing' need_conda_packages .build/syncthing syncthing=2.0.15
+    fi
+    [[ $1 != all ]] || install_tools 'systems for a release' install_release_systems
+}

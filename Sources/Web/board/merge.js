@@ -120,7 +120,7 @@ function refusalView({ changes, overlaps, reason }, sides) {
  * @param {Board} board
  */
 export function openMerge({ article, name }, board) {
-  const sheet = new Sheet(`Merge ${name}`, { article, isWide: true });
+  const sheet = new Sheet(`Merge ${name}`, { isWide: true });
   return sheet.load("Comparing the texts…", async () => {
     const report = await onDocument(article, "merge");
     const { mergeable, holder, text, revision } = report;

@@ -13,37 +13,55 @@ package struct LinkFindings {
     /// One sentence, and whether it names a fault.
     package struct Line: Encodable, Sendable {
         package let text: String
-        package let fault: Bool
+        package var fault = false
+        /// For the board, if the text names a command.
+        package var editorText: String?
     }
 
     /// The faults, remarks on what the map cannot show, and the next step.
     package var lines: [Line] {
         let faults = colleagues.allSatisfy(\.isAbsent) ? [] : faults
         return faults.map { Line(text: $0, fault: true) }
-            + remarks(hasFaults: !faults.isEmpty).map { Line(text: $0, fault: false) }
+            + remarks(hasFaults: !faults.isEmpty)
     }
 
     private var colleagues: [MemberLinks] { map.members.filter { !$0.holder.isSelf } }
 
-    private func remarks(hasFaults: Bool) -> [String] {
+    private func remarks(hasFaults: Bool) -> [Line] {
         guard !colleagues.allSatisfy(\.isAbsent) else {
-            return ["No colleague is heard. If some are at work, run `byline doctor`."]
+            return [
+                Line(
+                    text: "No colleague is heard. If some are at work, run `byline doctor`.",
+                    editorText: "No colleague is heard.")
+            ]
         }
         let known = pairs { hearing($0).isDirect || hearing($0) == .relay }
         let indirect = known.count { [.link, .relay].contains(hearing($0)) }
-        var lines: [String] = []
+        var lines: [Line] = []
         if indirect > 0 {
-            lines.append("Multicast does not arrive on \(indirect) of \(known.count) paths.")
+            lines.append(
+                Line(text: "Multicast does not arrive on \(indirect) of \(known.count) paths."))
         }
-        if hasFaults { return lines + ["Run `byline doctor` to find the cause."] }
+        if hasFaults {
+            return lines + [
+                Line(
+                    text: "Run `byline doctor` to find the cause.",
+                    editorText: "Tell your administrator.")
+            ]
+        }
         if indirect > 0 {
-            return lines + ["That is normal over a VPN. On one network, run `byline doctor`."]
+            return lines + [
+                Line(
+                    text: "That is normal over a VPN. On one network, run `byline doctor`.",
+                    editorText: "That is normal over a VPN.")
+            ]
         }
         let isComplete = colleagues.allSatisfy { $0.isAbsent || $0.hears != nil }
         return [
-            isComplete
-                ? "All members who are online hear each other by multicast."
-                : "The known paths show no fault."
+            Line(
+                text: isComplete
+                    ? "All members who are online hear each other by multicast."
+                    : "The known paths show no fault.")
         ]
     }
 

@@ -37,7 +37,7 @@ struct Overview {
             return try await [newsroom(status, members)] + articles(locks, notices, status)
                 + missingFolders(members, in: location) + warning
         }
-        let names = ((try? await Dispute.all(in: location)) ?? []).map(\.article)
+        let names = ((try? await LocalConflict.all(in: location)) ?? []).map(\.article)
         let conflicts =
             names.isEmpty
             ? [] : ["Two texts compete in \(Phrases.list(names)): see `byline conflicts`."]

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import DocumentIO
 internal import Documents
 internal import EditorActions
 

@@ -7,7 +7,7 @@ import Testing
 @testable import NewsroomValues
 @testable import Wire
 
-/// Verifies the test vectors of Sources/Documentation/contributor/Protocol.md.
+/// Verifies the test vectors of Sources/Documentation/contributor/protocol-vectors.txt.
 struct ProtocolVectorTests {
     let vectors: ProtocolVectors
     let newsroom: ProtocolVectorNewsroom
@@ -19,8 +19,8 @@ struct ProtocolVectorTests {
 
     @Test func `the page lists exactly the values that the code computes`() throws {
         let computed = try newsroom.computed()
-        for (name, value) in computed { #expect(vectors.page[name] == value, "\(name)") }
-        let names = vectors.page.keys.filter { !$0.hasPrefix("holder_") }
+        for (name, value) in computed { #expect(vectors.values[name] == value, "\(name)") }
+        let names = vectors.values.keys.filter { !$0.hasPrefix("holder_") }
         #expect(Set(names) == ProtocolVectors.inputs.union(computed.map(\.name)))
     }
 
@@ -36,7 +36,7 @@ struct ProtocolVectorTests {
 
     @Test(arguments: [("advisory", LockPolicy.advisory), ("quorum", .quorum)])
     func `each set of claims has the listed holder`(name: String, policy: LockPolicy) throws {
-        let cases = vectors.page.filter { $0.key.hasPrefix("holder_\(name)_") }
+        let cases = vectors.values.filter { $0.key.hasPrefix("holder_\(name)_") }
         #expect(!cases.isEmpty)
         for (label, text) in cases {
             let sides = text.components(separatedBy: " -> ")

@@ -8,11 +8,10 @@ import Testing
 @testable import NewsroomValues
 @testable import Wire
 
-/// The test vectors of the manual's protocol page, and the values that the code computes from
-/// their inputs.
+/// The test vectors of the peer protocol.
 struct ProtocolVectors {
-    /// The page's values, by name.
-    let page: [String: String]
+    /// The file's values, by name.
+    let values: [String: String]
 
     /// The names of the values that are given rather than computed.
     static let inputs: Set = [
@@ -20,27 +19,22 @@ struct ProtocolVectors {
         "key_box",
     ]
 
-    /// Reads the `name = value` lines of the page's last section. An indented line continues the
-    /// previous value.
+    /// Reads the `name = value` lines of protocol-vectors.txt.
     init() throws {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../../Sources/Documentation/contributor/Protocol.md")
+            .appendingPathComponent("../../Sources/Documentation/contributor/protocol-vectors.txt")
         let text = try String(contentsOf: file, encoding: .utf8)
-        let section = try #require(text.components(separatedBy: "## Test vectors").last)
-        var page: [String: String] = [:]
-        for block in section.components(separatedBy: "```text\n").dropFirst() {
-            let lines = block.prefix { $0 != "`" }.replacingOccurrences(of: "\n    ", with: "")
-            for line in lines.split(separator: "\n") {
-                let parts = line.components(separatedBy: " = ")
-                try #require(parts.count == 2 && page[parts[0]] == nil, "\(line)")
-                page[parts[0]] = parts[1]
-            }
+        var values: [String: String] = [:]
+        for line in text.split(separator: "\n") where !line.hasPrefix("#") {
+            let parts = line.components(separatedBy: " = ")
+            try #require(parts.count == 2 && values[parts[0]] == nil, "\(line)")
+            values[parts[0]] = parts[1]
         }
-        self.page = page
+        self.values = values
     }
 
     func bytes(_ name: String) throws -> [UInt8] {
-        let digits = Array(try #require(page[name], "\(name) is missing"))
+        let digits = Array(try #require(values[name], "\(name) is missing"))
         return try stride(from: 0, to: digits.count, by: 2).map {
             try #require(UInt8(String(digits[$0...].prefix(2)), radix: 16))
         }
@@ -71,7 +65,7 @@ struct ProtocolVectorNewsroom {
 
     var signer: Signer { Signer(identity: member, newsroom: id, redeeming: code.secret) }
 
-    /// Returns every computed vector, in the order of the page.
+    /// Returns every computed vector, in the order of the file.
     func computed() throws -> [(name: String, value: String)] {
         try keys() + statements()
     }

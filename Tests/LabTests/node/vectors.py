@@ -12,9 +12,9 @@ from wire import SOURCES, frame, pb, u64
 INPUTS = {"founder_seed", "member_seed", "invite_seed", "secret", "genesis", "key_box", "invite_code"}
 
 
-def _read_page():
-    section = (SOURCES / "Documentation/contributor/Protocol.md").read_text().split("## Test vectors")[1]
-    return dict(re.findall(r"^(\w+) = (.*)$", re.sub(r"\n +", "", section), re.MULTILINE))
+def _read_vectors():
+    text = (SOURCES / "Documentation/contributor/protocol-vectors.txt").read_text()
+    return dict(re.findall(r"^(\w+) = (.*)$", text, re.MULTILINE))
 
 
 def _holder(name, line):
@@ -56,12 +56,12 @@ def _statements(newsroom, founder, member, invite_key, genesis_id, instance):
     }
 
 
-def _compute(page):
-    given = {name: bytes.fromhex(page[name]) for name in INPUTS - {"invite_code"}}
+def _compute(vectors):
+    given = {name: bytes.fromhex(vectors[name]) for name in INPUTS - {"invite_code"}}
     founder, member = keys.Key(given["founder_seed"]), keys.Key(given["member_seed"])
     genesis = pb.Signed(content=given["genesis"], signature=founder.sign(given["genesis"]))
     genesis_id = keys.sha256(genesis.content)
-    newsroom, invite_key = keys.parse_invite(page["invite_code"])
+    newsroom, invite_key = keys.parse_invite(vectors["invite_code"])
     assert newsroom == genesis_id[:16]
     assert invite_key.public == keys.Key(keys.kdf(given["invite_seed"], b"byline invite" + newsroom)).public
 
@@ -105,14 +105,14 @@ def _compute(page):
     return {
         "claim_id": policy.shown(member.public, records["claim"].body.claim),
         **{name: value.hex() for name, value in values.items()},
-        **{name: _holder(name, line) for name, line in page.items() if name.startswith("holder_")},
+        **{name: _holder(name, line) for name, line in vectors.items() if name.startswith("holder_")},
     }
 
 
 def check():
-    page = _read_page()
-    computed = _compute(page)
-    assert set(page) == set(computed) | INPUTS, f"not covered: {set(page) ^ (set(computed) | INPUTS)}"
+    vectors = _read_vectors()
+    computed = _compute(vectors)
+    assert set(vectors) == set(computed) | INPUTS, f"not covered: {set(vectors) ^ (set(computed) | INPUTS)}"
     for name, value in computed.items():
-        assert value == page[name], f"{name} is {value}, but the page has {page[name]}"
+        assert value == vectors[name], f"{name} is {value}, but the file has {vectors[name]}"
     print(f"reproduced {len(computed)} vectors")

@@ -70,4 +70,35 @@ import Testing
         }
         for name in ["home", "record"] { #expect(rows.contains { $0.hasPrefix("| `--\(name)") }) }
     }
+
+    /// Runs `scripts/reference` on the programs of this build.
+    private func generate(_ arguments: String...) async throws -> (isSuccess: Bool, errors: String)
+    {
+        let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+            .appendingPathComponent("../../scripts/reference").path
+        let programs = Command.executable().deletingLastPathComponent().path
+        let outcome = try await Command([script, "--bin", programs] + arguments).result()
+        return (outcome.status == 0, outcome.errors)
+    }
+
+    @Test func `the generated pages match the help and the API description`() async throws {
+        let check = try await generate("--check")
+        #expect(check.isSuccess, "\(check.errors)")
+    }
+
+    @Test func `the check names a stale page, and leaves it unchanged`() async throws {
+        let pages = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())")
+        try FileManager.default.createDirectory(at: pages, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: pages) }
+        let written = try await generate("--pages", pages.path)
+        try #require(written.isSuccess, "\(written.errors)")
+        let routes = pages.appendingPathComponent("Routes.md")
+        try "# Routes\n".write(to: routes, atomically: true, encoding: .utf8)
+
+        let check = try await generate("--pages", pages.path, "--check")
+        #expect(!check.isSuccess)
+        #expect(check.errors.contains("Routes.md is out of date"))
+        #expect(!check.errors.contains("Commands.md is out of date"))
+        #expect(try String(contentsOf: routes, encoding: .utf8) == "# Routes\n")
+    }
 }

@@ -38,9 +38,33 @@ servers:
       request without a valid token, except for POST /v1/board/token. Another site may only navigate to the
       board's page, and only under the host name of this run's links.
 security: [{}, { token: [] }]
+tags:
+  - name: Locks
+    description: >-
+      `claim` and `release` return `{outcome, lock}`. The status is 202 if the claim is pending, and 409 if
+      the request is refused, with the reason in `refusal`. The batch routes return `{outcome, answers}`.
+  - name: Waiting and hand-over
+    description: >-
+      These routes return `{outcome, lock}`. Status 202 means that you are waiting, have asked, or have a
+      pending claim.
+  - name: Saves
+  - name: Sessions and presence
+  - name: Events and actions
+  - name: Folders
+  - name: Documents and this machine
+    description: >-
+      These routes serve only the board's own origin and the Unix socket. A failure has status 409 and the
+      code `failed`.
+  - name: Members and invites
+    description: >-
+      If a change of membership needs confirmation, the status is 409 and `text` describes the consequences.
+      Repeat the request with `"confirmed": true`.
+  - name: Seats
+  - name: The daemon and the board
 paths:
   /:
     get:
+      tags: [The daemon and the board]
       summary: Returns the board's page. Loopback only.
       security: []
       responses:
@@ -49,6 +73,7 @@ paths:
   /{file}:
     parameters: [{ name: file, in: path, required: true, schema: { type: string }, description: 'Such as board.js, board.css' }]
     get:
+      tags: [The daemon and the board]
       summary: Returns a script or style sheet of the board. Loopback only.
       security: []
       responses:
@@ -57,6 +82,7 @@ paths:
         '404': { $ref: '#/components/responses/Error', description: 'The board has no such file (`noRoute`).' }
   /v1/board/links:
     post:
+      tags: [The daemon and the board]
       summary: Creates a single-use link that signs one browser in to the board within five minutes. Unix socket only.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -64,6 +90,7 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'The board is not running (`unavailable`).' }
   /v1/board/token:
     post:
+      tags: [The daemon and the board]
       summary: Exchanges a link's code for a token. Loopback only. The token survives daemon restarts, and expires after seven days without use.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [code], properties: { code: { type: string } } } } } }
@@ -73,35 +100,41 @@ paths:
         '401': { $ref: '#/components/responses/Error', description: 'The code was already used, has expired, or was not issued by this daemon (`unauthorized`).' }
   /v1/status:
     get:
+      tags: [The daemon and the board]
       summary: Returns the daemon's status.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The status, content: { application/json: { schema: { $ref: '#/components/schemas/Status' } } } }
   /v1/settings:
     get:
+      tags: [The daemon and the board]
       summary: Returns the settings in use and the source of each.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The settings, content: { application/json: { schema: { $ref: '#/components/schemas/DaemonSettings' } } } }
   /v1/links:
     get:
+      tags: [The daemon and the board]
       summary: Lists every member, including this one, with the members that it hears and the path of each.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/MemberLinks' } } } } }
   /v1/links/report:
     get:
+      tags: [The daemon and the board]
       summary: Arranges the links as a table, and names their faults.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The table and the findings, content: { application/json: { schema: { $ref: '#/components/schemas/LinkReport' } } } }
   /v1/peers:
     get:
+      tags: [The daemon and the board]
       summary: Lists the configured addresses of other daemons, and who answers at each.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/Peers' }
     post:
+      tags: [The daemon and the board]
       summary: Replaces the configured addresses until the daemon stops. It does not change the settings file. Unix socket only.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [peers], properties: { peers: { type: array, maxItems: 64, items: { $ref: '#/components/schemas/PeerAddress' }, description: 'All addresses; duplicates count once in the result' } } } } } }
@@ -112,11 +145,13 @@ paths:
         '403': { $ref: '#/components/responses/Error', description: 'An address has the right form, but is not a valid name or unicast address of a machine (`forbidden`).' }
   /v1/networks:
     get:
+      tags: [The daemon and the board]
       summary: Lists the networks that this machine is on or remembers, and which of them count as the office.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The networks, content: { application/json: { schema: { $ref: '#/components/schemas/NetworkList' } } } }
     post:
+      tags: [The daemon and the board]
       summary: Trusts one of the listed networks as the office, or forgets it. Unix socket only.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [subnet, router, known], properties: { subnet: { type: string }, router: { type: string }, known: { type: boolean } } } } } }
@@ -127,6 +162,7 @@ paths:
         '403': { $ref: '#/components/responses/Error', description: 'The network is not in the list (`forbidden`).' }
   /v1/presence:
     get:
+      tags: [Sessions and presence]
       summary: Lists all members, including this one. With `desk`, lists only the members who edit articles of that desk, and those articles.
       parameters: [{ $ref: '#/components/parameters/desk' }]
       responses:
@@ -134,6 +170,7 @@ paths:
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Presence' } } } } }
   /v1/locks:
     get:
+      tags: [Locks]
       summary: Lists every article that is held or has a pending claim (state `pending`).
       parameters: [{ $ref: '#/components/parameters/desk' }]
       responses:
@@ -142,6 +179,7 @@ paths:
   /v1/locks/{article}:
     parameters: [{ $ref: '#/components/parameters/article' }]
     get:
+      tags: [Locks]
       summary: Returns an article's lock or, if it has none, its first pending claim.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -150,6 +188,7 @@ paths:
   /v1/locks/{article}/claim:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Locks]
       summary: Claims a free or orphaned article. If this member already holds it, the lock stays and is also added to the given session.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
       responses:
@@ -158,10 +197,11 @@ paths:
         '202': { $ref: '#/components/responses/LockAnswer', description: '`pending`: the claim is waiting for acknowledgements from a majority (policy quorum)' }
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
         '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`: another member has a lock or a claim on the article' }
-        '429': { $ref: '#/components/responses/Error', description: '`above` is too far ahead, or this machine has reached its claim limit (`limit`).' }
+        '429': { $ref: '#/components/responses/Error', description: '`above` is too far ahead, or this machine has reached its limit of 4,096 held claims (`limit`).' }
   /v1/locks/{article}/release:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Locks]
       summary: Releases this member's lock or pending claim, and optionally records the last saved revision.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { type: [string, 'null'], description: 'With `exclusive`: the id of the session. Otherwise it is ignored' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' } } } } } }
       responses:
@@ -171,6 +211,7 @@ paths:
   /v1/locks/{article}/saved:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Saves]
       summary: Records a save without releasing the article.
       description: |
         Repeating a report has no effect. With `claim`, the save is recorded even if that claim has just
@@ -184,6 +225,7 @@ paths:
   /v1/locks/{article}/changes:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Saves]
       summary: Reports whether a program has unsaved changes in an article that this member holds.
       description: |
         Each session has its own state, and all requests without a session share one state. The lock is
@@ -197,6 +239,7 @@ paths:
   /v1/locks/{article}/why:
     parameters: [{ $ref: '#/components/parameters/article' }]
     get:
+      tags: [Locks]
       summary: Explains who holds the article and by which rule, which claims lost, and whether this machine may save.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -204,17 +247,20 @@ paths:
   /v1/locks/{article}/revisions:
     parameters: [{ $ref: '#/components/parameters/article' }]
     get:
+      tags: [Saves]
       summary: Returns the recorded revisions of a held or free article.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'The last save, if there is one, and the names of the recent saves and their bases, oldest first', content: { application/json: { schema: { type: object, required: [known], properties: { last: { $ref: '#/components/schemas/Revision' }, known: { type: array, items: { type: string } }, saves: { type: array, description: 'The recent saves, oldest first. Since 0.8.0.', items: { $ref: '#/components/schemas/Revision' } } } } } } }
   /v1/folders:
     get:
+      tags: [Folders]
       summary: Returns the report of this machine's folder watcher.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'The report. It lists no folders while the watcher is not running', content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
     post:
+      tags: [Folders]
       summary: Replaces the folder watcher's report, and announces the folder names to colleagues. The report is removed when the session ends.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [session, folders], properties: { session: { $ref: '#/components/schemas/SessionID' }, folders: { type: array, maxItems: 16, items: { $ref: '#/components/schemas/FolderReport' } } } } } } }
       responses:
@@ -223,14 +269,16 @@ paths:
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
   /v1/folders/alerts:
     post:
+      tags: [Folders]
       summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
-      description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session. With `conflict`, a notification has a Compare button.
+      description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session. With `conflict`, a notification has a Compare button. `fileResolved` withdraws such notifications of an article.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
   /v1/documents:
     get:
+      tags: [Documents and this machine]
       summary: Lists the articles of all watched folders.
       description: The routes under /v1/documents and /v1/machine serve only the board's own origin and the Unix socket. The daemon runs `byline` for each request.
       responses:
@@ -240,6 +288,7 @@ paths:
   /v1/documents/{article}/open:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Documents and this machine]
       summary: Opens a document in the desktop's program for it. Only a fixed list of file kinds is opened, and no script, program or launcher.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
@@ -250,6 +299,7 @@ paths:
   /v1/documents/{article}/versions:
     parameters: [{ $ref: '#/components/parameters/article' }]
     get:
+      tags: [Documents and this machine]
       summary: Lists the kept versions of a document, like `byline versions --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -259,6 +309,7 @@ paths:
   /v1/documents/{article}/diff:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Documents and this machine]
       summary: Compares a document with a kept version by word, like `byline diff --json`.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
       responses:
@@ -269,6 +320,7 @@ paths:
   /v1/documents/{article}/restore:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Documents and this machine]
       summary: Writes a kept version beside the document, like `byline restore`. The document is not changed.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
       responses:
@@ -279,6 +331,7 @@ paths:
   /v1/documents/{article}/merge:
     parameters: [{ $ref: '#/components/parameters/article' }]
     get:
+      tags: [Documents and this machine]
       summary: Proposes a merge of the document with the other text of its conflict, like `byline merge --json`. It changes nothing.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -286,6 +339,7 @@ paths:
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
     post:
+      tags: [Documents and this machine]
       summary: Merges the two texts, if the document still has the `revision` of the proposal.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision, text], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' }, text: { type: string, minLength: 1, description: 'The `text` of the proposal' } } } } } }
       responses:
@@ -296,6 +350,7 @@ paths:
   /v1/documents/{article}/compare:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Documents and this machine]
       summary: Opens the two texts of a conflict for comparison, like `byline compare`.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
@@ -306,6 +361,7 @@ paths:
   /v1/documents/{article}/resolve:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Documents and this machine]
       summary: Marks one text of a conflict as resolved, like `byline conflicts --resolved`.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [text], properties: { text: { type: string, minLength: 1, description: 'The `text` of the proposal' } } } } } }
       responses:
@@ -315,6 +371,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/doctor:
     get:
+      tags: [Documents and this machine]
       summary: Examines this machine and its network, like `byline doctor --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -322,6 +379,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/suggestions:
     get:
+      tags: [Documents and this machine]
       summary: Searches this machine for directories that may be the newsroom's folders.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -329,6 +387,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/browse:
     post:
+      tags: [Documents and this machine]
       summary: Describes a directory, and lists the names of its subdirectories.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { path: { $ref: '#/components/schemas/Directory' } } } } } }
       responses:
@@ -337,6 +396,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/folders/add:
     post:
+      tags: [Documents and this machine]
       summary: Adds a folder, like `byline folder add`, and starts the folder watcher.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file } } } } } }
       responses:
@@ -345,6 +405,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/folders/remove:
     post:
+      tags: [Documents and this machine]
       summary: Stops watching a folder, like `byline folder remove`.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' } } } } } }
       responses:
@@ -353,6 +414,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/start:
     post:
+      tags: [Documents and this machine]
       summary: Starts the folder watcher, if there are folders and it is not running.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
@@ -361,6 +423,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/setup:
     post:
+      tags: [Documents and this machine]
       summary: Starts the server of the set-up page, and returns a single-use link to that page.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
@@ -369,6 +432,7 @@ paths:
         '409': { $ref: '#/components/responses/Failed' }
   /v1/batch/claim:
     post:
+      tags: [Locks]
       summary: Claims all of the articles or none. Afterwards the claims are independent of each other.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' } } } } } }
       responses:
@@ -377,9 +441,10 @@ paths:
         '202': { $ref: '#/components/responses/BatchAnswer', description: '`pending` (policy quorum)' }
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
         '409': { $ref: '#/components/responses/BatchAnswer', description: '`refused`, with an answer for each article that could not be claimed' }
-        '429': { $ref: '#/components/responses/Error', description: 'This machine has reached its claim limit (`limit`).' }
+        '429': { $ref: '#/components/responses/Error', description: 'This machine has reached its limit of 4,096 held claims (`limit`).' }
   /v1/batch/release:
     post:
+      tags: [Locks]
       summary: Releases all of the articles, or none.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' } } } } } }
       responses:
@@ -388,6 +453,7 @@ paths:
         '409': { $ref: '#/components/responses/BatchAnswer', description: '`refused`, with an answer for each article that this member does not hold' }
   /v1/presence/away:
     post:
+      tags: [Sessions and presence]
       summary: Sets this editor's away note, or clears it if `note` is omitted. The editor's next claim also clears it.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' } } } } } }
       responses:
@@ -396,6 +462,7 @@ paths:
   /v1/locks/{article}/take:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Waiting and hand-over]
       summary: Takes an article over from its holder, who is notified.
       description: If the lock has unsaved changes, the request waits up to 5 s for the holder's programs to save. The result is in the `handover` field of the returned lock.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' } } } } } }
@@ -408,6 +475,7 @@ paths:
   /v1/locks/{article}/wait:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Waiting and hand-over]
       summary: Claims the article if possible, and otherwise joins the line for it. A member that is already in line keeps its place.
       description: |
         The next member in line gets the article without another request. The line is ordered by request time.
@@ -429,6 +497,7 @@ paths:
   /v1/locks/{article}/unwait:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Waiting and hand-over]
       summary: Leaves the line for an article.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
@@ -438,6 +507,7 @@ paths:
   /v1/locks/{article}/give:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Waiting and hand-over]
       summary: Hands an article over to another member. No third member can claim it in between.
       description: If the lock has unsaved changes, the request waits up to 5 s for this member's programs to save.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [to], properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, to: { type: string, minLength: 1 } } } } } }
@@ -451,6 +521,7 @@ paths:
   /v1/locks/{article}/ask:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Waiting and hand-over]
       summary: Asks the holder for the article, and joins the line for it.
       description: |
         The holder receives an `asked` event. This member receives the reply as an `answered` or `given`
@@ -471,6 +542,7 @@ paths:
   /v1/locks/{article}/answer:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Waiting and hand-over]
       summary: Answers a colleague's request for an article that this member holds.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [answer], properties: { answer: { type: string, enum: [give, decline, later] }, seconds: { type: [number, 'null'], description: 'With `later`, the number of seconds until the hand-over' }, to: { $ref: '#/components/schemas/LockRequest/properties/to' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' } }, oneOf: [{ properties: { answer: { enum: [give, decline] } } }, { required: [seconds], properties: { answer: { const: later }, seconds: { type: integer, minimum: 1, maximum: 86400 } } }] } } } }
       responses:
@@ -483,6 +555,7 @@ paths:
   /v1/locks/{article}/check:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
+      tags: [Saves]
       summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see integrator/Fencing.md.
       requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
       responses:
@@ -493,6 +566,7 @@ paths:
         '503': { $ref: '#/components/responses/CheckAnswer', description: '`unverified`: this machine cannot verify the lock at the moment' }
   /v1/history:
     get:
+      tags: [Locks]
       summary: Lists who held which article, when, and how each tenure ended, according to this daemon's journal. The newest tenure is last.
       parameters:
         - { name: article, in: query, schema: { $ref: '#/components/schemas/ArticleID' }, description: Only this article }
@@ -508,12 +582,14 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'The journal could not be opened (`unavailable`).' }
   /v1/members:
     get:
+      tags: [Members and invites]
       summary: Lists the members of the newsroom.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Member' } } } } }
   /v1/members/promote:
     post:
+      tags: [Members and invites]
       summary: Makes a member an admin. Admins only.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member], properties: { member: { type: string, minLength: 1 }, confirmed: { $ref: '#/components/schemas/MemberRequest/properties/confirmed' } } } } } }
       responses: &memberResponses
@@ -525,11 +601,13 @@ paths:
         '409': { $ref: '#/components/responses/MemberAnswer', description: 'Confirmation is required: `text` describes the consequences. Repeat the request with `confirmed`' }
   /v1/members/remove:
     post:
+      tags: [Members and invites]
       summary: Removes a member permanently. Admins only. Its locks are released, its connections are closed, and the newsroom's key is changed.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member], properties: { member: { type: string, minLength: 1 }, reason: { $ref: '#/components/schemas/MemberRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/MemberRequest/properties/confirmed' } } } } } }
       responses: *memberResponses
   /v1/members/rekey:
     post:
+      tags: [Members and invites]
       summary: Revokes a member's key permanently, and returns a code with which its editor rejoins under a new key. Admins only.
       description: |
         Use this when a machine was stolen or its home was copied. The machine that joins with the code gets
@@ -539,21 +617,25 @@ paths:
       responses: *memberResponses
   /v1/members/recover:
     post:
+      tags: [Members and invites]
       summary: Uses the newsroom's recovery code to make a member an admin who is senior to all other admins.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [code], properties: { member: { $ref: '#/components/schemas/MemberRequest/properties/member' }, code: { type: string, minLength: 1 }, confirmed: { $ref: '#/components/schemas/MemberRequest/properties/confirmed' } } } } } }
       responses: *memberResponses
   /v1/members/leave:
     post:
+      tags: [Members and invites]
       summary: Removes this daemon's member from the newsroom permanently. An admin cannot leave, and must be removed instead.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { confirmed: { $ref: '#/components/schemas/MemberRequest/properties/confirmed' } } } } } }
       responses: *memberResponses
   /v1/members/rename:
     post:
+      tags: [Members and invites]
       summary: Renames this daemon's member immediately.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { editor: { $ref: '#/components/schemas/MemberRequest/properties/editor' }, device: { $ref: '#/components/schemas/MemberRequest/properties/device' } }, anyOf: [{ required: [editor], properties: { editor: { type: string, minLength: 1 } } }, { required: [device], properties: { device: { type: string, minLength: 1 } } }] } } } }
       responses: *memberResponses
   /v1/sessions:
     post:
+      tags: [Sessions and presence]
       summary: Opens a session, or adds a connection to the given session. The connection lasts until the client closes the response.
       description: |
         Claims may name the session. They are released ten seconds after its last connection closes, unless
@@ -570,6 +652,7 @@ paths:
     parameters:
       - { name: session, in: path, required: true, schema: { $ref: '#/components/schemas/SessionID' } }
     delete:
+      tags: [Sessions and presence]
       summary: Ends a session, closes its connections, and releases the articles that no other session of this member has open.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -579,6 +662,7 @@ paths:
     parameters:
       - { name: session, in: path, required: true, schema: { $ref: '#/components/schemas/SessionID' } }
     post:
+      tags: [Sessions and presence]
       summary: Reports the activity of the session's user. Send it after each change, and at least once a minute while the user is active.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } } }
       responses:
@@ -587,11 +671,13 @@ paths:
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
   /v1/devices:
     get:
+      tags: [Members and invites]
       summary: Lists this editor's other machines, as declared by this machine, by the other machine, or by both.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The machines, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Device' } } } } }
     post:
+      tags: [Members and invites]
       summary: Declares that another machine belongs to the same editor. Once both machines have declared it, a claim made on one can be continued on the other.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member], properties: { member: { type: string, minLength: 1, description: 'The other machine: its name, its editor''s name, its member key, or at least the first 8 digits of the key' }, own: { type: [boolean, 'null'], default: true, description: False withdraws the declaration } } } } } }
       responses:
@@ -601,12 +687,14 @@ paths:
         '429': { $ref: '#/components/responses/Error', description: 'The limit of eight devices has been reached (`limit`).' }
   /v1/notices:
     get:
-      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks, answers, changes to this member's role or membership and, for admins, keys that two machines use. Notices survive restarts.
+      tags: [Events and actions]
+      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`). Notices survive restarts.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered` and `cloned`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
+        '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
   /v1/notices/seen:
     post:
+      tags: [Events and actions]
       summary: Marks notices as seen, so that they are not shown again. Send it only for notices that the editor has actually seen.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } } } } } } }
       responses:
@@ -615,11 +703,13 @@ paths:
         '400': { $ref: '#/components/responses/Error', description: 'A notice id is invalid (`badRequest`).' }
   /v1/invites:
     get:
+      tags: [Members and invites]
       summary: Lists the invites that are still valid, in order of expiry. Their codes are not shown again.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The valid invites, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/OpenInvite' } } } } }
     post:
+      tags: [Members and invites]
       summary: Creates an invite code with which others can join. Admins only.
       requestBody:
         required: true
@@ -637,6 +727,7 @@ paths:
         '403': { $ref: '#/components/responses/Error', description: 'This member is not an admin (`forbidden`).' }
   /v1/invites/withdraw:
     post:
+      tags: [Members and invites]
       summary: Withdraws an invite, so that nobody else can join with it. Admins only. Members who have already joined stay.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [invite], properties: { invite: { type: string, pattern: '^[0-9a-fA-F]{1,64}$', description: 'The invite''s id, or a prefix of it' } } } } } }
       responses:
@@ -646,6 +737,7 @@ paths:
         '404': { $ref: '#/components/responses/Error', description: 'The prefix matches no valid invite, or several (`noInvite`).' }
   /v1/seats:
     get:
+      tags: [Seats]
       summary: Returns the state of the gateway for guests, and this machine's seats.
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -653,6 +745,7 @@ paths:
         '409': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be read (`failed`).' }
   /v1/seats/add:
     post:
+      tags: [Seats]
       summary: Adds a guest to the newsroom as a seat of this machine, and returns her sign-in link.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string, description: 'The guest''s name: 1 to 128 bytes of UTF-8, without control characters' }, code: { type: [string, 'null'], description: 'An invite code. An admin needs none' } } } } } }
       responses:
@@ -665,6 +758,7 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
   /v1/seats/link:
     post:
+      tags: [Seats]
       summary: Ends a seat's links, tokens and streams, and returns a new sign-in link.
       requestBody: { $ref: '#/components/requestBodies/SeatName' }
       responses:
@@ -675,6 +769,7 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
   /v1/seats/remove:
     post:
+      tags: [Seats]
       summary: Removes a seat from the newsroom, and deletes its home. It needs no confirmation.
       requestBody: { $ref: '#/components/requestBodies/SeatName' }
       responses:
@@ -685,6 +780,7 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
   /v1/seats/enable:
     post:
+      tags: [Seats]
       summary: Starts the gateway, now and whenever the daemon starts. Unix socket only.
       description: The fields replace all earlier ones. While seats are enabled, an empty object keeps them.
       security: []
@@ -709,6 +805,7 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'Another request is enabling or disabling seats (`unavailable`).' }
   /v1/seats/disable:
     post:
+      tags: [Seats]
       summary: Stops the gateway. The seats and their tokens stay. Unix socket only.
       security: []
       responses:
@@ -718,6 +815,7 @@ paths:
         '503': { $ref: '#/components/responses/Error', description: 'Another request is enabling or disabling seats (`unavailable`).' }
   /v1/events:
     get:
+      tags: [Events and actions]
       summary: Streams a `snapshot`, unseen notices, requests that await this editor's answer (`asked`), `caughtUp`, and then live events.
       description: |
         During the first seconds after the daemon starts, `caughtUp` is delayed, and the events before it may
@@ -745,18 +843,21 @@ paths:
         '429': { $ref: '#/components/responses/Error', description: 'Too many streams (`limit`).' }
   /v1/devtools:
     get:
+      tags: [The daemon and the board]
       summary: Returns the last 50 events and the API's state after each, in the import format of Redux DevTools.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'The lifted state of Redux DevTools', content: { application/json: { schema: { type: object, required: [actionsById, computedStates, stagedActionIds, skippedActionIds, nextActionId, currentStateIndex] } } } }
   /metrics:
     get:
-      summary: Returns the daemon's metrics in the Prometheus text format.
+      tags: [The daemon and the board]
+      summary: Returns the daemon's metrics in the Prometheus text format. On loopback it needs a token.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The metrics, content: { text/plain: { schema: { type: string } } } }
   /v1/actions:
     get:
+      tags: [Events and actions]
       summary: Lists the emitted actions that are still in their members' windows, ordered by stamp.
       description: 'A window contains a member''s last 1,000 actions of the last 24 hours, up to 1 MiB. If all windows together exceed 16 MiB, only the newest actions are returned.'
       parameters: [{ $ref: '#/components/parameters/type' }]
@@ -764,6 +865,7 @@ paths:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The actions, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/EmittedAction' } } } } }
     post:
+      tags: [Events and actions]
       summary: Broadcasts an action to every member's applications, including this member's. Each action is delivered once, and each author's actions arrive in order.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ActionRequest' } } } }
       responses:
@@ -1189,7 +1291,7 @@ components:
         votes: { type: boolean, description: 'Whether the member''s acknowledgements count; only under the policy quorum' }
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
-        host: { type: string, description: 'For a seat: the id of the member that hosts it' }
+        host: { type: string, description: 'For a seat: the id of the member that hosts it. Since 0.10.0' }
     SeatList:
       type: object
       required: [enabled, seats]

@@ -36,7 +36,7 @@ import Testing
             in: help, heading: /([A-Z-]+) SUBCOMMANDS:/, pattern: /\s{2}([a-z]+)[\s,]/)
         let documented = groups(
             in: try page("Commands"), heading: /## (.*)/, pattern: /\| `byline ([a-z]+)/)
-        #expect(listed.keys.sorted() == ["administration", "everyday", "hand-over", "programs"])
+        #expect(listed.keys.sorted() == ["administration", "everyday", "hand-over", "integration"])
         for (group, commands) in listed { #expect(documented[group] == commands, "\(group)") }
         #expect(!help.contains("SUBCOMMANDS:"), "every command is in a group")
     }

@@ -34,22 +34,21 @@ def shortest_sentences(outline: Outline) -> list[str]:
     ]
 
 
-def wording_edits(base: list[str], side: list[str]) -> Iterator[Edit]:
-    """Leaves out the edits that only split or join paragraphs."""
-    chains: list[list[Edit]] = []
-    for edit in find_edits(base, side, words):
-        if not chains or chains[-1][-1].stop != edit.start:
-            chains.append([])
-        chains[-1].append(edit)
-    for chain in chains:
-        new = (str(unit) for edit in chain for unit in edit.units)
-        if " ".join(new) != " ".join(base[chain[0].start:chain[-1].stop]):
-            yield from chain
+def wording_edits(base: list[str], side: list[str]) -> set[Edit]:
+    """Leaves out a mere split or join, which appears as one edit or as two in a row."""
+    edits = list(find_edits(base, side, words))
+    remaining = set(edits)
+    for group in [*map(list, itertools.pairwise(edits)), *([edit] for edit in edits)]:
+        new = (str(unit) for edit in group for unit in edit.units)
+        is_unbroken = len(group) == 1 or group[0].stop == group[1].start
+        if is_unbroken and " ".join(new) == " ".join(base[group[0].start:group[-1].stop]):
+            remaining.difference_update(group)
+    return remaining
 
 
 def own_edits(base: list[str], file: list[str], other: list[str]) -> tuple[list[Edit], list[Edit]]:
     """Returns each side's edits, without those that both made."""
-    ours, theirs = (set(wording_edits(base, side)) for side in (file, other))
+    ours, theirs = (wording_edits(base, side) for side in (file, other))
     return sorted(ours - theirs), sorted(theirs - ours)
 
 

@@ -272,7 +272,7 @@ paths:
       tags: [Folders]
       summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
       description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session. With `conflict`, a notification has a Compare button. `fileResolved` withdraws such notifications of an article.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
@@ -280,7 +280,7 @@ paths:
     get:
       tags: [Documents and this machine]
       summary: Lists the articles of all watched folders.
-      description: The routes under /v1/documents and /v1/machine serve only the board's own origin and the Unix socket. The daemon runs `byline` for each request.
+      description: The routes under /v1/documents and /v1/machine serve only the board's own origin and the Unix socket. The daemon runs a helper process for each request.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The articles, content: { application/json: { schema: { type: object, required: [articles, isCut], properties: { articles: { type: array, items: { type: string } }, isCut: { type: boolean, description: 'Whether a folder has 50,000 documents or more, or does not answer' } } } } } }
@@ -303,7 +303,7 @@ paths:
       summary: Lists the kept versions of a document, like `byline versions --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The versions, content: { application/json: { schema: { type: array, items: { type: object } } } } }
+        '200': { description: The versions, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/KeptVersion' } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/diff:
@@ -355,7 +355,7 @@ paths:
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { $ref: '#/components/responses/Done' }
+        '200': { description: The window is open, content: { application/json: { schema: { type: object, properties: { text: { type: string, description: 'Identifies the other text of the conflict; absent for a kept version. Since 0.11.0' } } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/resolve:
@@ -375,7 +375,7 @@ paths:
       summary: Examines this machine and its network, like `byline doctor --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { type: object, required: [healthy, checks, findings] } } } }
+        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { type: object, required: [healthy, checks, findings], properties: { findings: { type: array, items: { type: object, properties: { editorText: { $ref: '#/components/schemas/EditorText' } } } } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/suggestions:
     get:
@@ -999,6 +999,7 @@ components:
             properties:
               text: { type: string }
               fault: { type: boolean, description: False for a remark or the next step }
+              editorText: { $ref: '#/components/schemas/EditorText' }
     DaemonWarning:
       type: object
       required: [code, text]
@@ -1008,6 +1009,7 @@ components:
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
         cause: { type: string, description: 'cutOff, unknownNetwork: the cause alone' }
+        editorText: { $ref: '#/components/schemas/EditorText' }
     TextTime:
       type: object
       description: Where a text names a time of day, which is in the daemon's time zone
@@ -1033,6 +1035,8 @@ components:
         holder: { $ref: '#/components/schemas/Holder' }
         state: { type: string, examples: [own, waiting, offered], description: 'own: both machines have declared it; waiting: only this machine has; offered: only the other machine has' }
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
+    EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message. Since 0.11.0' }
+    AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent. Since 0.11.0' }
     FolderList:
       type: object
       required: [folders, alerts]
@@ -1065,6 +1069,33 @@ components:
         problem: { type: string, description: Why it cannot be added }
         directories: { type: array, items: { type: string }, description: 'browse: the names of its subdirectories, except hidden ones' }
     RevisionPrefix: { type: string, pattern: '^[0-9a-fA-F]{8,}$', description: 'A revision, or at least its first 8 digits' }
+    KeptVersion:
+      type: object
+      required: [revision, at, reason, bytes]
+      properties:
+        revision: { type: string }
+        at: { $ref: '#/components/schemas/Time' }
+        reason: { type: string, description: Why it was kept }
+        bytes: { type: integer }
+        author: { type: string, description: 'The author of a conflict''s text or of a merge, if known. Since 0.11.0' }
+        merged: { type: boolean, description: 'True for the result of a merge; otherwise absent. Since 0.11.0' }
+    MergedParagraph:
+      type: object
+      required: [part, runs, excerpt, close]
+      properties:
+        part: { type: string, examples: [Text, Footnotes and endnotes, Headers, Footers, Comments] }
+        excerpt: { type: boolean, description: Whether it or a neighbour is changed }
+        close: { type: boolean, description: 'Whether one side changed it, and the other changed it or a neighbour' }
+        runs:
+          type: array
+          items:
+            type: object
+            required: [change, text, joined, sides]
+            properties:
+              change: { type: string, examples: [same, added, removed] }
+              text: { type: string }
+              joined: { type: boolean, description: True if no space precedes it }
+              sides: { type: array, items: { type: integer }, description: 'Who made the change, as indices into `authors`' }
     MergeReport:
       type: object
       required: [article, mergeable, merged, changes, overlaps]
@@ -1079,6 +1110,18 @@ components:
         summary: { type: string, description: The changes or the overlaps in a few words }
         changes: { description: Each author's changes }
         overlaps: { type: array, items: { type: string } }
+        result: { type: array, items: { $ref: '#/components/schemas/MergedParagraph' }, description: 'The merged text in reading order, if `mergeable`. Since 0.11.0' }
+        authors:
+          type: array
+          description: 'The author of the file''s text, and then that of the other text. Since 0.11.0'
+          items:
+            type: object
+            required: [own]
+            properties:
+              author: { type: string, description: The author as a message names her }
+              editor: { type: string, description: The editor's name alone }
+              own: { type: boolean, description: Whether this editor wrote it }
+              at: { $ref: '#/components/schemas/Time' }
         holder: { $ref: '#/components/schemas/Holder', description: The colleague or agent who holds the article }
     Revision:
       type: object
@@ -1218,6 +1261,7 @@ components:
       properties:
         article: { type: string }
         sentences: { type: array, items: { type: string } }
+        editorText: { $ref: '#/components/schemas/EditorText' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         lock: { $ref: '#/components/schemas/Lock' }
         rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, majority] }
@@ -1238,6 +1282,7 @@ components:
         article: { type: string, description: Only in a BatchAnswer }
         textTime: { $ref: '#/components/schemas/TextTime' }
         text: { type: string, description: 'The result and, after a refusal, the available options' }
+        editorText: { $ref: '#/components/schemas/EditorText' }
         message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock' }
         place: { type: integer, minimum: 1, description: 'waiting: the place in line' }
@@ -1249,6 +1294,7 @@ components:
         warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id' }
         question: { type: string, description: 'asked: the id of the request; the notice of its answer has the same id' }
         seconds: { type: integer, minimum: 30, description: 'asked: how long the holder has to answer; a shorter time is raised to 30' }
+        ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
         more: { type: boolean, description: 'In a stream: the request is still in progress, and another answer follows' }
     CheckAnswer:
       type: object
@@ -1470,7 +1516,7 @@ components:
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }
-        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost: how the lock was lost' }
+        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost: how the lock was lost. Since 0.11.0 also given: `unanswered` if the holder did not answer' }
         why: { type: [string, 'null'], description: 'lost, removed, rekeyed: the reason given by the member who took the article over or removed the member; unverified: the cause and what to do' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the new holder got the article' }
         answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: the holder''s answer, or `expired` if the request timed out. In that case `by` is the current holder, or this member if there is none' }
@@ -1491,6 +1537,10 @@ components:
         action: { $ref: '#/components/schemas/EmittedAction', description: 'action: the emitted action' }
         actions: { type: array, items: { $ref: '#/components/schemas/EmittedAction' }, description: 'snapshot: the actions in the members'' windows, as returned by GET /v1/actions' }
         undoUntil: { $ref: '#/components/schemas/Time', description: 'lost: the deadline for taking the article back' }
+        changes: { type: string, examples: [unchanged, saved, possiblyUnsaved, unsaved], description: 'lost: the state of this editor''s text, if a program had reported it. Since 0.11.0' }
+        savedBy: { $ref: '#/components/schemas/Holder', description: 'lost: the colleague who has saved the article meanwhile. Since 0.11.0' }
+        takenBack: { type: boolean, description: 'lost: true if the previous holder took the article back; otherwise absent. Since 0.11.0' }
+        ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         saves: { type: array, items: { $ref: '#/components/schemas/Revision' }, description: 'revisionForked: this editor''s save, and then the colleague''s' }
         conflict: { type: boolean, description: 'revisionForked, fileChanged: two texts of a file compete, and `byline conflicts` lists them' }
@@ -1550,3 +1600,6 @@ components:
         detail: { type: string, description: 'The subject of the error, its cause or the exceeded limit, and what to do next' }
         message: { type: string, deprecated: true, description: 'The same as `detail`' }
         field: { type: string, description: 'The invalid field of the request body, if the error concerns one' }
+        cause: { type: string, examples: [notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare, outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen, noVersion, severalVersions, nothingToCompare, noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged, modeNeeded, nameNeeded, hasOtherName, noPython, otherVersion, notHeld, pending, invalid, failed], description: 'Under /v1/documents and /v1/machine: a more specific code. Since 0.11.0' }
+        subject: { type: string, description: 'The article or path that `cause` is about. Since 0.11.0' }
+        editorText: { $ref: '#/components/schemas/EditorText' }

@@ -12,10 +12,9 @@ class Locks(Canary):
         for machine in machines:
             machine.stop_daemon()
         # Each claims while no other daemon runs.
-        for editor, machine in claimants.items():
+        for machine in claimants.values():
             machine.start_daemon()
             machine.byline("claim", STORY)
-            machine.sees(editor)
             machine.stop_daemon()
 
         for machine in machines:

@@ -5,6 +5,7 @@ import contextlib
 import json
 import os
 import pathlib
+import select
 import subprocess
 import time
 
@@ -80,6 +81,7 @@ class Page:
         self.send(method, **params)
         while True:
             while b"\0" not in self.buffer:
+                assert select.select([self.process.stdout], [], [], 5 * PATIENCE_SECONDS)[0], "Chromium hangs"
                 data = os.read(self.process.stdout.fileno(), 1 << 20)
                 assert data, "Chromium has ended"
                 self.buffer += data

@@ -2,6 +2,7 @@
 
 import shutil
 import socket
+import urllib.parse
 
 from canary import Canary, free_port, needs, only_with
 from harness import STORY, eventually, start
@@ -65,7 +66,8 @@ class Browser(Canary):
 
     def open_cms(self, machine, port):
         """Serves a copy of the example that uses this machine's daemon instead of the usual port."""
-        board, _, code = machine.byline("board")["url"].partition("/#code=")
+        link = urllib.parse.urlsplit(machine.byline("board")["url"])
+        board, code = f"http://127.0.0.1:{link.port}", link.fragment.removeprefix("code=")
         site = shutil.copytree(CMS, machine.scratch / "site")
         shutil.copy(REDUX, site)
         script = (site / "cms.js").read_text()

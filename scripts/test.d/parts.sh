@@ -30,7 +30,7 @@ skip() { printf '%s\t%s\n' "$2" "$1" >>"$logs/skipped"; }
 
 # record_skips LOG: finds the skips of Swift Testing, unittest and scripts/lint.
 record_skips() {
-    sed -nE -e 's/^➜ Test (.*) skipped(: "(.*)"|\.)$/\3\t\1/p' \
+    sed -nE -e 's/^➜ +(Test )?(.*) skipped(: "(.*)"|\.)$/\4\t\2/p' \
         -e "s/^([^(]*[^( ]).* \.\.\. skipped ['\"](.*)['\"]$/\2\t\1/p" \
         -e 's/^lint: skipped ([^:]*): (.*)/\2\t\1/p' "$1" >>"$logs/skipped"
 }
@@ -65,7 +65,7 @@ start_part() {
 # Prints a line for each reason. Timed tests are only counted.
 list_skips() {
     awk -F '\t' '
-        $1 == "runs in scripts/test --lab" { timed++; next }
+        $1 == "runs in scripts/test --lab" { timed += $2 !~ /^Suite /; next }
         { names[$1] = names[$1] (count[$1]++ ? "; " : "") $2 }
         END {
             for (reason in names) print "test: skipped (" reason "): " names[reason]

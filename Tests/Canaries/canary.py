@@ -110,7 +110,9 @@ class LoopbackMachine(harness.Machine):
 
 
 class LoopbackPage(Page):
-    options = Page.options + " --host-resolver-rules='MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE *.localhost'"
+    options = (
+        Page.options + " --host-resolver-rules='MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE *.localhost'"
+    )
 
     def click_at(self, point):
         super().click_at(point)

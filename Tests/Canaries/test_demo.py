@@ -1,0 +1,123 @@
+"""`scripts/demo --stay` with the programs in BYLINE_BIN."""
+
+import http.client
+import json
+import os
+import re
+import shlex
+import signal
+import subprocess
+import tempfile
+import time
+import unittest
+import urllib.parse
+from pathlib import Path
+
+DEMO = Path(__file__).resolve().parents[2] / "scripts/demo"
+PATIENCE_SECONDS = 300
+
+
+def eventually(what, probe):
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not (value := probe()):
+        assert time.monotonic() < deadline, f"not within {PATIENCE_SECONDS} s: {what}"
+        time.sleep(0.2)
+    return value
+
+
+def editor_behind(link):
+    """Signs in with a board's link, and returns whose board it is."""
+    url = urllib.parse.urlsplit(link)
+
+    def request(method, path, headers, body=None):
+        connection = http.client.HTTPConnection("127.0.0.1", url.port, timeout=PATIENCE_SECONDS)
+        try:
+            connection.request(method, path, body, {"Host": url.netloc, **headers})
+            return json.load(connection.getresponse())
+        finally:
+            connection.close()
+
+    code = json.dumps(dict(urllib.parse.parse_qsl(url.fragment)))
+    token = request("POST", "/v1/board/token", {"Content-Type": "application/json"}, code)["token"]
+    return request("GET", "/v1/status", {"Authorization": f"Bearer {token}"})["self"]["editor"]
+
+
+class Demo:
+    """A demo whose user has her own home, newsroom and settings in one directory."""
+
+    def __init__(self, test):
+        self.directory = Path(test.enterContext(tempfile.TemporaryDirectory()))
+        self.output = Path(test.enterContext(tempfile.TemporaryDirectory()), "output")
+        places = ("HOME", "TMPDIR", "BYLINE_HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR")
+        environment = os.environ | dict.fromkeys(places, str(self.directory))
+        environment |= {"BYLINE_NO_BOARD": "true", "PATIENCE": "3"}
+        with self.output.open("w") as output:
+            self.process = subprocess.Popen([DEMO, "--stay"], env=environment, stdout=output)
+        test.addCleanup(self.process.wait, PATIENCE_SECONDS)
+        test.addCleanup(self.process.terminate)
+
+    def printed(self, pattern):
+        """What the demo prints for Ada and for Grace."""
+
+        def probe():
+            assert self.process.poll() is None, "the demo has ended"
+            found = re.findall(pattern, self.output.read_text())
+            return len(found) == 2 and dict(zip(("Ada", "Grace"), found, strict=True))
+
+        return eventually(f"the demo prints {pattern}", probe)
+
+    def byline(self, editor, *arguments):
+        """Runs the printed command line, with other arguments in the place of `who`."""
+        program, _, *options = shlex.split(self.printed(r".* who --home .*\n")[editor])
+        command = [program, *arguments, *options, "--json"]
+        return json.loads(subprocess.check_output(command, timeout=PATIENCE_SECONDS))
+
+
+class StayTests(unittest.TestCase):
+    def assert_cleans_up(self, demo, number):
+        children = subprocess.check_output(["pgrep", "--parent", str(demo.process.pid)], text=True).split()
+        demo.process.send_signal(number)
+        self.assertEqual(demo.process.wait(PATIENCE_SECONDS), 0)
+        self.assertEqual([pid for pid in children if Path("/proc", pid).exists()], [])
+        self.assertEqual(list(demo.directory.iterdir()), [])
+
+    def assert_request_can_be_granted(self, demo):
+        def budget():
+            locks = {lock["article"]: lock for lock in demo.byline("Grace", "locks")}
+            return locks.get("Articles/budget.md", {})
+
+        (request,) = budget()["line"]
+        self.assertEqual((request["who"]["editor"], request["asks"]), ("Grace", True))
+        demo.byline("Ada", "answer", "Articles/budget.md", "--give")
+        eventually("Grace holds it", lambda: budget().get("holder", {}).get("self"))
+
+    def assert_conflict_merges(self, demo, editor):
+        (folder,) = demo.directory.glob("*/Articles")
+        self.assertTrue(demo.byline(editor, "merge", folder / "harbour.md", "--yes")["merged"])
+        self.assertRegex((folder / "harbour.md").read_text(), "(?s)June.*five million")
+        self.assertEqual(list(folder.glob("harbour*")), [folder / "harbour.md"])
+        eventually("it ends", lambda: not any(demo.byline(name, "conflicts") for name in ("Ada", "Grace")))
+
+    def test_two_demos_at_once_can_be_used_and_leave_nothing(self):
+        first, second = Demo(self), Demo(self)
+        for demo in (first, second):
+            for editor, link in demo.printed(r"http://\S+").items():
+                self.assertEqual(editor_behind(link), editor)
+            members = demo.byline("Ada", "who")
+            self.assertEqual(sorted(member["editor"] for member in members), ["Ada", "Grace", "Linus"])
+        self.assert_request_can_be_granted(first)
+        self.assert_conflict_merges(first, "Ada")
+        self.assert_cleans_up(first, signal.SIGINT)
+
+        self.assertEqual(editor_behind(second.byline("Grace", "board", "--print")["url"]), "Grace")
+        self.assert_conflict_merges(second, "Grace")
+        self.assert_cleans_up(second, signal.SIGHUP)
+
+    def test_a_signal_during_the_start_leaves_nothing(self):
+        demo = Demo(self)
+        eventually("a daemon runs", lambda: list(demo.directory.glob("*/ada/byline/byline.sock")))
+        self.assert_cleans_up(demo, signal.SIGTERM)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,80 @@
+"""usage: stay.py PROGRAMS
+
+Runs three editors with the programs of that directory until a signal arrives: `scripts/demo --stay`.
+"""
+
+import signal
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import processes
+import scene
+from editor import DemoError, Editor
+
+STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+
+
+def instructions(ada: Editor, grace: Editor, folder: Path) -> str:
+    return f"""
+Ada, Grace and Linus share the folder {folder}.
+Open two of their boards side by side, in a browser on this machine:
+
+  Ada    {ada.query("board")["url"]}
+  Grace  {grace.query("board")["url"]}
+
+Grace has asked for budget.md: answer her on Ada's board.
+Both have changed {scene.DISPUTED}: press Merge on either board.
+All three use your login, so a file that you open in a program counts as opened by each of them.
+
+To run a command as Ada or Grace, in another terminal:
+
+  {ada.command_line("who")}
+  {grace.command_line("who")}
+
+A link works once, within five minutes. For a new one, replace `who` with `board --print`.
+Press Ctrl-C to stop the demo and delete its files."""
+
+
+def ignore_signals() -> None:
+    """Keeps a second Ctrl-C from interrupting the clean-up."""
+    for number in STOP_SIGNALS:
+        signal.signal(number, signal.SIG_IGN)
+
+
+def stop(_number: int, _frame: object) -> None:
+    ignore_signals()
+    sys.exit(0)
+
+
+def run(programs: Path, scratch: Path) -> None:
+    print("Starting three editors on loopback ...", flush=True)
+    ada = Editor("Ada", "desk-1", programs, scratch)
+    grace = Editor("Grace", "laptop", programs, scratch)
+    linus = Editor("Linus", "desk-2", programs, scratch)
+    folder = scratch / "Articles"
+    scene.set_up(ada, grace, linus, folder)
+    print(instructions(ada, grace, folder), flush=True)
+    while True:
+        signal.pause()
+
+
+def main(programs: Path) -> None:
+    processes.adopt_orphans()
+    for number in STOP_SIGNALS:
+        signal.signal(number, stop)
+    with tempfile.TemporaryDirectory(prefix="byline-demo-") as scratch:
+        try:
+            run(programs, Path(scratch))
+        except (DemoError, OSError, subprocess.TimeoutExpired) as error:
+            for log in sorted(Path(scratch).glob("*/*.log")):
+                print(f"---- {log}\n{log.read_text()[-2000:]}", file=sys.stderr)
+            sys.exit(f"demo: {error}; fix the cause, or set PATIENCE=5 on a slow machine")
+        finally:
+            ignore_signals()
+            processes.stop_programs()
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]).absolute())

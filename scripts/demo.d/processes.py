@@ -27,7 +27,7 @@ def running_programs() -> set[int]:
 
     Any other child is a window, which may have unsaved text.
     """
-    command = ["pgrep", "--parent", str(os.getpid()), "--exact", "byline|bylined|sh"]
+    command = ["pgrep", "--parent", str(os.getpid()), "--exact", "bylined?|sh"]
     return {int(pid) for pid in subprocess.run(command, stdout=subprocess.PIPE).stdout.split()}
 
 

@@ -10,12 +10,13 @@ public struct Release: Hashable, Sendable, CustomStringConvertible {
         self.name = name
     }
 
-    /// Every frozen release, sorted by name.
+    /// Every frozen release, sorted by name, with 0.9.0 before 0.10.0.
     ///
     /// Stops the tests if there is none, because a test over no releases would pass.
     public static let all: [Release] = {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
-        let releases = names.sorted().map(Release.init).filter {
+        let sorted = names.sorted { $0.compare($1, options: .numeric) == .orderedAscending }
+        let releases = sorted.map(Release.init).filter {
             (try? $0.directory.resourceValues(forKeys: [.isDirectoryKey]).isDirectory) == true
         }
         precondition(!releases.isEmpty, "\(root.path) has no releases: restore it from git")
@@ -41,6 +42,11 @@ public struct Release: Hashable, Sendable, CustomStringConvertible {
     /// Its name.
     public var description: String { name }
 
+    /// Returns whether the release has `<archive>.tar.xz`.
+    public func has(_ archive: String) -> Bool {
+        FileManager.default.fileExists(atPath: path(of: archive))
+    }
+
     /// Unpacks `<archive>.tar.xz` into a new private temporary directory, which the caller removes.
     ///
     /// - Returns: the directory. For `advisory` and `quorum` it holds `home1` to `home3` and
@@ -53,11 +59,15 @@ public struct Release: Hashable, Sendable, CustomStringConvertible {
         do {
             try Command.run(
                 "tar", "--extract", "--xz", "--no-same-owner", "--directory", target.path,
-                "--file", directory.appendingPathComponent("\(archive).tar.xz").path)
+                "--file", path(of: archive))
         } catch {
             try? FileManager.default.removeItem(at: target)
             throw error
         }
         return target
+    }
+
+    private func path(of archive: String) -> String {
+        directory.appendingPathComponent("\(archive).tar.xz").path
     }
 }

@@ -54,9 +54,18 @@ func program(_ path: String, on dependencies: [Target.Dependency]) -> Target {
         swiftSettings: strict)
 }
 
-/// A layer of the core. It can use only those below it.
-func layer(_ name: String, on lower: Target.Dependency) -> Target {
-    module("Core/Newsroom/" + name, named: "Newsroom" + name, on: [lower, "Replication"])
+let layerNames = ["Values", "Membership", "Peers", "Log", "Locking"]
+
+/// A layer of the core. It can use only those below it, and must name them all: SwiftPM does not
+/// rebuild a module when a type changes that it gets through another module's export.
+func layer(_ name: String) -> Target {
+    module("Core/Newsroom/" + name, named: "Newsroom" + name, on: layers(below: name))
+}
+
+func layers(below name: String) -> [Target.Dependency] {
+    layerNames.prefix { $0 != name }.map { .target(name: "Newsroom" + $0) } + [
+        "Vocabulary", "Replication",
+    ]
 }
 
 func systemLibrary(_ name: String, _ pkgConfig: String, from package: String) -> Target {
@@ -78,13 +87,13 @@ let core: [Target] = [
     module("Core/Redux", exclude: ["Redux.docc"]),
     module("Core/Replication"),
     module("Core/Vocabulary"),
-    layer("Values", on: "Vocabulary"),
-    layer("Membership", on: "NewsroomValues"),
-    layer("Peers", on: "NewsroomMembership"),
-    layer("Log", on: "NewsroomPeers"),
-    layer("Locking", on: "NewsroomLog"),
+    layer("Values"),
+    layer("Membership"),
+    layer("Peers"),
+    layer("Log"),
+    layer("Locking"),
     module(
-        "Core/Newsroom/Store", named: "Newsroom", on: ["NewsroomLocking", "Redux", "Replication"]),
+        "Core/Newsroom/Store", named: "Newsroom", on: layers(below: "Store") + ["Redux"]),
 ]
 
 let daemon: [Target] = [

@@ -67,8 +67,13 @@ package struct DocumentNotes: Sendable {
     package func removeAbandonedFiles() {
         for key in Files.names(in: temporaries) where !LocalProcess.isRunning(key: key) {
             let record = Path.join(temporaries, key)
-            if let path = Files.target(of: record) { _ = unlessHung { unlink(path) } }
-            unlink(record)
+            guard let path = Files.target(of: record) else { continue }
+            // While its share is away, the record stays for a later attempt.
+            let isGone = unlessHung {
+                unlink(path) == 0
+                    || errno == ENOENT && !Files.names(in: Path.split(path).directory).isEmpty
+            }
+            if isGone == true { unlink(record) }
         }
     }
 
@@ -115,7 +120,7 @@ package struct DocumentNotes: Sendable {
 
     /// Deletes the notes that are too old to matter.
     package func prune() {
-        for directory in [arrivals, saves, bases] {
+        for directory in [arrivals, saves, bases, temporaries] {
             for path in Files.names(in: directory).map({ Path.join(directory, $0) })
             where FileStamp(path).map({ .wallClock - $0.modified > DocumentLimits.staleness })
                 == true

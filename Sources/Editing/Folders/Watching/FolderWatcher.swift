@@ -140,7 +140,9 @@ public final class FolderWatcher {
     private func recallSaves() {
         guard nextRecall <= .now else { return }
         nextRecall = .now + DocumentLimits.idlePause
-        context.services.notes.removeAbandonedFiles()
+        if !outages.values.contains(where: \.isHung) {
+            context.services.notes.removeAbandonedFiles()
+        }
         for (article, save) in context.services.notes.abandonedSaves {
             for folder in folders.values { folder.recall(save, of: article) }
         }

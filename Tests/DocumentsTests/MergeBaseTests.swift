@@ -31,6 +31,20 @@ import Testing
         #expect(merges(result) == [[[2, 1]], [[2, 1]]])
     }
 
+    @Test func `Grace's return to the first text is the last save, and the base`() {
+        let result = play(
+            .syncthing, [.vim, .vim], saves(1, on: 0), grace(.open, .revert, .save, .close),
+            ada(.home), saves(1, on: 0), saves(1, on: 1), ada(.home))
+        #expect(merges(result) == [[[2, 0]], [[2, 0]]])
+    }
+
+    @Test func `the holder can merge a text that was saved without the lock`() {
+        let result = play(
+            .syncthing, [.vim, .vim], grace(.open), ada(.home), grace(.type, .save),
+            saves(2, on: 0), ada(.home))
+        #expect(merges(result) == [[[1, 0]], [[1, 0]]])
+    }
+
     @Test func `after Grace saves her displaced text again, her rival is Ada's text`() {
         let result = play(
             .syncthing, [.vim, .vim], ada(.home), grace(.open, .type, .save), saves(1, on: 0),

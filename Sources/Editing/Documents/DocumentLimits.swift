@@ -8,6 +8,8 @@ package enum DocumentLimits {
     static let lineage = 64
     /// The merges of an article that are remembered, for the ancestry of later conflicts.
     static let merges = 16
+    /// The texts whose records a conflict keeps although they are not listed, or not yet.
+    static let recentTexts = 8
 
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)

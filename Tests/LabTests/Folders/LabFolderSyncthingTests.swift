@@ -9,7 +9,8 @@ extension LabSuite {
         @Test(
             "the rules of 0.5.0 are repaired, so a colleague's move spares the holder's swap file",
             .enabled(
-                if: FileManager.default.fileExists(atPath: Syncthing.version2), "needs Syncthing 2"),
+                if: FileManager.default.fileExists(atPath: Syncthing.version2),
+                "needs Syncthing 2"),
             arguments: [1, 2])
         func movedDirectory(version: Int) async throws {
             try await Lab.withFolder("--copy", "--write-ignores") { station in

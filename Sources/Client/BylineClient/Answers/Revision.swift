@@ -1,6 +1,7 @@
 /// A saved version of an article.
 public struct Revision: Codable, Hashable, Sendable {
-    /// Identifies one save. A revision alone does not, because an editor can save an old text again.
+    /// Identifies one save. A revision alone does not, because an editor can save an old text
+    /// again.
     public struct Reference: Codable, Hashable, Sendable {
         /// The saved revision.
         public let revision: String

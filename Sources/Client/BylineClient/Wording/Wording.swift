@@ -2,8 +2,8 @@ internal import FoundationEssentials
 
 /// Writes messages about one article from codes and fields.
 ///
-/// At a terminal, a message has full names, and its clauses form one sentence. For an editor, it has
-/// short names, and each clause is a sentence.
+/// At a terminal, a message has full names, and its clauses form one sentence. For an editor, it
+/// has short names, and each clause is a sentence.
 package struct Wording: Sendable {
     /// What the message calls the article.
     package let article: String

@@ -61,8 +61,10 @@ struct MergeCommand: AsyncParsableCommand {
         guard let outcome = result.outcome else {
             throw Failure(
                 .other,
-                "\(conflict.article) cannot be merged, because \(result.report.reason ?? "of an error"); "
-                    + "nothing has changed. To choose each difference yourself, run `byline compare`"
+                "\(conflict.article) cannot be merged, because "
+                    + "\(result.report.reason ?? "of an error"); "
+                    + "nothing has changed. To choose each difference yourself, "
+                    + "run `byline compare`"
             )
         }
         if !daemon.json { try Output.lines([outcome.asSentence]) }

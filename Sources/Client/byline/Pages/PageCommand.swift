@@ -6,8 +6,8 @@ internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
 
-/// Does for pages and notifications what the daemon must not: it reads the editor's files and starts
-/// her programs. It reads one `HelperRequest`, and prints one `HelperReply`.
+/// Does for pages and notifications what the daemon must not: it reads the editor's files and
+/// starts her programs. It reads one `HelperRequest`, and prints one `HelperReply`.
 struct PageCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "page", abstract: "Perform a request of the board.", shouldDisplay: false)

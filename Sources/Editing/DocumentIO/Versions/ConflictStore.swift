@@ -100,7 +100,8 @@ package struct ConflictStore: Sendable {
     /// day, so she repeats it for the machines that have been off.
     package func synchronize(through client: DaemonClient) async {
         guard let actions = try? await client.actions(Resolution.actionType) else { return }
-        actions.forEach(note)
+        let reports = (try? await client.actions(AncestryReport.actionType)) ?? []
+        (reports.suffix(FolderLimits.conflictFiles) + actions).forEach(note)
         let sent = Set(actions.filter(\.emission.by.isSelf).compactMap(Resolution.init))
         for resolution in entries.flatMap({ $0.announced ?? [] })
         where resolution.isRecent && !sent.contains(resolution) {
@@ -110,6 +111,13 @@ package struct ConflictStore: Sendable {
 
     private func note(_ action: EmittedAction) {
         let sender = action.emission.by
+        if !sender.isSelf, action.type == AncestryReport.actionType,
+            let payload = action.content.payload,
+            let report = try? APICoding.decode(
+                AncestryReport.self, from: APICoding.encode(payload)), report.isPlausible
+        {
+            _ = try? update(report.article) { $0.apply(report, by: "\(sender)") }
+        }
         guard !sender.isSelf, let resolution = Resolution(action) else { return }
         let moved = entry(resolution.article.shortHash)?.movedTo
         for article in [resolution.article, moved].compactMap(\.self) {

@@ -107,7 +107,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
                 all.add(line: [text.key] + text.ancestors)
             }
         }
-        all.trim(keeping: (texts + new).map(\.key))
+        all.trim(
+            keeping: (texts + new + (authors ?? []).suffix(DocumentLimits.recentTexts)).map(\.key))
         storedAncestry = all
         let named = (texts + new).filter { $0.author != nil }.map {
             ConflictText($0.revision, author: $0.author)
@@ -130,6 +131,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
         var text = text
         text.ancestry = nil
+        text.author = text.author ?? author(of: text.key)
         for old in texts { text.inherit(from: old) }
         let sibling = texts.firstIndex { replaceable.contains($0.key) && areOneLine($0, text) }
         guard let sibling else { return texts.append(text) }
@@ -164,6 +166,31 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             || text.at.flatMap { time in other.at.map { time < $0 } } == true
     }
 
+    // MARK: Other machines
+
+    /// Nil if none of the texts is this editor's.
+    package var report: AncestryReport? {
+        let own = texts.filter(\.isOwn).map { text in
+            var bare = ConflictText(text.revision)
+            bare.lineage = text.lineage.map { Array($0.prefix(1)) }
+            return bare
+        }
+        return own.isEmpty ? nil : AncestryReport(article: article, texts: own, ancestry: ancestry)
+    }
+
+    /// Learns a colleague's ancestry, and that her texts are hers. This opens no conflict.
+    package mutating func apply(_ report: AncestryReport, by sender: String) {
+        remember(
+            report.texts.map { text in
+                var named = ConflictText(text.revision, author: author(of: text.key) ?? sender)
+                named.ancestry = report.ancestry
+                return named
+            })
+        for index in texts.indices where texts[index].author == nil {
+            texts[index].author = author(of: texts[index].key)
+        }
+    }
+
     // MARK: Texts that end
 
     /// Ends the texts whose conflict file has been deleted.
@@ -181,13 +208,16 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         let isContinued = { (text: ConflictText) in
             resolution.continued.contains(text.key) && text.key != resolution.result
         }
-        if let index = texts.firstIndex(where: isContinued), let revision = resolution.result {
+        if texts.contains(where: isContinued), let revision = resolution.result {
             var result = ConflictText(revision, author: author, at: resolution.at)
-            (result.lineage, result.isBesideFile) = (
-                resolution.continued, texts[index].isBesideFile
-            )
+            result.lineage = resolution.continued
+            result.isBesideFile = texts.filter(isContinued).allSatisfy(\.isOnlyTheFile) ? true : nil
             texts.removeAll(where: isContinued)
-            if !texts.contains(where: { $0.key == revision }) { texts.append(result) }
+            if let index = texts.firstIndex(where: { $0.key == revision }) {
+                if !result.isOnlyTheFile { texts[index].isBesideFile = nil }
+            } else {
+                texts.append(result)
+            }
         }
         forget(resolution.continued)
         closeUnlessDisputed()

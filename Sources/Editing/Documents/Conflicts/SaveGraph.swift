@@ -25,6 +25,7 @@ struct SaveGraph {
             bases[index] = record.base
         }
         var named: [NamedParent] = []
+        var unexplained: Set<Int> = []
         for (index, save) in saves.enumerated() {
             if let previous = previousInRun(of: save) {
                 parents[index] = [[previous]]
@@ -34,6 +35,8 @@ struct SaveGraph {
                 } else {
                     named.append((index, base.revision))
                 }
+            } else if !ancestry.records.contains(where: { $0.save == save }) {
+                unexplained.insert(index)
             }
         }
         for merge in merges {
@@ -41,7 +44,7 @@ struct SaveGraph {
             let index = results.last { bases[$0]?.revision == merge.file } ?? results.last
             if let index { named.append((index, merge.other)) }
         }
-        link(named)
+        link(named, except: unexplained)
     }
 
     // MARK: Questions
@@ -138,13 +141,17 @@ struct SaveGraph {
     }
 
     /// Links each child to every save with its parent's revision, except its own descendants.
-    private mutating func link(_ named: [NamedParent]) {
+    ///
+    /// - Parameter unexplained: saves without a record, which may be such descendants.
+    private mutating func link(_ named: [NamedParent], except unexplained: Set<Int>) {
         let exact = parents
         var links: [Link] = []
         // The texts that existed before their first record.
         var originals: [String: Int] = [:]
         for (child, revision) in named.reversed() {
-            let link = indexes(of: revision).filter { !certainAncestors(of: $0).contains(child) }
+            let link = indexes(of: revision).filter {
+                !unexplained.contains($0) && !certainAncestors(of: $0).contains(child)
+            }
             if link.isEmpty { originals[revision] = add(.init(revision)) }
             parents[child].append(link)
             links.append(link)

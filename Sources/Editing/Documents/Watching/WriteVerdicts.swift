@@ -39,8 +39,8 @@ extension Document {
         return facts.verdict == .overwrite && waited < DocumentLimits.flicker
     }
 
-    /// Ada's script writes Grace's article every second. The wait counts from the first write, or it
-    /// would never end. It starts again with each write only if the writes may be the holder's.
+    /// Ada's script writes Grace's article every second. The wait counts from the first write, or
+    /// it would never end. It starts again with each write only if the writes may be the holder's.
     private func startOfWait(for change: PendingChange) -> Duration {
         let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != lastSave?.revision
         let holderWritesThisFile = isMine || !setup.isCopy
@@ -69,8 +69,8 @@ extension Document {
 
     // MARK: After the verdict
 
-    /// Grace's save arrives while Ada's window shows the text from before it. Ada's save is based on
-    /// her window's text, so Grace's text is kept, and both are notified.
+    /// Grace's save arrives while Ada's window shows the text from before it. Ada's save is based
+    /// on her window's text, so Grace's text is kept, and both are notified.
     ///
     /// - Parameter bases: the base of each open program before this save.
     private mutating func handleOwnSave(

@@ -3,7 +3,8 @@ package import DocumentIO
 internal import Documents
 internal import FoundationEssentials
 
-/// This machine's copies of one article. Its file may have been deleted, and its server may be away.
+/// This machine's copies of one article. Its file may have been deleted, and its server may be
+/// away.
 package struct KeptVersions {
     package struct RestoredCopy: Encodable, Sendable {
         package let path, revision: String

@@ -13,8 +13,8 @@ package struct TextPair {
 
     /// - Parameters:
     ///   - argument: the file's path, or its article's id.
-    ///   - choice: a version's id or a path; nil for the next text of the conflict, or else the last
-    ///     version that differs.
+    ///   - choice: a version's id or a path; nil for the next text of the conflict, or else the
+    ///     last version that differs.
     package init(_ argument: String, other choice: String?, in home: HomeLocation) async throws {
         let named = choice.flatMap { FileStamp($0) == nil ? nil : TextFile(path: $0, label: $0) }
         if let conflict = try? await LocalConflict.named(argument, in: home),

@@ -2,9 +2,12 @@ internal import BylineClient
 internal import DocumentIO
 internal import Documents
 
-/// Exchanges resolutions with the colleagues, and tells the daemon when a conflict has ended.
+/// Exchanges resolutions and ancestry with colleagues, and tells the daemon when a conflict has
+/// ended.
 struct ConflictNews {
     private var open: Set<String> = []
+    /// By article: this editor's texts whose ancestry has been sent.
+    private var reported: [String: [ConflictText]] = [:]
     private var lastExchange: (connection: Int, at: ContinuousClock.Instant)?
 
     /// - Parameter connection: the number of the connection to the daemon; nil while it is away.
@@ -12,6 +15,7 @@ struct ConflictNews {
         guard let connection else { return }
         let isRecent = lastExchange.map { $0.at + FolderLimits.resolutionPause > .now } == true
         if lastExchange?.connection != connection || !isRecent {
+            if lastExchange?.connection != connection { reported = [:] }
             lastExchange = (connection, .now)
             // A conflict may have begun or ended while no watcher ran.
             let notices = (try? await context.client.notices()) ?? []
@@ -19,6 +23,11 @@ struct ConflictNews {
             notices.forEach(context.services.conflicts.note)
             open.formUnion((notices + alerts).filter { $0.conflict == true }.compactMap(\.article))
             await context.services.conflicts.synchronize(through: context.client)
+        }
+        for report in context.conflicts.prefix(FolderLimits.conflictFiles).compactMap(
+            \.conflict.report)
+        where reported.updateValue(report.texts, forKey: report.article) != report.texts {
+            _ = try? await context.client.emit(AncestryReport.actionType, report)
         }
         let current = Set(context.conflicts.map(\.conflict.article))
         for article in exchange(&open, with: current).subtracting(current) {

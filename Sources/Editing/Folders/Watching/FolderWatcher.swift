@@ -55,7 +55,8 @@ public final class FolderWatcher {
         async let _: Void = mirror.follow(
             client,
             keeping: {
-                [ChangeNotice.actionType, Resolution.actionType].contains($0.action?.type)
+                [ChangeNotice.actionType, Resolution.actionType, AncestryReport.actionType]
+                    .contains($0.action?.type)
                     || $0.saves != nil
             },
             wake: wake)

@@ -27,7 +27,8 @@ extension Office {
             record.offers.append(view.base(of: rival) != nil)
             note(
                 machine.index,
-                "would merge \(rival.key) into \(view.current.key) from \(view.base(of: rival) ?? "nothing")"
+                "would merge \(rival.key) into \(view.current.key) from "
+                    + (view.base(of: rival) ?? "nothing")
             )
         }
     }

@@ -23,6 +23,7 @@ struct Record {
 
     var writes: [Write] = []
     var notices: [ChangeNotice] = []
+    var reports: [AncestryReport] = []
     var permissions: [Permission] = []
     var forks = 0
     var hasMoved = false

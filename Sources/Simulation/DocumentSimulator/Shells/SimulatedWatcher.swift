@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import Documents
+internal import Newsroom
 
 /// The folder watcher's shell.
 final class SimulatedWatcher {
@@ -11,6 +12,7 @@ final class SimulatedWatcher {
     /// The held articles that had no file.
     private var unresolved: Set<String> = []
     var reports: [(notice: ChangeNotice, by: Holder)] = []
+    private var reportedTexts: [ConflictText] = []
     private var hadFolder = true
     private var nextPass: Duration?
     private var isRunning = true
@@ -76,7 +78,17 @@ final class SimulatedWatcher {
             pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
         }
         (activity, reports, hadFolder) = ([:], [], machine.hasFolder)
+        sendAncestry()
         schedule(in: pause)
+    }
+
+    private func sendAncestry() {
+        guard machine.state != nil, let report = machine.conflict.report,
+            let type = SimulatedClient.text(AncestryReport.actionType),
+            exchange(&reportedTexts, with: report.texts) != report.texts
+        else { return }
+        machine.office.record.reports.append(report)
+        machine.send(.emit(type, Array("\(machine.office.record.reports.count - 1)".utf8)))
     }
 
     private func findFiles() {

@@ -150,9 +150,13 @@ final class Machine {
                 office.store(saves.map(ConflictText.init), on: self)
             }
         case .action(let action) where "\(action.id.member)" != member:
-            let notice = office.record.notices[
-                Int(String(decoding: action.payload, as: UTF8.self)) ?? 0]
-            watcher?.reports.append((notice, view.holder(action.id.member)))
+            let index = Int(String(decoding: action.payload, as: UTF8.self)) ?? 0
+            let sender = view.holder(action.id.member)
+            if "\(action.type)" == AncestryReport.actionType {
+                conflict.apply(office.record.reports[index], by: "\(sender)")
+            } else {
+                watcher?.reports.append((office.record.notices[index], sender))
+            }
         default: break
         }
         watcher?.wake()

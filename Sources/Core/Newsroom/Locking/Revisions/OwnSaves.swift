@@ -37,11 +37,16 @@ extension LockLayer {
     }
 
     /// Returns whether a later report arrived before this one. A revert to an earlier revision is
-    /// recognized by its base, which is the last revision, and by its sequence number.
+    /// recognized by its base, which is the last revision or this member's, and by its sequence
+    /// number.
     private func isOvertaken(_ report: SaveReport, of article: ArticleID) -> Bool {
         guard let name = report.revision, revisions.knows(name, of: article) else { return false }
         if handovers.trackers[article]?.isLate(report.changes) == true { return true }
-        if let base = report.base { return base != lastRevision(of: article)?.name }
+        if let base = report.base {
+            let own = revisions.latest(of: article, by: member)?.revision
+            return base != lastRevision(of: article)?.name
+                && (base != own?.name || name == own?.name)
+        }
         // The sequence numbers of a session are forgotten when it ends.
         return report.changes.sequence != nil
             && !sessionTable.hasOpen(article, report.changes.session)

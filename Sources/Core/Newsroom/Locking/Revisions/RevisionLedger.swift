@@ -58,7 +58,19 @@ struct RevisionLedger: Hashable, Sendable {
             $0.revision.name == base.name && $0.id != save.id
                 && base.lamport ?? $0.id.lamport == $0.id.lamport
                 && ($0.id.member != save.id.member || $0.id.lamport < save.id.lamport)
+                && (base.lamport != nil || !isKnownDescendant($0, of: save))
         }
+    }
+
+    /// Ada saves the first change of an article, and Grace undoes it. Grace's save has the name of
+    /// Ada's base, but its stamps show that it came later.
+    private func isKnownDescendant(_ later: Save, of save: Save) -> Bool {
+        let all = saves[save.article] ?? []
+        func find(_ base: Revision.Base?) -> Save? {
+            all.first { $0.revision.name == base?.name && $0.id.lamport == base?.lamport }
+        }
+        return sequence(first: later) { find($0.revision.base) ?? find($0.revision.run?.origin) }
+            .prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
     }
 
     /// Returns whether a revision was saved, or was the base of a save.

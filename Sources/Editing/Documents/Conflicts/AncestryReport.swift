@@ -1,0 +1,21 @@
+internal import BylineClient
+
+/// One machine's message to the others about how its editor's texts in a conflict were made. Their
+/// daemons lack a save without the lock, and one whose claim was replaced before it reached them.
+/// The report travels as an application's action.
+package struct AncestryReport: Codable, Hashable, Sendable {
+    package static let actionType = "byline-folder/ancestry"
+
+    package let article: String
+    /// The sender's own texts. The report is sent again when they change.
+    package let texts: [ConflictText]
+    let ancestry: Ancestry
+
+    /// False if it has more or longer names than Byline sends.
+    package var isPlausible: Bool {
+        let saves = ancestry.records.flatMap { [$0.save, $0.base, $0.origin] }
+        let names = [article] + texts.map(\.revision) + saves.flatMap { [$0?.revision, $0?.run] }
+        return ancestry.records.count <= 2 * DocumentLimits.lineage
+            && names.allSatisfy { $0?.utf8.count ?? 0 <= Limits.articleBytes }
+    }
+}

@@ -78,6 +78,9 @@ package struct ConflictView: Sendable {
     /// compete, so the records are wrong, and such a merge would drop all the rival's changes.
     package func base(of rival: ConflictText) -> String? {
         let base = graph.commonBase(of: current.key, and: rival.key)
+        // A sync tool makes a conflict file only if both sides have changed. If the file has the
+        // base's text all the same, an unrecorded save may have cut what the rival adds.
+        if base == current.key, others.contains(where: { $0.file != nil }) { return nil }
         return base == rival.key ? nil : base
     }
 

@@ -190,7 +190,7 @@ final class SimulatedWatcher {
         return signs
     }
 
-    private func perform(_ effect: Effect, for name: String) -> Observation? {
+    private func perform(_ effect: Documents.Effect, for name: String) -> Documents.Observation? {
         switch effect {
         case .findName(let stamp):
             let found = directory.documents.first {

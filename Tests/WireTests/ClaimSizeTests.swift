@@ -32,7 +32,11 @@ import Testing
             revision: Revision(
                 name: name, member: member, at: time, position: .init(term: term, lamport: .max),
                 base: .init(name: name, lamport: .max),
-                run: .init(id: .max, origin: .init(name: name, lamport: .max), originRun: .max)),
+                run: .init(
+                    id: .max,
+                    origin: .init(
+                        name: try longest(NewsroomLimits.revisionBytes / 2), lamport: .max),
+                    originRun: .max)),
             isTakeover: true)
         claim.context = [UInt8](repeating: 0x31, count: NewsroomLimits.contextBytes)
         claim.changes = Changes(.saved, since: time, revision: name)

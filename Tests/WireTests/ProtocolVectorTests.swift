@@ -17,7 +17,7 @@ struct ProtocolVectorTests {
         newsroom = try ProtocolVectorNewsroom(vectors)
     }
 
-    @Test func `the page lists exactly the values that the code computes`() throws {
+    @Test func `the data file lists exactly the values that the code computes`() throws {
         let computed = try newsroom.computed()
         for (name, value) in computed { #expect(vectors.values[name] == value, "\(name)") }
         let names = vectors.values.keys.filter { !$0.hasPrefix("holder_") }

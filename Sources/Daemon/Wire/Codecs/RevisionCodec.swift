@@ -38,8 +38,10 @@ extension Revision {
         let limit = NewsroomLimits.revisionBytes
         let position = Position(
             term: Term(clamping: field.term), lamport: LamportStamp(clamping: field.lamport))
+        // A longer origin could not be carried forward in the largest claim.
+        let origin = field.origin.utf8.count <= limit / 2 ? field.origin : ""
         let run = Run(
-            id: field.run, origin: Base(field: field.origin, lamport: field.originLamport),
+            id: field.run, origin: Base(field: origin, lamport: field.originLamport),
             originRun: field.originRun == 0 ? nil : field.originRun)
         self.init(
             name: try Text(field: field.name, limit: limit),

@@ -76,8 +76,10 @@ extension LockLayer {
             .first { $0.name == baseName }
         let base = baseName.map { Revision.Base(name: $0, lamport: parent?.position?.lamport) }
         let stamp = node.clock.now.advanced()
+        // The largest claim has room for only half another name. A file's revision is far shorter.
+        let fits = baseName?.description.utf8.count ?? 0 <= NewsroomLimits.revisionBytes / 2
         let newRun = Revision.Run(
-            id: max(1, member.key.mixed(into: stamp.value)), origin: base,
+            id: max(1, member.key.mixed(into: stamp.value)), origin: fits ? base : nil,
             originRun: parent?.run?.id)
         return Revision(
             name: name, member: member, at: now.wall,

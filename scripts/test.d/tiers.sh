@@ -38,7 +38,8 @@ mostly_waits() {
 }
 
 has_timed_tests() {
-    is_among "$1" DiscoveryTests TransportTests || grep -rqsE --include='*.swift' '(^|[ (])\.timed\b' "Tests/$1"
+    is_among "${1#*/}" DiscoveryTests TransportTests Upgrades \
+        || grep -rqsE --include='*.swift' '(^|[ (])\.timed\b' "Tests/$1"
 }
 
 all_subjects() { find "${root:?}/Tests/LabTests" -mindepth 2 -name '*Tests.swift' -printf '%P\n' | cut -d/ -f1 | sort -u; }

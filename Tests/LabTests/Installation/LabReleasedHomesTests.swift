@@ -10,7 +10,7 @@ extension LabSuite {
         private static let patience = Duration.seconds(90)
 
         @Test(
-            "each machine alone shows its members, locks, history and notices",
+            "each machine alone shows its members, locks, history and notices", .timed,
             arguments: Release.opened, policies)
         func alone(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 3) { lab in
@@ -43,7 +43,7 @@ extension LabSuite {
         }
 
         @Test(
-            "with the founder last, the other two claim before it starts",
+            "with the founder last, the other two claim before it starts", .timed,
             arguments: Release.opened, policies)
         func founderLast(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 4) { lab in

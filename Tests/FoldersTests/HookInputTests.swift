@@ -28,6 +28,7 @@ import Testing
 
     @Test(arguments: [
         ("replace", #""file_path": "@sports/match.md""#),
+        ("write_file", #""file_path": "@/sports/match.md""#),
         ("Bash", #""command": "cd sports && apply_patch <<EOF\n\#(patch)\nEOF""#),
         ("shell", #""command": ["sh", "-c", "cd 'sports'; apply_patch '\#(patch)'"]"#),
         ("shell", #""workdir": "sports", "command": ["apply_patch", "\#(patch)"]"#),

@@ -62,7 +62,13 @@ public struct HookInput: Sendable {
         let exists = { (path: String) in
             unlessHung { FolderFile.exists(Self.join(directory, path)) } != false
         }
-        named = named.map { $0.hasPrefix("@") && !exists($0) ? String($0.dropFirst()) : $0 }
+        named = named.flatMap { path -> [String] in
+            guard path.hasPrefix("@"), !exists(path) else { return [path] }
+            // After the @, a slash may stand for the root or for the working directory.
+            let rest = String(path.dropFirst())
+            let readings = rest.hasPrefix("/") ? [String(rest.drop { $0 == "/" }), rest] : [rest]
+            return readings.contains(where: exists) ? readings.filter(exists) : readings
+        }
         // It also decodes a path as it would a URI.
         named = named.map { path in
             guard path.contains("%"), !path.hasPrefix("file:/"), !exists(path),

@@ -58,6 +58,7 @@ struct PageCommand: AsyncParsableCommand {
         case .browse(let path):
             return try DirectoryReport(browsing: path ?? FolderSuggestions.userHome)
         case .addFolder(let folder):
+            try DirectoryReport.refuseHome(folder.path)
             try WatchedFolders(in: home).add(
                 folder, among: await DaemonClient(socketPath: home.socket).presence())
             await startup.startWatcher()

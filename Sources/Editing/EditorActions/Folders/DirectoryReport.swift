@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import DocumentIO
+package import DocumentIO
 internal import Documents
 
 /// What the board must know of a directory before it adds that as a folder.
@@ -20,6 +20,7 @@ package struct DirectoryReport: Encodable, Sendable {
     init(_ directory: String) {
         path = Path.resolved(directory)
         do {
+            try Self.refuseHome(path)
             let candidate = try FolderCandidate(path)
             let tools = SyncTool.carrying(path)
             (name, mode) = (candidate.existing?.name, candidate.recognizedMode)
@@ -29,6 +30,17 @@ package struct DirectoryReport: Encodable, Sendable {
         } catch {
             problem = error.cause
         }
+    }
+
+    /// Refuses the editor's home directory and those above it.
+    package static func refuseHome(_ directory: String) throws(FolderError) {
+        let path = Path.resolved(directory)
+        guard Path.ancestors(from: Path.resolved(FolderSuggestions.userHome)).contains(path) else {
+            return
+        }
+        throw FolderError(
+            "\(path) has your private files, whose names colleagues would see; "
+                + "choose the folder that has only the articles")
     }
 
     package init(browsing directory: String) throws {

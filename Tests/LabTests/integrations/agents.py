@@ -100,7 +100,7 @@ async def people_first(ada, grace):
 
         grace.byline("claim", "other")
         ada.sees("Grace", article="other")
-        assert "keeps the lock" in ada.byline("ask", "other", "--agent", "script")["text"]
+        assert "they keep it unless" in ada.byline("ask", "other", "--agent", "script")["text"]
         assert eventually("it asks", lambda: grace.lock("other")["line"])[0]["who"]["agent"] == "script"
 
         # A person gets the article at the agent's next call, after the save.

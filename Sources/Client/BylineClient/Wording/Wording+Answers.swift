@@ -25,7 +25,8 @@ extension Wording {
     /// What the asker is told. It matches what the holder is told.
     package func outlook(forAsker outlook: AskOutlook?) -> String {
         switch outlook ?? .kept {
-        case .passes, .passesIfIdle:
+        case .passes: "an agent gives way to a person, so it passes to you in a moment"
+        case .passesIfIdle:
             "if they don't and have been idle for two minutes, it passes to you"
         case .keptWhileUnsaved:
             "without an answer, they keep it while they may have unsaved changes"

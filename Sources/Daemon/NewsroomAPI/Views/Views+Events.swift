@@ -206,7 +206,11 @@ extension Views {
     func outlook(for wish: WaitEntry) -> AskOutlook {
         guard let claim = state.locking.lock(of: wish.article)?.claim else { return .passesIfIdle }
         if state.locking.yieldsToPerson(wish) { return .passes }
-        // Only the holder's machine knows for sure. A program that opens a file adds a context.
+        // Only the holder's machine knows how a claim was made. Others go by its context, which
+        // Byline's programs for files and for agents add.
+        let isAgentProgram =
+            claim.member != state.member && claim.agent != nil && claim.context != nil
+        if isAgentProgram, !state.locking.isAgentRequest(wish) { return .passes }
         let isByHand =
             claim.member == state.member
             ? state.locking.isFileClaimedByHand(claim, askedBy: wish.member)

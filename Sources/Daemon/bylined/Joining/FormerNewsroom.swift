@@ -11,6 +11,9 @@ struct FormerNewsroom {
         "identity.key", "backup-before-", "board.json", "journal.sqlite", "byline.sqlite", "seats",
     ]
 
+    /// The key of a failed join. A member may have admitted it, so the next attempt uses it again.
+    private static let spareKey = "/joining.key"
+
     let path: String
     private let home: String
 
@@ -24,6 +27,7 @@ struct FormerNewsroom {
         let path = paths.first { access($0, F_OK) != 0 } ?? home.state
         guard mkdir(path, 0o700) == 0 else { throw failure("create \(path)") }
         try move(from: home.state, to: path)
+        rename(home.state + spareKey, home.state + "/identity.key")
         lock.release()
         return FormerNewsroom(path: path, home: home.state)
     }
@@ -31,6 +35,7 @@ struct FormerNewsroom {
     /// Moves it back, unless the home has joined another newsroom.
     func restore() throws {
         guard access(home + "/byline.sqlite", F_OK) != 0 else { return }
+        rename(home + "/identity.key", home + Self.spareKey)
         try Self.move(from: path, to: home)
         rmdir(path)
     }

@@ -82,7 +82,9 @@ package struct ConflictEdit {
 
     private func write(_ text: [UInt8], as merge: Merge?) throws {
         try Replacement.write(text, to: file.path, notes: DocumentNotes(in: conflict.home.state)) {
-            if let merge {
+            // If the write is refused, a record about a text that exists would falsify its
+            // ancestry.
+            if let merge, !conflict.kept.contains(merge.result) {
                 try conflict.store.update(file.article) { $0.record(merge, by: ConflictText.you) }
             }
             let found = try versions.keep(file.path, of: file.article, because: .replaced)

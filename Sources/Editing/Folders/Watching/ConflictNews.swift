@@ -26,8 +26,11 @@ struct ConflictNews {
         }
         for report in context.conflicts.prefix(FolderLimits.conflictFiles).compactMap(
             \.conflict.report)
-        where reported.updateValue(report.texts, forKey: report.article) != report.texts {
-            _ = try? await context.client.emit(AncestryReport.actionType, report)
+        where reported[report.article] != report.texts {
+            guard (try? await context.client.emit(AncestryReport.actionType, report)) != nil else {
+                continue
+            }
+            reported[report.article] = report.texts
         }
         let current = Set(context.conflicts.map(\.conflict.article))
         for article in exchange(&open, with: current).subtracting(current) {

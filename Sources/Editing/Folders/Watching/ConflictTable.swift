@@ -14,8 +14,8 @@ struct ConflictTable {
     private var entries: [String: Entry] = [:]
     private var known: Set<String> = []
     private var newest: [String] = []
-    /// The documents that programs on this machine have written since `start`.
-    private var written: Set<String> = []
+    /// When a program on this machine last wrote each document, since `start`.
+    private var written: [String: Duration] = [:]
     private let start = Duration.wallClock
 
     /// The paths of the documents that have a conflict file.
@@ -27,7 +27,7 @@ struct ConflictTable {
 
     mutating func recordLocalWrite(of path: String) {
         let (directory, name) = Path.split(path)
-        written.insert(Path.join(directory, FileName.original(ofConflict: name) ?? name))
+        written[Path.join(directory, FileName.original(ofConflict: name) ?? name)] = .wallClock
     }
 
     /// Whether one of a document's texts may be from this machine. Without the kernel's reports,
@@ -35,7 +35,7 @@ struct ConflictTable {
     ///
     /// - Parameter listed: the names of the conflict files that were found earlier.
     func mayHaveSaved(_ document: String, listed: [String], isPolled: Bool) -> Bool {
-        written.contains(document)
+        written[document].map { .wallClock - $0 < DocumentLimits.staleness } == true
             || entries.values.contains {
                 $0.document == document && !listed.contains($0.file.name)
                     && (isPolled || $0.stamp.modified < start)

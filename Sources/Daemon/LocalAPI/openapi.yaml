@@ -397,7 +397,7 @@ paths:
   /v1/machine/folders/add:
     post:
       tags: [Documents and this machine]
-      summary: Adds a folder, like `byline folder add`, and starts the folder watcher.
+      summary: Adds a folder, like `byline folder add`, and starts the folder watcher. Since 0.11.0, it refuses the home directory and those above it.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }

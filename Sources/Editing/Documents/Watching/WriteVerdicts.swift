@@ -159,7 +159,11 @@ extension Document {
         (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
         // An agent writes without a marker.
         if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
-        facts.isReported = watch.notices.has(.change(new.revision))
+        // An editor can return to a text that was reported earlier. That is a new save.
+        let isSavedHere =
+            setup.recognizesArrivals && watch.writes.activity.wasDownloaded == false
+            && facts.isByOwnProgram == true
+        facts.isReported = !isSavedHere && watch.notices.has(.change(new.revision))
         let isKnown = revisions?.known.contains(new.revision) == true
         // A merge records its save a moment after it has written the file.
         let isNewMerge = !isKnown && merge(into: new.revision) != nil

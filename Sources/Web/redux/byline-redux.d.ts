@@ -92,7 +92,7 @@ export interface NewsroomEvent {
 }
 export interface Connection {
   status: "connecting" | "live" | "away" | "refused";
-  /** Since when, in milliseconds since 1970. */
+  /** Since when, as a value of `Date.now()`. */
   since: number | null;
   cause: string | null;
   /**
@@ -142,6 +142,7 @@ export interface NewsroomState {
   /** By article. */
   line: Entities<{ article: string; waiters: Waiter[] }>;
   notices: Entities<NewsroomEvent>;
+  /** `until` is a value of `Date.now()`. */
   questions: Entities<NewsroomEvent & { until: number | null }>;
   /** By article. */
   editing: Entities<Editing>;
@@ -286,6 +287,11 @@ export interface Byline<Root = any> {
   createStore(reducers?: Record<string, Reducer<any>>):
     { getState(): any; dispatch(action: any): any; subscribe(subscriber: () => void): () => void };
   request(method: string, path: string, body?: unknown): Promise<any>;
+  /**
+   * The daemon's time in milliseconds since 1970, to about a second. Compare times such as `since` and
+   * `undoUntil` with it. It is the browser's time until a response has had a Date header.
+   */
+  now(): number;
 }
 export function createByline(options?: Options): Byline;
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { createByline, signIn, startEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
+import { causeOf, createByline, signIn, startEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
 import { endAll, eventually, openStore, timed } from "./support.mjs";
@@ -13,7 +13,7 @@ const realFetch = globalThis.fetch;
 afterEach(() => {
   endAll();
   globalThis.fetch = realFetch;
-  for (const name of ["location", "history", "localStorage"]) delete globalThis[name];
+  for (const name of ["location", "history", "localStorage", "navigator", "isSecureContext"]) delete globalThis[name];
 });
 
 /** Makes this process a browser at `site`. Only the `servers` answer, and only the `tokens` are valid. */
@@ -98,5 +98,25 @@ test("a guest whose gateway does not allow the page is told whom to ask", async 
     assert.match(cause, /Ask your administrator/);
   } finally {
     byline.stop();
+  }
+});
+
+test("only a refused permission for the local network explains a silent gateway", async () => {
+  const [refused, silent] = [/Allow access to the local network/, /^Byline cannot be reached/];
+  for (const [states, isSecureContext, cause] of [
+    [{ "local-network": "denied", "loopback-network": "granted" }, true, refused],
+    [{ "local-network-access": "denied" }, true, refused],
+    [{ "local-network": "granted", "loopback-network": "denied", "local-network-access": "denied" }, true, silent],
+    [{ "local-network": "prompt" }, true, silent],
+    [{ "local-network": "denied" }, false, silent],
+    [{}, true, silent],
+  ]) {
+    enterBrowser().location.href = `${site}#seat=mia`;
+    const query = async ({ name }) => (name in states ? { state: states[name] } : Promise.reject(new TypeError()));
+    Object.defineProperty(globalThis, "navigator", { value: { permissions: { query } }, configurable: true });
+    globalThis.isSecureContext = isSecureContext;
+    const text = await signIn({ gateway }).catch(causeOf);
+    assert.match(text, cause, JSON.stringify(states));
+    assert.doesNotMatch(text, /daemon|bylined/);
   }
 });

@@ -48,7 +48,7 @@ export function createByline({
   });
   const connector = new Connector({ http, link, url, locks, Channel, page });
   const editor = new Editor({ http, link, connector, store, onYield });
-  const locking = lockingOptions && new LockingActions(lockingOptions, editor, store);
+  const locking = lockingOptions && new LockingActions(lockingOptions, editor, store, http.clock);
   const emitter = new Emitter({
     // A page without the option `locking` broadcasts starts for which it has no lock.
     http, link, store, optimistic, accept: (action) => !locking?.isStartOrStop(action) && accept(action),
@@ -64,6 +64,7 @@ export function createByline({
     save: (article, callback) => editor.save(article, callback),
     setUnsaved: (article, isUnsaved = true) => editor.setUnsaved(article, isUnsaved),
     request: (method, path, body) => http.request(method, path, body),
+    now: () => http.clock.now(),
     createStore: (reducers = {}) => createPlainStore(combine({ ...reducers, [key]: reducer }), middleware),
     start() {
       if (!store.api) throw new Error("byline.middleware is in no store yet; create the store first");

@@ -3,6 +3,7 @@
 import { events } from "./actions.js";
 import { Article } from "./article.js";
 import { safely } from "./async.js";
+import { mayHavePassed } from "./clock.js";
 import { notDone } from "./errors.js";
 import { findEntity, memberKey } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
@@ -137,7 +138,7 @@ export class Editor {
   /** Reports that the editor types or clicks, which the daemon cannot see otherwise. */
   reportActivity() {
     const session = [...this.#articles.values()].find((article) => article.session && article.claim)?.session;
-    if (!session || Date.now() - this.#lastActivity < activityPeriod) return;
+    if (!session || !mayHavePassed(activityPeriod, this.#lastActivity)) return;
     this.#lastActivity = Date.now();
     this.#parts.http.request("POST", `/v1/sessions/${session}/activity`, { state: "active", viewing: [] })
       .catch(() => { this.#lastActivity -= activityPeriod - 5000; });

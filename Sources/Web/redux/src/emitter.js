@@ -63,7 +63,7 @@ export class Emitter {
     this.flush();
     if (isApplied) {
       const { member = "", editor = "", device = "", kind = "person" } = store.state.self ?? {};
-      const byline = { by: { member, editor, device, kind, self: true }, at: new Date().toISOString(), local: true };
+      const byline = { by: { member, editor, device, kind, self: true }, at: http.clock.timestamp(), local: true };
       const applied = { ...action, meta: { ...meta, byline } };
       store.deliver(applied);
       return Promise.resolve(applied);

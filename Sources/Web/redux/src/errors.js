@@ -29,7 +29,7 @@ export const timeoutError = () => new DOMException("the daemon did not answer in
 const causes = {
   timeout: "The daemon does not answer in time. Other pages of this browser may use up its six "
     + "connections to the daemon; close some of them",
-  localNetworkDenied: "The browser does not let this page reach the daemon. Allow access to the local "
+  localNetworkDenied: "The browser does not let this page reach Byline. Allow access to the local "
     + "network (or to apps on this device) in the site settings",
   localNetworkPrompt: "The daemon does not answer. If the browser asks for access to the local network "
     + "(or to apps on this device), allow it; otherwise start bylined",
@@ -99,22 +99,34 @@ export async function diagnose(error, url, answersOtherOrigins) {
   if (!url || !(error instanceof Object)) return;
   const isDisallowed = error instanceof TypeError && await answersOtherOrigins();
   if (isGateway(url)) {
-    diagnoses.set(error, isDisallowed ? "gatewayOriginNotAllowed" : "gatewayUnreachable");
+    diagnoses.set(error, isDisallowed ? "gatewayOriginNotAllowed" : await whyGatewayIsSilent());
     return;
   }
   const host = globalThis.location?.hostname;
   const isRemotePage = host !== undefined && !loopbackHost.test(host);
-  const permission = await localNetworkPermission();
+  const permission = await localNetworkPermission("loopback-network");
   if (isDisallowed) diagnoses.set(error, "originNotAllowed");
   else if (isRemotePage && !globalThis.isSecureContext) diagnoses.set(error, "insecureOrigin");
   else if (permission === "denied") diagnoses.set(error, "localNetworkDenied");
   else if (permission === "prompt" && isRemotePage) diagnoses.set(error, "localNetworkPrompt");
 }
 
-/** @returns {Promise<PermissionState | null>} null in a browser without this permission */
-async function localNetworkPermission() {
+/**
+ * A page on the office's network needs no permission. Its state there is "prompt", or "denied" without HTTPS,
+ * so neither explains a failure.
+ */
+async function whyGatewayIsSilent() {
+  const isRefused = globalThis.isSecureContext && await localNetworkPermission("local-network") === "denied";
+  return isRefused ? "localNetworkDenied" : "gatewayUnreachable";
+}
+
+/**
+ * @param {"loopback-network" | "local-network"} network
+ * @returns {Promise<PermissionState | null>} null in a browser without this permission
+ */
+async function localNetworkPermission(network) {
   // Chrome 142 has only the second name.
-  for (const name of ["loopback-network", "local-network-access"]) {
+  for (const name of [network, "local-network-access"]) {
     try {
       return (await navigator.permissions.query(/** @type {any} */ ({ name }))).state;
     } catch {

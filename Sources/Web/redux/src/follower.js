@@ -1,6 +1,7 @@
 // A tab that gets the daemon's events from the leading tab, and replaces it when it stalls.
 
 import { retryPause, sleep } from "./async.js";
+import { mayHavePassed } from "./clock.js";
 import { statusOf } from "./errors.js";
 import { freshFor, readStream } from "./stream.js";
 
@@ -72,9 +73,9 @@ export class Follower {
   #applyState({ status, position, sessions, freshUntil, at }) {
     const { link } = this.#context;
     const until = Math.min(freshUntil, at + freshFor);
-    if (Date.now() - at >= freshFor || status.status === "connecting") return;
+    if (mayHavePassed(freshFor, at) || status.status === "connecting") return;
     // The leader's token may have expired while this tab's is good.
-    if (status.status === "refused" && Date.now() - this.#caughtUp < freshFor) return this.#takeOver();
+    if (status.status === "refused" && !mayHavePassed(freshFor, this.#caughtUp)) return this.#takeOver();
     if (status.status !== "live") return link.interrupt(status);
     if (until <= Date.now()) return;
     if (link.distanceTo(position) <= 0) link.confirm(until, sessions);

@@ -1,6 +1,7 @@
 // Requests to the daemon.
 
 import { abortable } from "./async.js";
+import { DaemonClock } from "./clock.js";
 import { Refused, attribute, diagnose, timeoutError } from "./errors.js";
 
 /** Milliseconds for a first request, which may wait while the browser asks the editor for permission. */
@@ -21,6 +22,7 @@ export async function bodyOf(response) {
 }
 
 export class HTTPClient {
+  clock = new DaemonClock();
   #url;
   #token;
   #fetch;
@@ -54,8 +56,10 @@ export class HTTPClient {
     const exchange = async () => {
       const token = typeof this.#token === "function" ? await this.#token() : this.#token;
       const headers = { ...init.headers, Authorization: `Bearer ${token}` };
+      const sent = Date.now();
       const response = await this.#fetch(path, { ...init, headers, signal, cache: "no-store" });
       this.#hasConnected = true;
+      this.clock.observe(response, sent);
       return read(response);
     };
     const timer = setTimeout(() => controller.abort(timeoutError()), this.timeout);

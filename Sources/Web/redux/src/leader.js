@@ -1,6 +1,7 @@
 // The tab that reads the daemon's stream for all tabs, and keeps their sessions open.
 
 import { retryPause, sleep } from "./async.js";
+import { mayHavePassed } from "./clock.js";
 import { codeOf, statusOf } from "./errors.js";
 import { overflow, readStream } from "./stream.js";
 
@@ -25,7 +26,7 @@ export class Leader {
   #survey = { sessions: [], streams: [], hasSuccessor: false };
   #surveyed = 0;
   /**
-   * Since when each session has been without a tab.
+   * Since when each session has been without a tab; Infinity once it is being ended.
    * @type {Map<string, number>}
    */
   #abandoned = new Map();
@@ -109,7 +110,7 @@ export class Leader {
     const { status, position, sessions, freshUntil } = this.#context.link;
     this.#context.post({ kind: "state", status, position, sessions, freshUntil, at: Date.now() });
     // Heartbeats drive this, because the browser throttles the timers of a hidden tab.
-    if (this.#surveyed && Date.now() - this.#surveyed >= surveyPeriod) this.#look();
+    if (this.#surveyed && mayHavePassed(surveyPeriod, this.#surveyed)) this.#look();
   }
 
   async #look() {
@@ -131,7 +132,7 @@ export class Leader {
     const abandoned = streams.flat().filter((session) => !sessions.includes(session));
     this.#abandoned = new Map(abandoned.map((id) => [id, this.#abandoned.get(id) ?? Date.now()]));
     for (const [session, since] of this.#abandoned) {
-      if (Date.now() - since < sessionGrace) continue;
+      if (since === Infinity || !mayHavePassed(sessionGrace, since)) continue;
       this.#abandoned.set(session, Infinity);
       this.#context.http.request("DELETE", `/v1/sessions/${session}`).catch((error) => {
         if (codeOf(error) !== "noSession") this.#abandoned.set(session, since);

@@ -1,5 +1,7 @@
 // What one tab knows of its connection to the daemon, whichever tab reads the stream.
 
+import { wasSetBack } from "./clock.js";
+
 /** @import { NewsroomEvent } from "../byline-redux.js" */
 /** @import { Status } from "./errors.js" */
 
@@ -27,6 +29,7 @@ export class Link {
   freshUntil = 0;
   /** Counts interruptions, during which the daemon may have ended a session. */
   interruptions = 0;
+  #confirmed = 0;
   #listener;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #expiry;
@@ -35,7 +38,9 @@ export class Link {
   constructor(listener) { this.#listener = listener; }
 
   /** Reads the clock, because timers run late in a hidden or busy page. */
-  get isLive() { return this.status.status === "live" && Date.now() < this.freshUntil; }
+  get isLive() {
+    return this.status.status === "live" && Date.now() < this.freshUntil && !wasSetBack(this.#confirmed);
+  }
 
   /**
    * @param {NewsroomEvent[]} events
@@ -67,6 +72,7 @@ export class Link {
     if (!wasLive) this.interruptions += 1;
     const hasChanged = !wasLive || sessions.join() !== this.sessions.join();
     [this.freshUntil, this.sessions] = [freshUntil, sessions];
+    this.#confirmed = Date.now();
     clearTimeout(this.#expiry);
     this.#expiry = setTimeout(() => this.interrupt(), freshUntil - Date.now());
     this.#enter({ status: "live", cause: null, code: null });

@@ -8,6 +8,7 @@ import { findEntity } from "./reducer.js";
 import { articleID, isActive } from "./selectors.js";
 
 /** @import { Answer, Holder, Lock, Locking } from "../byline-redux.js" */
+/** @import { DaemonClock } from "./clock.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { StoreBridge } from "./store.js" */
 
@@ -26,6 +27,7 @@ export class LockingActions {
   #options;
   #editor;
   #store;
+  #clock;
   /**
    * The locks for which the store got a start, with its payload.
    * @type {Map<string, {lock: Lock, payload: unknown}>}
@@ -43,8 +45,9 @@ export class LockingActions {
    * @param {Locking} options
    * @param {Editor} editor
    * @param {StoreBridge} store
+   * @param {DaemonClock} clock
    */
-  constructor(options, editor, store) {
+  constructor(options, editor, store, clock) {
     const { start, stop, refused, article } = options;
     if (!start || !stop || typeof article !== "function") {
       throw new TypeError("the option locking needs the action types start and stop, and the function article");
@@ -53,6 +56,7 @@ export class LockingActions {
     this.#options = { ...options, start: `${start}`, stop: `${stop}`, refused: refused && `${refused}` };
     this.#editor = editor;
     this.#store = store;
+    this.#clock = clock;
   }
 
   /** @param {any} action */
@@ -136,7 +140,7 @@ export class LockingActions {
    * @param {{lock?: Lock | null, next?: any}} answer `next` is set if the article is kept for a colleague
    */
   #refuse(article, { lock, next }) {
-    const holding = lock ?? (next && { article, holder: next, since: new Date().toISOString() });
+    const holding = lock ?? (next && { article, holder: next, since: this.#clock.timestamp() });
     const { refused } = this.#options;
     if (!holding) return;
     this.#granted.delete(article);

@@ -31,3 +31,23 @@ test("after a break, personal events come at once and the others as one summary"
 test("a restart of the daemon is reported", () => {
   assert.match(following(slice()).of({ event: "snapshot" }, slice({ instance: 2 }))[0].text, /restarted/);
 });
+
+test("a repeated request is news, but not its replay after a break", () => {
+  const asked = { event: "asked", article: "lead", by: grace, message: "Please" };
+  const newsroom = slice({ questions: [asked] });
+  const news = following(newsroom);
+  assert.deepEqual(news.of(asked, newsroom), [asked]);
+  news.of({ event: "snapshot" }, slice());
+  assert.deepEqual(news.of(asked, newsroom), []);
+  assert.equal(news.of({ ...asked, message: "Now" }, newsroom).length, 1);
+});
+
+test("freshness and days follow the daemon's clock", async () => {
+  const { News, time, useClock } = await load(["news.js", "words.js", "clock.js"]);
+  const event = { event: "lost", notice: "1", at: local("09:00", "2025-07-14") };
+  useClock(() => Date.parse(event.at) + 1000);
+  const news = new News();
+  news.of({ event: "snapshot" }, slice());
+  assert.deepEqual(news.of(event, slice()), [event]);
+  assert.equal(time(event.at), "09:00");
+});

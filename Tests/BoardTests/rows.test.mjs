@@ -90,3 +90,20 @@ test("a guest has no action that needs the file on her machine", () => {
   assert.deepEqual(row({ documents: [lead] }).verbs, ["open", "claim", "note", "versions", "history"]);
   assert.deepEqual(forGuest.selectRows(board({ documents: [lead] })).rows[0].verbs, ["claim", "note", "history"]);
 });
+
+test("a file that Open would refuse, or has refused, is claimed instead", () => {
+  const main = (article, fields) => row({ documents: [article], openedKinds: ["md"], ...fields }).verbs[0];
+  assert.deepEqual(["A/lead.MD", "A/page.indd", "A/md"].map((article) => main(article)), ["open", "claim", "claim"]);
+  assert.equal(main(lead, { unopenable: [lead] }), "claim");
+});
+
+test("only a guest is asked whether a marker is hers, and only while it is new and the article is free", () => {
+  const marker = { article: "Articles/01 Lead.docx", program: "Microsoft Office", since: local("14:58") };
+  const room = (fields, locks = []) => board({ locks, folders: [folder([], { openOutside: [{ ...marker, ...fields }] })] });
+  const hers = (...parts) => forGuest.selectRows(room(...parts)).rows[0];
+  const { state, verbs, mainLabel } = hers();
+  assert.deepEqual([state, verbs[0], mainLabel], ["open in Word since 14:58, not claimed", "claim", "That is me: claim"]);
+  assert.match(hers({ alternatives: ["Articles/02 Lead.docx"] }).state, /^this or 02 Lead.docx is open in Word/);
+  for (const other of [hers({ since: local("09:00") }), hers({}, [lock(marker.article, grace)]), selectRows(room()).rows[0]])
+    assert.equal(other.mainLabel, undefined);
+});

@@ -23,8 +23,8 @@ globalThis.localStorage = globalThis.sessionStorage = { getItem: () => null };
 // Node 18 lacks it.
 Array.prototype.toSorted ??= function (compare) { return [...this].sort(compare); };
 
-/** Imports a fresh copy of a module, beside the two files that the daemon generates. */
-export async function load(name, { isSeat = false } = {}) {
+/** Imports a fresh copy of one or several modules, beside the two files that the daemon generates. */
+export async function load(names, { isSeat = false } = {}) {
   const directory = mkdtempSync(join(tmpdir(), "byline-board-"));
   const write = (file, text) => writeFileSync(join(directory, file), text);
   try {
@@ -32,7 +32,8 @@ export async function load(name, { isSeat = false } = {}) {
     write("package.json", '{"type": "module"}');
     write("version.js", `export const isSeat = ${isSeat};`);
     write("byline-redux.js", `export * from "${new URL("redux/byline-redux.js", web)}";`);
-    return await import(pathToFileURL(join(directory, name)));
+    const modules = [names].flat().map((name) => import(pathToFileURL(join(directory, name))));
+    return Object.assign({}, ...(await Promise.all(modules)));
   } finally {
     rmSync(directory, { recursive: true });
   }
@@ -46,19 +47,21 @@ export const [ada, grace, linus] = [person("Ada", true), person("Grace", false),
 export const lock = (article, holder, fields) =>
   ({ article, holder, state: "held", since: local("14:03"), line: [], ...fields });
 
-export const folder = (files, fields) => ({ name: "Articles", files, openOutside: [], ...fields });
+export const folder = (files, fields) => ({ name: "Articles", path: "", files, openOutside: [], ...fields });
 
 export const board = (fields) => ({
   daemon: {}, self: ada, members: [ada, grace], locks: [], notices: [], folders: [], documents: [],
-  past: new Map(), query: "", limit: 30, ...fields,
+  past: new Map(), query: "", limit: 30, unopenable: [], ...fields,
 });
 
 const table = (items, key) =>
   ({ ids: items.map((item) => item[key]), entities: Object.fromEntries(items.map((item) => [item[key], item])) });
 
 /** The Redux module's slice of the store. */
-export const slice = ({ locks = [], pending = [], line = [], members = [ada, grace], notices = [], instance = 1 } = {}) => ({
+export const slice = ({
+  locks = [], pending = [], line = [], members = [ada, grace], notices = [], questions = [], instance = 1,
+} = {}) => ({
   daemon: { instance }, self: ada, locks: table(locks, "article"), pending: table(pending, "article"),
   line: table(line, "article"), members: table(members, "member"), notices: table(notices, "notice"),
-  questions: table([]),
+  questions: table(questions, "article"),
 });

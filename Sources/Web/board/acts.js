@@ -13,7 +13,7 @@ import { attempt, say } from "./toast.js";
 import * as words from "./words.js";
 
 /** @import { Row } from "./rows.js" */
-/** @import { Board, ListedLock } from "./state.js" */
+/** @import { Board, Dispatch, ListedLock } from "./state.js" */
 
 /** @type {Record<string, string>} */
 export const labels = {
@@ -58,10 +58,15 @@ export async function send(article, verb, body) {
 
 export class Acts {
   #board;
+  #dispatch;
 
-  /** @param {() => Board} board returns the current state */
-  constructor(board) {
+  /**
+   * @param {() => Board} board returns the current state
+   * @param {Dispatch} dispatch
+   */
+  constructor(board, dispatch) {
     this.#board = board;
+    this.#dispatch = dispatch;
   }
 
   /**
@@ -83,7 +88,10 @@ export class Acts {
       switch (verb) {
         case "open":
           say(`Opening ${name}…`);
-          return onDocument(article, "open", {});
+          return onDocument(article, "open", {}).catch((error) => {
+            if (error.reason === "notOpenable") this.#dispatch("board/openRefused", article);
+            throw error;
+          });
         case "merge":
           return openMerge(row, this.#board());
         case "versions":

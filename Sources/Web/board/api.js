@@ -9,6 +9,8 @@ const signInAdvice = isSeat
 
 export const signedOut = `${isSeat ? "You are not signed in" : "This page has expired"}. ${signInAdvice}`;
 
+export const usedLink = `This link has been used, or has expired. ${signInAdvice}`;
+
 export const unreachable = isSeat
   ? "Byline cannot be reached. Its machine may be off, or you are not on the office's network."
   : `Byline is not running. ${signInAdvice}`;
@@ -17,15 +19,17 @@ export const unreachable = isSeat
  * Returns the response's JSON. A refused request about an article is a response, with `isDone` false.
  * @param {string} path
  * @param {object} [body] makes it a POST
+ * @param {{token?: string | null, signal?: AbortSignal}} [options]
  * @returns {Promise<any>}
- * @throws an error whose `cause` is the response's status, if there is one
+ * @throws an error whose `cause` is the response's status, and whose `reason` is the daemon's word for it
  */
-export async function request(path, body) {
+export async function request(path, body, { token = kept(), signal } = {}) {
   const response = await fetch(path, {
     method: body ? "POST" : "GET",
     body: JSON.stringify(body),
     cache: "no-store",
-    headers: { Authorization: `Bearer ${kept()}`, "Content-Type": "application/json" },
+    signal,
+    headers: { ...(token && { Authorization: `Bearer ${token}` }), "Content-Type": "application/json" },
   }).catch(() => {
     throw new Error(unreachable);
   });
@@ -35,8 +39,8 @@ export async function request(path, body) {
     throw new Error(unreachable);
   });
   if (answer.outcome) return { ...answer, isDone: response.ok };
-  if (!response.ok) throw new Error(errorText(path, answer), { cause: response.status });
-  return answer;
+  if (response.ok) return answer;
+  throw Object.assign(new Error(errorText(path, answer), { cause: response.status }), { reason: answer.cause });
 }
 
 /** @type {(article: string, verb: string, body?: object) => Promise<any>} */
@@ -46,15 +50,10 @@ export const onLock = (article, verb, body = {}) => request(`/v1/locks/${encodeU
 export const onDocument = (article, verb, body) =>
   request(`/v1/documents/${encodeURIComponent(article)}/${verb}`, body);
 
-/** Redeems the code of the page's link, and returns why the page cannot be used; null if it can. */
+/** Redeems the code of a member's link, and returns why the page cannot be used; null if it can. */
 export async function signIn() {
   const code = takeCode();
-  // A link that comes into a tab that shows the page changes only its fragment.
-  window.addEventListener("hashchange", () => location.hash.startsWith("#code=") && location.reload());
   const failure = code === null ? null : await redeem(code).catch((error) => error);
   if (kept() !== null) return null;
-  if (!failure) return isSeat ? signedOut : `This bookmark has expired. ${signInAdvice}`;
-  const isUnused = isSeat && !(failure.status < 429);
-  if (isUnused) return "Byline cannot sign you in now. Open your link again in a few minutes.";
-  return `This link has been used, or has expired. ${signInAdvice}`;
+  return failure ? usedLink : `This bookmark has expired. ${signInAdvice}`;
 }

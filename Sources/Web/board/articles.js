@@ -7,11 +7,12 @@ import { make, reconcile, setText } from "./dom.js";
 import { avatar, colourOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
+import { isWithoutFolders } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Acts } from "./acts.js" */
 /** @import { Row } from "./rows.js" */
-/** @import { Board } from "./state.js" */
+/** @import { Board, Dispatch } from "./state.js" */
 /** @typedef {{heading: string} | Row} Item */
 
 /** @type {Record<string, string>} */
@@ -19,6 +20,25 @@ const headings = { yours: "Yours", used: "In use", free: "Free" };
 
 /** @type {(item: Item) => string} */
 const keyOf = (item) => ("heading" in item ? `\n${item.heading}` : item.article);
+
+/** What a row shows while it only keeps its place. */
+const vanished = { state: "", person: null, verbs: ["history"], mainLabel: undefined };
+
+/**
+ * Says why the list is empty.
+ * @param {Board} board
+ * @param {boolean} isPath
+ */
+function emptyText({ query, folders, documents }, isPath) {
+  if (query.trim() && !documents) return "Searching…";
+  if (isPath) return "No article has that path. Byline protects only the files in your newsroom's folders.";
+  if (query.trim()) return `No article matches ${words.quoted(query.trim())}.`;
+  if (isSeat || !folders?.length)
+    return "Your newsroom's articles appear here, each with the colleague who is working on it.";
+  if (folders.some(({ state }) => state === "unavailable"))
+    return "Your articles appear here when your folder is back.";
+  return "Your folder has no articles yet. Save a document there, and it appears here.";
+}
 
 export class Articles {
   #views = new Map();
@@ -32,7 +52,7 @@ export class Articles {
 
   /**
    * @param {Acts} acts
-   * @param {(type: string, payload?: unknown) => void} dispatch
+   * @param {Dispatch} dispatch
    */
   constructor(acts, dispatch) {
     this.#acts = acts;
@@ -47,7 +67,8 @@ export class Articles {
 
   /** @param {Board} board */
   render(board) {
-    const { rows, hidden, mayReserve } = selectRows(board);
+    const selection = selectRows(board);
+    const { rows } = selection;
     const search = `${board.limit} ${board.query}`;
     const items = rows.flatMap(
       (row, index) =>
@@ -68,7 +89,7 @@ export class Articles {
     if (hadFocus && focus instanceof HTMLElement && focus !== document.activeElement) {
       (focus.isConnected ? focus : element("articles")).focus({ preventScroll: true });
     }
-    this.#renderEnd(board, rows.length, hidden, mayReserve);
+    this.#renderEnd(board, selection);
   }
 
   /**
@@ -79,7 +100,7 @@ export class Articles {
     const current = new Map(items.map((item) => [keyOf(item), item]));
     const old = new Set(this.#items.map(keyOf));
     const stay = this.#items.map((item) =>
-      "heading" in item ? item : (current.get(keyOf(item)) ?? { ...item, state: "", person: null, verbs: ["history"] }),
+      "heading" in item ? item : (current.get(keyOf(item)) ?? { ...item, ...vanished }),
     );
     let heading = "";
     return [...stay, ...items.filter((item) => !("heading" in item) && !old.has(keyOf(item)))].map((item) => {
@@ -94,18 +115,15 @@ export class Articles {
 
   /**
    * @param {Board} board
-   * @param {number} shown
-   * @param {number} hidden
-   * @param {boolean} mayReserve
+   * @param {ReturnType<typeof selectRows>} selection
    */
-  #renderEnd({ query, folders, documents }, shown, hidden, mayReserve) {
-    const name = words.quoted(query.trim());
-    const hasOwnFolder = !isSeat && folders?.length;
-    const empty = hasOwnFolder
-      ? "Your folder has no articles yet. Save a document there, and it appears here."
-      : "Your newsroom's articles appear here, each with the colleague who is working on it.";
+  #renderEnd(board, { rows, hidden, isPath, mayReserve }) {
+    const { query } = board;
+    const [name, shown] = [words.quoted(query.trim()), rows.length];
     element("none").hidden = shown > 0;
-    setText(element("none"), query.trim() ? (documents ? `No article matches ${name}.` : "Searching…") : empty);
+    setText(element("none"), emptyText(board, isPath));
+    element("no-folder").hidden = isSeat || !isWithoutFolders(board);
+    element("first-folder").className = shown > 0 ? "quiet" : "primary";
     setText(element("count"), query.trim() ? `${shown + hidden} found` : "");
     element("more").hidden = hidden === 0;
     setText(element("more"), `Show more (${hidden.toLocaleString("en")})`);
@@ -153,7 +171,7 @@ export class Articles {
       update(now) {
         row = now;
         const person = now.person && `${now.person.editor} ${colourOf(now.person.editor)}`;
-        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], person].join("\n");
+        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], now.mainLabel, person].join("\n");
         if (look === shown) return;
         shown = look;
         for (const [part, text] of [
@@ -167,7 +185,7 @@ export class Articles {
         desk.setAttribute("aria-label", `Show the desk ${now.desk}`);
         face.replaceChildren(now.person ? avatar(now.person.editor) : "");
         face.hidden = !person;
-        const label = labels[now.verbs[0]].replace("…", "");
+        const label = now.mainLabel ?? labels[now.verbs[0]].replace("…", "");
         setText(main, label);
         main.classList.toggle("primary", now.verbs[0] === "merge");
         main.setAttribute("aria-label", `${label}: ${now.name}`);

@@ -2,32 +2,37 @@
 
 import { send } from "./acts.js";
 import { request } from "./api.js";
+import { now } from "./clock.js";
 import { isSeat, version } from "./connection.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
+import { offerCards } from "./folders.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { guestCards } from "./guest.js";
 import { openInvite } from "./invite.js";
 import { eventText, isTakeover, requestAdvice } from "./messages.js";
 import { avatar } from "./people.js";
-import { isAimingAt } from "./pointer.js";
-import { conflictsOf } from "./state.js";
+import { isAimingAt, settle } from "./pointer.js";
+import { alertKey, conflictsOf } from "./state.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
 /** @import { NewsroomEvent } from "../redux/byline-redux.js" */
-/** @import { Board } from "./state.js" */
+/** @import { Board, Dispatch } from "./state.js" */
 /** @typedef {{label: string, verb: string, style?: string, run: () => unknown}} Choice */
 /**
  * @typedef {{key: string, kind: string, headline: string, advice?: string, editor?: string, article?: string,
  *   choices: Choice[], ended?: string}} Card `ended` is what its place says once it has gone
  */
-/** @typedef {(type: string, payload?: unknown) => void} Dispatch */
+/** @typedef {Card & {rank: number, endedAt?: number}} PlacedCard */
 
 /** Milliseconds for which a card keeps its place after it has ended, for a finger that is on its way. */
 const afterglow = 2500;
 
-/** @type {(until: number) => number} */
+/**
+ * The page counts a deadline from the arrival of its event, so a wrong clock does not shift it.
+ * @type {(until: number) => number}
+ */
 const secondsUntil = (until) => Math.max(0, Math.ceil((until - Date.now()) / 1000));
 
 /** @type {(article: string, member: string) => string} */
@@ -135,18 +140,48 @@ function noticeCards(board, dispatch) {
         run: () => send(notice.article ?? "", "take", { undo: true }).then(see),
       };
       const choices = [
-        ...(Date.parse(notice.undoUntil) > Date.now() ? [undo] : []),
+        ...(Date.parse(notice.undoUntil) > now() ? [undo] : []),
         { label: "OK", verb: "seen", run: see },
       ];
       return eventCard(notice, `notice\n${notice.notice}`, choices);
     });
+  if (isSeat) return [...notices, ...board.alerts.map((alert) => guestAlertCard(alert, dispatch))];
+  const isCovered = (/** @type {NewsroomEvent} */ alert) =>
+    alert.event !== "fileUnreported" && (isListed(alert) || notices.some(({ article }) => article === alert.article));
   const alerts = [...new Map(board.alerts.map((alert) => [alert.article, alert])).values()]
-    .filter((alert) => !isListed(alert) && !notices.some(({ article }) => article === alert.article))
-    .map((alert) => {
-      const key = `alert\n${alert.article}\n${alert.at}`;
-      return eventCard(alert, key, [{ label: "OK", verb: "seen", run: () => dispatch("board/dismissed", key) }]);
-    });
+    .filter((alert) => !isCovered(alert))
+    .map((alert) => alertCard(alert, dispatch));
   return [...notices, ...alerts.filter(({ key }) => !board.dismissed.includes(key))];
+}
+
+/**
+ * @param {NewsroomEvent} alert
+ * @param {Dispatch} dispatch
+ * @returns {Card}
+ */
+function alertCard(alert, dispatch) {
+  const key = alertKey(alert);
+  const seen = { label: "OK", verb: "seen", run: () => dispatch("board/dismissed", key) };
+  if (alert.event !== "fileUnreported") return eventCard(alert, key, [seen]);
+  const claim = { label: "Claim", verb: "claim", style: "primary", run: () => send(alert.article ?? "", "claim") };
+  return {
+    ...eventCard(alert, key, [claim, { ...seen, label: "I am only reading" }]),
+    kind: "warning",
+    advice: "If you claim it, release it here when you have finished.",
+  };
+}
+
+/**
+ * Her seat keeps the alert until she has seen it on one of her devices.
+ * @param {NewsroomEvent} alert
+ * @param {Dispatch} dispatch
+ */
+function guestAlertCard(alert, dispatch) {
+  const see = async () => {
+    await request("/v1/seat/alerts/seen", { article: alert.article });
+    dispatch("board/foldersOutdated");
+  };
+  return eventCard(alert, `${alertKey(alert)}\n${alert.text}`, [{ label: "OK", verb: "seen", run: see }]);
 }
 
 /**
@@ -179,7 +214,7 @@ function tourCard({ locks, members, self }, dispatch) {
 
 export class Strip {
   #views = new Map();
-  /** @type {(Card & {endedAt?: number})[]} */
+  /** @type {PlacedCard[]} */
   #cards = [];
   #dispatch;
   /** How many cards want the editor's attention. */
@@ -199,34 +234,38 @@ export class Strip {
   render(board) {
     const notices = noticeCards(board, this.#dispatch);
     const seeAll = () => Promise.all(notices.map(({ choices }) => choices.at(-1)?.run()));
+    const requests = [...board.questions.map((question) => requestCard(question, board)), ...yieldCards(board)];
+    this.count = new Set([...requests, ...notices].map(({ key }) => key)).size;
     /** @type {Card[]} */
-    const cards = [
-      ...board.questions.map((question) => requestCard(question, board)),
-      ...yieldCards(board),
-      ...notices,
-    ];
-    this.count = new Set(cards.map(({ key }) => key)).size;
+    const advice = [];
     if (notices.length > 2) {
       const choices = [{ label: "Mark all as seen", verb: "seeAll", run: seeAll }];
-      cards.push({ key: "all", kind: "note", headline: `${notices.length} notices`, choices });
+      advice.push({ key: "all", kind: "note", headline: `${notices.length} notices`, choices });
     }
     if (board.daemon.version !== version) {
       const choices = [{ label: "Reload", verb: "reload", run: () => location.reload() }];
-      cards.push({ key: "upgrade", kind: "note", headline: "Byline has been updated.", choices });
+      advice.push({ key: "upgrade", kind: "note", headline: "Byline has been updated.", choices });
     }
-    if (board.isTouring) cards.push(tourCard(board, this.#dispatch));
-    if (isSeat) cards.push(...guestCards(board, this.#dispatch));
-    this.#arrange(new Map(cards.map((card) => [card.key, card])));
+    if (board.isTouring) advice.push(tourCard(board, this.#dispatch));
+    if (isSeat) advice.push(...guestCards(board, this.#dispatch));
+    const groups = [requests, [...offerCards(board, this.#dispatch), ...notices], advice];
+    const before = this.#cards;
+    this.#arrange(new Map(groups.flatMap((cards, rank) => cards.map((card) => [card.key, { ...card, rank }]))));
     const hadFocus = element("strip").contains(document.activeElement);
     reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);
+    // A finger may be on its way to the card whose place a more urgent one has taken.
+    for (const [index, { key, rank }] of this.#cards.entries()) {
+      if (rank < before[index]?.rank) settle(this.#views.get(key).element);
+    }
     // The focus must not land on another request's button.
     if (hadFocus && !element("strip").contains(document.activeElement))
       element("articles").focus({ preventScroll: true });
   }
 
   /**
-   * Keeps each card in its place. One that has ended stays while the editor may be aiming at something below it.
-   * @param {Map<string, Card>} current
+   * Orders the cards by rank, and then by age. While the editor may be aiming at something, each keeps its place,
+   * even if it has ended.
+   * @param {Map<string, PlacedCard>} current
    */
   #arrange(current) {
     const isAiming = isAimingAt("#work");
@@ -238,14 +277,15 @@ export class Strip {
           headline: card.ended ?? card.headline,
           advice: "",
           choices: [],
-          endedAt: card.endedAt ?? Date.now(),
+          endedAt: card.endedAt ?? performance.now(),
         },
     );
     const known = new Set(old.map(({ key }) => key));
     this.#cards = [
-      ...old.filter((card) => !("endedAt" in card) || isAiming || Date.now() - card.endedAt < afterglow),
+      ...old.filter(({ endedAt }) => endedAt === undefined || isAiming || performance.now() - endedAt < afterglow),
       ...[...current.values()].filter(({ key }) => !known.has(key)),
     ];
+    if (!isAiming) this.#cards.sort((a, b) => a.rank - b.rank);
   }
 }
 

@@ -4,30 +4,33 @@ import { Acts } from "./acts.js";
 import { request, signIn, signedOut } from "./api.js";
 import { Articles } from "./articles.js";
 import { Strip } from "./attention.js";
-import { createByline, isSeat, kept } from "./connection.js";
+import { useClock } from "./clock.js";
+import { createByline, isSeat, kept, reloadOnNewLink } from "./connection.js";
 import { element } from "./controls.js";
 import { log, renderDetails } from "./details.js";
 import { openDoctor } from "./doctor.js";
 import { setText } from "./dom.js";
+import { FolderSearch } from "./folder-search.js";
 import { FolderChooser } from "./folders.js";
-import { markGuestFiles } from "./guest-files.js";
+import { showGate } from "./gate.js";
+import { openSignOut, signInGuest } from "./guest-sign-in.js";
 import { openDeviceLink, returnTo } from "./guest.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
 import { eventText } from "./messages.js";
 import { News } from "./news.js";
-import { askToNotify, notify } from "./notifications.js";
+import { askToNotify, notify, notifyOnce } from "./notifications.js";
 import { isOwnError } from "./own-errors.js";
 import { People } from "./people.js";
 import { guarded } from "./pointer.js";
-import { conflictsOf, hasWarning, missingFolders, pageReducer, selectBoard } from "./state.js";
+import { conflictsOf, isWithoutFolders, pageReducer, selectBoard } from "./state.js";
 import { selectStatus } from "./status.js";
 import { attempt, say, unsay } from "./toast.js";
 import * as words from "./words.js";
 
 /** @import { Byline, NewsroomEvent } from "../redux/byline-redux.js" */
-/** @import { Board } from "./state.js" */
+/** @import { Board, Dispatch } from "./state.js" */
 
 /** Once the editor has begun to use the page, it opens no dialog by itself. */
 const markGreeted = () => sessionStorage.setItem("greeted", "true");
@@ -42,13 +45,13 @@ class Page {
   #byline = createByline({ token: kept, accept: () => false });
   #store = this.#byline.createStore({ page: pageReducer });
   #board = () => selectBoard(this.#store.getState());
-  /** @type {(type: string, payload?: unknown) => void} */
+  /** @type {Dispatch} */
   #dispatch = (type, payload) => this.#store.dispatch({ type, payload });
   #loader = new Loader(this.#dispatch);
   #news = new News();
   #people = new People(this.#board);
   #strip = new Strip(this.#dispatch);
-  #articles = new Articles(new Acts(this.#board), this.#dispatch);
+  #articles = new Articles(new Acts(this.#board, this.#dispatch), this.#dispatch);
   /** @type {Partial<Board>} */
   #shown = {};
   #isDue = false;
@@ -62,12 +65,8 @@ class Page {
     notify: () => askToNotify().then(() => this.#plan()),
     examine: () => openDoctor(async () => this.#commands.rejoin()),
     rejoin: async () => location.assign(`${(await request("/v1/machine/setup", {})).url}&rejoin`),
-    choose: () => {
-      const isFirst = !this.#board().folders?.length;
-      return new FolderChooser(() =>
-        isFirst ? this.#dispatch("board/toured", true) : say("The folder is added."),
-      ).suggest();
-    },
+    choose: () => new FolderChooser(this.#board(), this.#dispatch).suggest(),
+    signOut: () => openSignOut(this.#board()),
   };
 
   /** @param {boolean} isFirstRun whether the set-up page has led here */
@@ -76,6 +75,8 @@ class Page {
     const buttons = {
       "status-action": "",
       "add-folder": "choose",
+      "first-folder": "choose",
+      "sign-out": "signOut",
       "add-device": "addDevice",
       examine: "examine",
       notify: "notify",
@@ -87,23 +88,31 @@ class Page {
   }
 
   run() {
+    useClock(() => this.#byline.now());
     this.#byline.listen(({ payload }) => this.#hear(payload));
     this.#store.subscribe(() => this.#plan());
     this.#byline.start();
     if (isSeat) this.#followSeat();
-    else new Links(request).start();
+    else this.#followMachine();
     // Times go on, and the pointer leaves, without an action.
     setInterval(() => !document.hidden && (this.#strip.isTicking || this.#articles.isHeld) && this.#render(), 500);
     setInterval(() => !document.hidden && this.#render(), 30_000);
   }
 
+  #followMachine() {
+    new Links(request).start();
+    const search = new FolderSearch(this.#dispatch);
+    setInterval(() => search.follow(this.#board()), 1000);
+  }
+
   #followSeat() {
-    setInterval(() => this.#plan(), foldersPeriod);
+    element("account").hidden = false;
+    setInterval(() => !document.hidden && this.#dispatch("board/foldersOutdated"), foldersPeriod);
     // A phone that returns should not wait for the next attempt to connect.
     document.addEventListener("visibilitychange", () => {
       if (document.hidden) return;
       if (this.#board().connection.status !== "live") this.#byline.restart();
-      this.#plan();
+      this.#dispatch("board/foldersOutdated");
     });
   }
 
@@ -112,13 +121,15 @@ class Page {
     if (event.event === "snapshot") words.learn(this.#board().members);
     for (const news of this.#news.of(event, this.#store.getState().byline)) {
       log(eventText(news));
-      if (isSeat) notify(news);
+      if (isSeat) (news.event === "fileChanged" ? notifyOnce : notify)(news);
     }
+    // Her alerts are in the list of folders, and one may have come during a break.
+    if (isSeat && ["snapshot", "fileChanged"].includes(event.event)) this.#dispatch("board/foldersOutdated");
     if (event.event === "lost") unsay();
     if (!event.editorText) return;
     const text = eventText(event);
     if (["given", "joined", "yield"].includes(event.event)) say(text);
-    else setText(element(["lost", "fileChanged"].includes(event.event) ? "alarm" : "news"), text);
+    else setText(element(["lost", "fileChanged", "fileUnreported"].includes(event.event) ? "alarm" : "news"), text);
   }
 
   /** Renders once for all the actions that come together. */
@@ -134,7 +145,7 @@ class Page {
         refuse(signedOut);
       }
       this.#loader.follow(board);
-      markGuestFiles(board);
+      if (isSeat) board.alerts.forEach(notifyOnce);
       this.#render();
     });
   }
@@ -155,15 +166,16 @@ class Page {
       if (!board.daemon) return;
       element("board").hidden = false;
       setText(element("newsroom"), words.clean(board.daemon.name));
+      if (board.self) setText(element("account-name"), words.clean(board.self.editor));
       this.#people.render(board);
       this.#strip.render(board);
       this.#articles.render(board);
-      renderDetails(board);
+      renderDetails(board, this.#dispatch);
     });
     const count = this.#strip.count + conflictsOf(board).length;
-    const mark =
-      !isLive || (board.daemon?.cutOff && status.tone !== "neutral") ? "(!) " : count > 0 ? `(${count}) ` : "";
-    const title = mark + words.clean(board.daemon?.name ?? "Byline");
+    const isAtRisk = !isLive || ["warning", "bad"].includes(status.tone);
+    const marks = [isAtRisk && "(!)", isLive && count > 0 && `(${count})`].filter(Boolean);
+    const title = [...marks, words.clean(board.daemon?.name ?? "Byline")].join(" ");
     if (document.title !== title) document.title = title;
     if (isLive && !isSeat && board.daemon && articleToMerge) {
       markGreeted();
@@ -179,9 +191,10 @@ class Page {
    */
   #greet(board) {
     if (sessionStorage.getItem("greeted")) return;
-    if (board.folders?.length !== 0 || hasWarning(board, "watcherStopped") || hasWarning(board, "excluded")) return;
+    if (board.folders?.length !== 0) return;
     const isUnused = board.members.length === 1 && board.locks.length === 0;
-    if (!isUnused && missingFolders(board).length === 0 && !(this.#isFirstRun && board.isCaughtUp)) return;
+    const isFounding = isWithoutFolders(board) && (isUnused || (this.#isFirstRun && board.isCaughtUp));
+    if (!isFounding && board.daemon.protection?.code !== "folderMissing") return;
     markGreeted();
     this.#commands.choose();
   }
@@ -200,9 +213,7 @@ function renderStatus({ tone, text, label = "", verb = "" }) {
  * @param {string} text
  */
 function refuse(text) {
-  document.body.classList.add("refused");
-  element("gate").hidden = false;
-  setText(element("gate"), text);
+  showGate(text);
   document.title = "(!) Byline";
 }
 
@@ -219,7 +230,8 @@ window.addEventListener("unhandledrejection", (event) => isOwnError(event, direc
 const isFirstRun = location.hash.endsWith("&first");
 const sender = isSeat && new URLSearchParams(location.hash.slice(1)).get("return");
 document.body.classList.toggle("guest", isSeat);
-const problem = await signIn();
+reloadOnNewLink();
+const problem = await (isSeat ? signInGuest() : signIn());
 if (problem) refuse(problem);
 else if (sender) refuse(await returnTo(sender));
 else new Page(isFirstRun).run();

@@ -16,9 +16,12 @@ tokens.addEventListener("message", ({ data }) => (isSeat ? location.reload() : s
 /** The token of this tab; null where it was never let in. */
 export const kept = () => storage.getItem(key);
 
-/** The code in the page's address, which leaves the address and the history of the tab at once. */
+/** The code in the page's address; null if it has none. */
+export const linkCode = () => new URLSearchParams(location.hash.slice(1)).get("code");
+
+/** Returns that code, and removes it from the address and the history of the tab. */
 export function takeCode() {
-  const code = new URLSearchParams(location.hash.slice(1)).get("code");
+  const code = linkCode();
   if (code !== null) history.replaceState(null, "", location.pathname);
   return code;
 }
@@ -28,4 +31,15 @@ export async function redeem(code) {
   const token = await exchange("", code);
   storage.setItem(key, token);
   tokens.postMessage(token);
+}
+
+/** Deletes a guest's token in all her tabs. */
+export function forget() {
+  storage.removeItem(key);
+  tokens.postMessage(null);
+}
+
+/** A link that comes into a tab that shows the page changes only its fragment. */
+export function reloadOnNewLink() {
+  window.addEventListener("hashchange", () => linkCode() !== null && location.reload());
 }

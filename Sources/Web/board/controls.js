@@ -5,7 +5,7 @@ import * as words from "./words.js";
 
 /**
  * A button of a dialog. The dialog closes afterwards, unless `run` throws or returns true.
- * @typedef {{label: string, style?: string, run: (values: Record<string, string>) => unknown}} Action
+ * @typedef {{label: string, verb?: string, style?: string, run: (values: Record<string, string>) => unknown}} Action
  */
 
 export const element = /** @type {(id: string) => HTMLElement} */ (byID);
@@ -139,10 +139,10 @@ export class Sheet {
     this.#actions = actions;
     this.#body.replaceChildren(...body.filter(Boolean));
     setText(this.#problem, "");
-    const buttons = actions.map(({ label, style, run }, index) =>
+    const buttons = actions.map(({ label, verb, style, run }, index) =>
       index < actions.length - 1
-        ? button(label, () => this.run(run), { class: style })
-        : make("button", { type: "submit", text: label, class: style ?? "primary" }),
+        ? button(label, () => this.run(run), { class: style, "data-verb": verb })
+        : make("button", { type: "submit", text: label, class: style ?? "primary", "data-verb": verb }),
     );
     this.#buttons.replaceChildren(
       button(closing, () => this.#dialog.close(), { "data-cancel": true }),
@@ -175,10 +175,12 @@ export class Sheet {
   async run(run) {
     if (this.#isBusy) return;
     this.#setBusy(true);
+    setText(this.#problem, "");
     try {
       if ((await run(valuesOf(this.#form))) !== true) this.#dialog.close();
     } catch (error) {
       setText(this.#problem, causeOf(error));
+      this.#problem.scrollIntoView({ block: "center" });
     } finally {
       this.#setBusy(false);
     }

@@ -1,21 +1,26 @@
 // The section Details: warnings, folders, this machine, and the log of events.
 
+import { now } from "./clock.js";
 import { isSeat } from "./connection.js";
 import { button, element, paragraph, technicalDetails } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
-import { openRemoval } from "./folders.js";
+import { openRemoval, setDeclined } from "./folders.js";
 import { mayAskToNotify } from "./notifications.js";
 import { conflictsOf, hasWarning } from "./state.js";
+import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
-/** @import { Board, Folder } from "./state.js" */
+/** @import { Board, Dispatch, Folder } from "./state.js" */
 
 const keptEvents = 200;
 
-const [warningViews, folderViews] = [new Map(), new Map()];
+const [warningViews, folderViews, declinedViews] = [new Map(), new Map(), new Map()];
 
-/** @param {Board} board */
-export function renderDetails(board) {
+/**
+ * @param {Board} board
+ * @param {Dispatch} dispatch
+ */
+export function renderDetails(board, dispatch) {
   const { daemon, self, members, folders } = board;
   const conflicts = new Set(conflictsOf(board).map(({ text }) => text));
   const warnings = [...new Set(daemon.warnings)].filter((text) => !conflicts.has(text));
@@ -29,6 +34,10 @@ export function renderDetails(board) {
   }));
   if (isSeat) return renderSeat(board);
   reconcile(element("folders"), folderViews, folders ?? [], (/** @type {Folder} */ { path }) => path, folderView);
+  reconcile(element("declined"), declinedViews, board.declined, String, (/** @type {string} */ name) => ({
+    element: declinedItem(name, dispatch),
+    update() {},
+  }));
   const who = self ? `${self.editor} on ${self.device}. ` : "";
   setText(element("self"), words.clean(`${who}Byline ${daemon.version}, policy ${daemon.policy}.`));
   element("rejoin").hidden = members.length > 1 && !hasWarning(board, "excluded");
@@ -51,6 +60,16 @@ function renderSeat({ daemon, self, members }) {
   element("notify").hidden = !mayAskToNotify();
 }
 
+/**
+ * @param {string} name
+ * @param {Dispatch} dispatch
+ */
+function declinedItem(name, dispatch) {
+  const text = `You don't use ${words.clean(name)}`;
+  const undo = () => attempt(() => setDeclined(name, false, dispatch));
+  return make("li", {}, paragraph(text), button("Undo", undo, { class: "quiet", "aria-label": `Undo: ${text}` }));
+}
+
 /** @param {Folder} first */
 function folderView(first) {
   const about = make("p");
@@ -65,8 +84,9 @@ function folderView(first) {
       }),
     ),
     /** @param {Folder} folder */
-    update({ path, mode, fileCount }) {
-      setText(about, `${words.clean(path)}: a ${mode} with ${fileCount} file${fileCount === 1 ? "" : "s"}`);
+    update({ path, mode, state, fileCount }) {
+      const contents = `a ${mode} with ${fileCount} file${fileCount === 1 ? "" : "s"}`;
+      setText(about, `${words.clean(path)}: ${state === "unavailable" ? "not found" : contents}`);
     },
   };
 }
@@ -76,9 +96,9 @@ function folderView(first) {
  * @param {string} text
  */
 export function log(text) {
-  const [now, list] = [new Date(), element("events")];
+  const [at, list] = [new Date(now()), element("events")];
   list.prepend(
-    make("li", {}, make("time", { datetime: now.toISOString(), text: words.clock(now) }), " ", make("span", { text })),
+    make("li", {}, make("time", { datetime: at.toISOString(), text: words.clock(at) }), " ", make("span", { text })),
   );
   if (list.children.length > keptEvents) list.lastElementChild?.remove();
   element("no-events").hidden = true;

@@ -1,143 +1,171 @@
-// Choosing and removing a folder of articles.
+// Choosing, awaiting, declining and removing a folder of articles.
 
 import { request } from "./api.js";
-import { Sheet, button, field, paragraph, select, valuesOf } from "./controls.js";
+import { Sheet, button, paragraph, valuesOf } from "./controls.js";
 import { make } from "./dom.js";
+import { FolderBrowser } from "./folder-browser.js";
+import { placeView } from "./place-view.js";
+import { addition, completed, countText, offerKey, selectOffer } from "./places.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
-/** @import { Folder } from "./state.js" */
-/**
- * @typedef {{path: string, name?: string, mode?: string, tool?: string, rulesFiles: string[], problem?: string,
- *   directories?: string[]}} Directory
- */
+/** @import { Card } from "./attention.js" */
+/** @import { Place, Suggestions } from "./places.js" */
+/** @import { Board, Dispatch, Folder } from "./state.js" */
 
-const modes = [
-  ["", "Choose…"],
-  ["share", "We all open the same files, on a server"],
-  ["copy", "Each of us has a copy, which a tool syncs"],
-];
 const extensionAdvice =
   "LibreOffice lacks Byline's extension. With it, LibreOffice shows who has an article, saves " +
   "for you at a hand-over, and follows a colleague's saves. Ask for the package byline-libreoffice.";
 
-/** @type {(path: string) => string} */
-const parentOf = (path) => path.slice(0, path.lastIndexOf("/")) || "/";
+/**
+ * @param {Place} place
+ * @param {Record<string, string>} answers
+ * @param {Board} board
+ * @param {Dispatch} dispatch
+ */
+async function addFolder(place, answers, { folders }, dispatch) {
+  await request("/v1/machine/folders/add", addition(place, answers));
+  dispatch("board/suggested", null);
+  if (folders?.length) say(`Byline now uses ${words.clean(place.path)}.`);
+  else dispatch("board/toured", true);
+}
+
+/**
+ * @param {string} name
+ * @param {boolean} declined
+ * @param {Dispatch} dispatch
+ */
+export async function setDeclined(name, declined, dispatch) {
+  dispatch("board/foldersLoaded", await request("/v1/folders/declined", { name, declined }));
+  if (declined) say(`Byline does not protect ${words.clean(name)} on this machine. You can undo that under Details.`);
+  else say(`Byline asks for ${words.clean(name)} again.`);
+}
 
 export class FolderChooser {
   #sheet = new Sheet("Your folder of articles");
-  /** @type {string[]} */
-  #wanted = [];
-  #onAdded;
+  #board;
+  #dispatch;
+  /** @type {(place: Place, answers: Record<string, string>) => Promise<void>} */
+  #add = (place, answers) => addFolder(place, answers, this.#board, this.#dispatch);
 
-  /** @param {() => void} onAdded */
-  constructor(onAdded) {
-    this.#onAdded = onAdded;
+  /**
+   * @param {Board} board
+   * @param {Dispatch} dispatch
+   */
+  constructor(board, dispatch) {
+    this.#board = board;
+    this.#dispatch = dispatch;
   }
 
   suggest() {
-    return this.#sheet.load("Looking for it…", async () => {
-      const { wanted, candidates, lacksExtension } = await request("/v1/machine/suggestions");
-      this.#wanted = wanted;
-      const lead = wanted.length
-        ? `Your colleagues work in ${words.list(wanted.map(words.clean))}.`
-        : "Choose the folder in which your newsroom keeps its articles.";
-      const miss =
-        wanted.length && !candidates.length ? " Byline has not found it here. Has it been synced or mounted yet?" : "";
-      this.#sheet.fill(
-        [
-          paragraph(lead + miss),
-          ...candidates.map((/** @type {Directory} */ one) => this.#place(one)),
-          lacksExtension && paragraph(extensionAdvice, "faint"),
-        ],
-        [
-          {
-            label: candidates.length ? "Choose another…" : "Choose a folder…",
-            style: candidates.length ? "" : "primary",
-            run: () => this.#browse().then(() => true),
-          },
-        ],
-      );
-    });
+    return this.#sheet.load("Looking for it…", async () => this.#show(await request("/v1/machine/suggestions")));
   }
 
-  /** @param {string} [path] */
-  #browse(path) {
-    return this.#sheet.load("Loading…", async () => {
-      /** @type {Directory} */
-      const directory = await request("/v1/machine/browse", { path });
-      const step = (/** @type {string} */ label, /** @type {string} */ to) =>
-        make(
-          "li",
-          {},
-          button(label, () => this.#browse(to), { class: "quiet", "data-path": to }),
-        );
-      const here = directory.path.replace(/\/$/, "");
-      this.#sheet.fill(
-        [
-          field("Place", "path", { value: directory.path, maxlength: 4096, spellcheck: "false" }),
-          make(
-            "ul",
-            { class: "directories", "aria-label": "Folders inside it" },
-            here ? step("↑ Up", parentOf(here)) : "",
-            ...(directory.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
-          ),
-          directory.problem ? paragraph(words.sentence(directory.problem), "faint") : this.#place(directory),
-        ],
-        [{ label: "Go to this place", style: "", run: (values) => this.#browse(values.path).then(() => true) }],
-      );
-    });
+  /** @param {Suggestions} suggestions */
+  #show({ wanted, candidates, lacksExtension }) {
+    const { daemon, dismissed } = this.#board;
+    const folders = this.#board.folders ?? [];
+    const lost = folders.filter(({ state }) => state === "unavailable");
+    const { protection } = daemon;
+    const lostNames = lost.map(({ name, path }) => (path === protection?.path ? protection.folder : name));
+    const missing = wanted.filter((name) => !lostNames.includes(name));
+    const isAwaited = wanted.length > 0 && candidates.length === 0;
+    const lead = [
+      ...lost.map(({ path }) => `Your folder is no longer at ${path}.`),
+      missing.length > 0 && `Your colleagues work in ${words.list(missing)}.`,
+      wanted.length === 0 && "Choose the folder in which your newsroom keeps its articles.",
+      isAwaited && "Byline has not found it here. If it has not been synced or mounted yet, wait for it.",
+    ];
+    const browse = {
+      label: candidates.length ? "Choose another…" : "Choose a folder…",
+      verb: "browse",
+      style: candidates.length || isAwaited ? "" : "primary",
+      run: () => new FolderBrowser(this.#sheet, wanted, folders, this.#add).open(),
+    };
+    const wait = {
+      label: "Wait for it",
+      verb: "wait",
+      style: isAwaited ? "primary" : "",
+      run: () => this.#wait(candidates),
+    };
+    const isPassedOver = (/** @type {Place} */ place) => Number(dismissed.includes(offerKey(place)));
+    const offers = candidates.toSorted((a, b) => isPassedOver(a) - isPassedOver(b));
+    const exits = [...missing.map((name) => this.#declineButton(name, wanted.length > 1)), ...lost.map(removalButton)];
+    this.#sheet.fill(
+      [
+        paragraph(words.clean(lead.filter(Boolean).join(" "))),
+        ...offers.map((place, index) => this.#offer(completed(place, wanted, folders), wanted, index === 0)),
+        lacksExtension && paragraph(extensionAdvice, "faint"),
+        exits.length > 0 && make("div", { class: "exits" }, ...exits),
+      ],
+      wanted.length ? [browse, wait] : [browse],
+    );
   }
 
   /**
-   * A directory, the questions that Byline cannot answer itself, and the button that adds it.
-   * @param {Directory} directory
+   * @param {Place} place
+   * @param {string[]} wanted
+   * @param {boolean} isBest
    */
-  #place({ path, name, mode, tool, rulesFiles }) {
-    const own = words.shortName(path);
-    const known = name ?? this.#wanted.find((wanted) => wanted.toLowerCase() === own.normalize().toLowerCase());
-    const names = [...this.#wanted.map((wanted) => [wanted, `Our colleagues' ${wanted}`]), [own, "A new folder"]];
-    const how = mode === "share" ? ", on a server" : tool ? `, synced by ${tool}` : "";
-    const consent =
-      `Add rules to ${words.list(rulesFiles.map(words.shortName))}, so that ${tool} leaves Byline's markers alone. ` +
-      "Your programs can then warn you of an article that is in use.";
-    const use = button(
-      "Use this folder",
-      () =>
-        form.reportValidity() &&
-        this.#sheet.run(async () => {
-          const values = valuesOf(form);
-          await request("/v1/machine/folders/add", {
-            path,
-            name: known ?? values.name,
-            mode: mode ?? values.mode,
-            writeIgnores: "rules" in values,
-          });
-          this.#onAdded();
-        }),
-      { class: "primary", "data-verb": "use" },
-    );
-    // Each directory has a form of its own, so that the questions about another do not count.
-    const form = make(
-      "form",
-      { class: "place stack", "data-path": path },
-      make(
-        "p",
-        {},
-        make("strong", { text: own }),
-        ` in ${words.shortName(parentOf(path))}${how}`,
-        make("small", { text: words.clean(path) }),
-      ),
-      !known && this.#wanted.length ? select("Which folder is it?", "name", names) : "",
-      mode ? "" : select("How do you share it?", "mode", modes),
-      rulesFiles.length
-        ? make("label", { class: "choice" }, make("input", { type: "checkbox", name: "rules", checked: true }), consent)
-        : "",
-      use,
-    );
+  #offer(place, wanted, isBest) {
+    const form = placeView(place, wanted);
+    const use = () => form.reportValidity() && this.#sheet.run(() => this.#add(place, valuesOf(form)));
+    form.append(button("Use this folder", use, { class: isBest && "primary", "data-verb": "use" }));
     return form;
   }
+
+  /**
+   * @param {string} name
+   * @param {boolean} isNamed
+   */
+  #declineButton(name, isNamed) {
+    const decline = () => this.#sheet.run(() => setDeclined(name, true, this.#dispatch));
+    const label = `I don't use ${isNamed ? words.clean(name) : "this folder"}`;
+    return button(label, decline, { class: "quiet", "data-verb": "decline" });
+  }
+
+  /**
+   * The board searches for as long as a folder is missing, so waiting only sets these places aside.
+   * @param {Place[]} candidates
+   */
+  #wait(candidates) {
+    for (const place of candidates) this.#dispatch("board/dismissed", offerKey(place));
+    say("This page offers the folder when it arrives. Until then, its articles are not protected.");
+  }
 }
+
+/**
+ * The card for a folder that has arrived or moved.
+ * @param {Board} board
+ * @param {Dispatch} dispatch
+ * @returns {Card[]}
+ */
+export function offerCards(board, dispatch) {
+  const offer = selectOffer(board);
+  if (!offer) return [];
+  const { key, place, isMove } = offer;
+  const name = words.clean(place.name ?? words.shortName(place.path));
+  const found = `${words.clean(place.path)}: ${countText(place)}.`;
+  const main = isMove
+    ? { label: "Use the new place", verb: "adopt", run: () => addFolder(place, {}, board, dispatch) }
+    : { label: "Choose…", verb: "choose", run: () => new FolderChooser(board, dispatch).suggest() };
+  return [
+    {
+      key,
+      kind: "note",
+      headline: isMove ? `Has ${name} moved here?` : `Byline has found ${name}.`,
+      advice: isMove ? `${found} Do not use it if it is only a backup.` : found,
+      choices: [
+        { ...main, style: "primary" },
+        { label: "Not this one", verb: "seen", run: () => dispatch("board/dismissed", key) },
+      ],
+    },
+  ];
+}
+
+/** @type {(folder: Folder) => HTMLElement} */
+const removalButton = (folder) =>
+  button(`Stop using ${words.shortName(folder.path)}…`, () => openRemoval(folder), { class: "quiet" });
 
 /** @param {Folder} folder */
 export function openRemoval({ name, path }) {

@@ -17,29 +17,6 @@ export function isGuestFile(lock, { folders, members }) {
   return names.some((name) => lock.article.startsWith(`${name}/`));
 }
 
-/** @type {(article: string) => Promise<unknown>} */
-const markUnsaved = (article) => onLock(article, "changes", { changes: "possiblyUnsaved" });
-
-/**
- * The claims whose report is on its way.
- * @type {Set<string>}
- */
-const marking = new Set();
-
-/**
- * Reports each of her files whose state is unknown. A report that fails is sent again at the next call.
- * @param {Board} board
- */
-export function markGuestFiles(board) {
-  if (board.connection.status !== "live") return;
-  for (const lock of board.locks) {
-    if (lock.changes || marking.has(lock.claim) || !isGuestFile(lock, board)) continue;
-    marking.add(lock.claim);
-    const done = () => marking.delete(lock.claim);
-    markUnsaved(lock.article).then(done, done);
-  }
-}
-
 /** The question that a dialog asks before a guest lets go of a file. */
 export function changesField() {
   /** @type {(value: string, text: string) => HTMLElement} */
@@ -67,7 +44,7 @@ export async function withChanges(article, { changes, ...values }, letGo) {
     return await letGo(values);
   } catch (error) {
     // It is still hers, and she may go on writing.
-    await markUnsaved(article).catch(() => {});
+    await onLock(article, "changes", { changes: "possiblyUnsaved" }).catch(() => {});
     throw error;
   }
 }

@@ -6,8 +6,8 @@ import { askToNotify, mayAskToNotify } from "./notifications.js";
 import { showLink } from "./seat-link.js";
 import * as words from "./words.js";
 
-/** @import { Card, Dispatch } from "./attention.js" */
-/** @import { Board } from "./state.js" */
+/** @import { Card } from "./attention.js" */
+/** @import { Board, Dispatch } from "./state.js" */
 
 /**
  * Sends the browser back to the page that came for a code, with one. The gateway decides which origins get it.

@@ -1,5 +1,6 @@
 // Why an article is held, and who had it before: a day as a picture, and a sentence for each time.
 
+import { now } from "./clock.js";
 import { draw, make } from "./dom.js";
 import { tenureText } from "./messages.js";
 import * as words from "./words.js";
@@ -50,7 +51,7 @@ export class History {
     if (more > 0) lines.push(make("li", { text: `${more} earlier ones. Choose a day to see them.` }));
     if (lines.length === 0) lines.push(make("li", { text: "No previous holders." }));
     this.#list.replaceChildren(...lines);
-    this.#day.value = words.day(new Date());
+    this.#day.value = words.day(new Date(now()));
     this.#drawDay();
     this.element.replaceChildren(make("label", {}, "Day ", this.#day), this.#picture, this.#list);
   }
@@ -65,7 +66,7 @@ export class History {
     const length = to - from;
     const parts = this.#tenures.map((past) => ({
       past, begin: Math.max(Date.parse(past.since), from),
-      end: Math.min(past.end ? Date.parse(past.end.at ?? past.since) : Date.now(), to),
+      end: Math.min(past.end ? Date.parse(past.end.at ?? past.since) : now(), to),
     })).filter(({ begin, end }) => begin <= end && begin < to && end > from);
     const names = parts.map(({ past, begin, end }) =>
       `${words.holder(past.holder)} ${words.minute(new Date(begin))} to ${words.minute(new Date(end))}`);

@@ -1,10 +1,11 @@
 // Fetches what the event stream does not carry: the folders, all their files, and the history.
 
 import { request } from "./api.js";
+import { now } from "./clock.js";
 import { isSeat } from "./connection.js";
 import { hasWarning } from "./state.js";
 
-/** @import { Board, ListedLock } from "./state.js" */
+/** @import { Board, Dispatch, ListedLock } from "./state.js" */
 
 /** Milliseconds between two listings of all files, and after which a search lists them again. */
 const [listingPause, listingAge] = [3000, 60_000];
@@ -12,16 +13,19 @@ const [listingPause, listingAge] = [3000, 60_000];
 /** Milliseconds between two requests for the host's folders, whose changes a guest's stream does not announce. */
 export const foldersPeriod = 15_000;
 
+/** Milliseconds after which that request has failed. The next one would discard a later answer. */
+const patience = 12_000;
+
 export class Loader {
   #dispatch;
   /** @type {string | null} */
   #foldersVersion = null;
-  #listing = { key: "", at: 0, isBusy: false };
+  #listing = { key: "", at: -Infinity, isBusy: false };
   #hasHistory = false;
   /** @type {ListedLock[]} */
   #locks = [];
 
-  /** @param {(type: string, payload: unknown) => void} dispatch */
+  /** @param {Dispatch} dispatch */
   constructor(dispatch) {
     this.#dispatch = dispatch;
   }
@@ -49,19 +53,19 @@ export class Loader {
       (lock) => lock.state !== "pending" && !holders.has(lock.article + lock.holder.member),
     );
     this.#locks = locks;
-    if (ended.length) this.#dispatch("board/locksEnded", { locks: ended, at: new Date().toISOString() });
+    if (ended.length) this.#dispatch("board/locksEnded", { locks: ended, at: new Date(now()).toISOString() });
   }
 
   /** @param {Board} board */
-  async #loadFolders({ daemon }) {
-    if (isSeat && document.hidden && this.#foldersVersion) return;
-    const change = isSeat ? Math.floor(Date.now() / foldersPeriod) : daemon.foldersVersion;
-    const version = `${daemon.instance} ${change}`;
+  async #loadFolders({ daemon, folderRefreshes }) {
+    // Without a watcher there is no version, and only the protection shows that a folder was declined.
+    const version = JSON.stringify([daemon.instance, daemon.foldersVersion, daemon.protection?.code, folderRefreshes]);
     if (version === this.#foldersVersion) return;
     this.#foldersVersion = version;
-    const list = change === undefined ? { folders: [] } : await request("/v1/folders").catch(() => null);
+    const list = await request("/v1/folders", undefined, { signal: AbortSignal.timeout(patience) }).catch(() => null);
     if (version !== this.#foldersVersion) return;
     if (list) this.#dispatch("board/foldersLoaded", list);
+    else if (isSeat) this.#dispatch("board/hostFailed");
     else this.#foldersVersion = null;
   }
 
@@ -72,9 +76,9 @@ export class Loader {
     const isStopped = hasWarning(board, "watcherStopped");
     const isNeeded = isStopped || folders.some(({ fileCount, files }) => fileCount > files.length);
     const key = JSON.stringify(isNeeded && folders.map(({ name, path, fileCount }) => [name, path, fileCount]));
-    if (key === this.#listing.key && !(isNeeded && query && Date.now() - this.#listing.at > listingAge)) return;
-    const pause = Math.max(0, this.#listing.at + listingPause - Date.now());
-    this.#listing = { key, at: isNeeded ? Date.now() + pause : 0, isBusy: true };
+    if (key === this.#listing.key && !(isNeeded && query && performance.now() - this.#listing.at > listingAge)) return;
+    const pause = Math.max(0, this.#listing.at + listingPause - performance.now());
+    this.#listing = { key, at: isNeeded ? performance.now() + pause : -Infinity, isBusy: true };
     let articles = [];
     if (isNeeded) {
       if (board.documents?.length === 0) this.#dispatch("board/documentsLoaded", null);

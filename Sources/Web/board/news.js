@@ -1,5 +1,6 @@
 // What is news to the reader: each thing that happens, once; and after a break, what changed meanwhile.
 
+import { now } from "./clock.js";
 import { find } from "./newsroom.js";
 import * as words from "./words.js";
 
@@ -26,7 +27,7 @@ export class News {
     if (event.event === "snapshot") return last ? this.#resume(last, newsroom) : [];
     if (event.event === "caughtUp") return this.#tellMissed(newsroom);
     const isMissed = this.#before && !personal.has(event.event) && !event.lock?.holder.self;
-    const isOld = event.at && Date.now() - Date.parse(event.at) > fresh;
+    const isOld = event.at && now() - Date.parse(event.at) > fresh;
     if (untold.has(event.event) || isMissed || isOld || this.#isKnown(event, last)) return [];
     return [event];
   }
@@ -43,12 +44,12 @@ export class News {
     return before ? [...lockChanges(before, newsroom), ...memberChanges(before, newsroom)] : [];
   }
 
-  /** What is open is told again at the beginning of each stream. */
-  #isKnown({ event, notice, article, by }, last) {
+  /** What is open is told again at the beginning of each stream. At any other time, a request is a new one. */
+  #isKnown({ event, notice, article, by, message }, last) {
     const { notices, questions } = this.#before ?? last;
     if (notice) return Boolean(find(notices, notice));
-    return event === "asked" && Object.values(questions.entities)
-      .some((question) => question.article === article && question.by.member === by.member);
+    return event === "asked" && this.#before !== null && Object.values(questions.entities)
+      .some((one) => one.article === article && one.by.member === by.member && one.message === message);
   }
 }
 

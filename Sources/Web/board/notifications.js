@@ -1,5 +1,6 @@
 // Browser notifications for a guest, who has no daemon on her desktop to show them.
 
+import { alertKey } from "./state.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
@@ -24,6 +25,19 @@ export async function askToNotify() {
   else say("Your browser does not allow notifications. Requests appear on this page only.", "bad");
 }
 
+/** @type {Set<string>} */
+const knownAlerts = new Set();
+
+/**
+ * Shows an alert once, whether it comes in the stream or was stored while the page slept.
+ * @param {NewsroomEvent} alert
+ */
+export function notifyOnce(alert) {
+  const key = `${alertKey(alert)}\n${alert.text}`;
+  if (!knownAlerts.has(key)) notify(alert);
+  knownAlerts.add(key);
+}
+
 /**
  * Shows an event that concerns the guest, unless she is looking at the page.
  * @param {NewsroomEvent} event
@@ -31,8 +45,8 @@ export async function askToNotify() {
 export function notify({ event, article = "", by, editorText }) {
   if (!editorText || document.hasFocus() || globalThis.Notification?.permission !== "granted") return;
   try {
-    // The tag makes one notification of those of all her tabs.
-    const options = { body: words.clean(editorText), tag: `${event} ${by?.member} ${article}` };
+    // The tag makes one notification of those of all her tabs. Without `renotify`, a repeated one is silent.
+    const options = { body: words.clean(editorText), tag: `${event} ${by?.member} ${article}`, renotify: true };
     const notification = new Notification(words.articleName(article) || "Byline", options);
     notification.addEventListener("click", () => {
       window.focus();

@@ -22,7 +22,7 @@ document.addEventListener(
   true,
 );
 document.addEventListener("pointermove", ({ clientX, clientY, pointerType }) => {
-  pointer = pointerType === "touch" ? null : { x: clientX, y: clientY, at: Date.now() };
+  pointer = pointerType === "touch" ? null : { x: clientX, y: clientY, at: performance.now() };
 });
 document.documentElement.addEventListener("pointerleave", () => {
   pointer = null;
@@ -40,7 +40,7 @@ function under(selector) {
  */
 export const isAimingAt = (selector) =>
   pointer !== null &&
-  Date.now() - pointer.at < resting &&
+  performance.now() - pointer.at < resting &&
   Math.hypot(pointer.x - clicked.x, pointer.y - clicked.y) > tremor &&
   under(selector) !== null;
 
@@ -54,6 +54,14 @@ export function guarded(change) {
   change();
   const after = under("button");
   if (!after || (after === before && after.textContent === label)) return;
-  after.classList.add("settling");
-  setTimeout(() => after.classList.remove("settling"), settling);
+  settle(after);
+}
+
+/**
+ * Makes an element ignore a press that was meant for what was there before.
+ * @param {Element} newcomer
+ */
+export function settle(newcomer) {
+  newcomer.classList.add("settling");
+  setTimeout(() => newcomer.classList.remove("settling"), settling);
 }

@@ -1,11 +1,13 @@
 // Derives the list of articles from the state: one row for each, with its labels and available actions.
 
+import { now } from "./clock.js";
 import { isSeat } from "./connection.js";
+import { articlesAt, parsePath } from "./paths.js";
 import { conflictsOf, isWorkingOn } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
-/** @import { Board, Conflict, ListedLock, Past } from "./state.js" */
+/** @import { Board, Conflict, ListedLock, Marker, Past } from "./state.js" */
 /**
  * @typedef {object} Facts
  * @property {string} article
@@ -15,11 +17,12 @@ import * as words from "./words.js";
  * @property {Past} [past]
  * @property {string} [modified]
  * @property {Pick<Conflict, "authors">} [conflict]
- * @property {{program: string, user?: string}} [outside]
+ * @property {Marker} [outside]
  */
 /**
  * @typedef {Facts & {name: string, about: string, desk: string, group: string, state: string,
- *   person: Holder | null, isWarning: boolean, verbs: string[]}} Row the first verb is the main button
+ *   person: Holder | null, isWarning: boolean, verbs: string[], mainLabel?: string}} Row the first verb is the main
+ *   button
  */
 
 /** A released article without a file stays in the list for so many milliseconds. */
@@ -28,6 +31,8 @@ const recent = 86_400_000;
 const usedFactor = 4;
 /** A file that was written later than this after a tenure has another author. */
 const saveSlack = 60_000;
+/** For so many milliseconds, a guest is asked whether a program's marker is hers. */
+const newMarker = 3_600_000;
 /** These need the file on this machine. */
 const localVerbs = ["open", "merge", "versions"];
 
@@ -66,7 +71,7 @@ function collect(board) {
   for (const conflict of conflictsOf(board)) add(conflict.article, { isFile: true, conflict });
   for (const [article, past] of board.past) {
     const isDeleted = !all.has(article) && folders.some(({ name }) => article.startsWith(`${name}/`));
-    if (board.query || all.has(article) || (!isDeleted && Date.now() - Date.parse(past.at) < recent))
+    if (board.query || all.has(article) || (!isDeleted && now() - Date.parse(past.at) < recent))
       add(article, { past });
   }
   return all;
@@ -94,13 +99,16 @@ function isNamed(query, { article }) {
 }
 
 /**
- * The rows to show, how many are left out, and whether the search may be reserved as a story.
+ * The rows to show, how many are left out, and whether the search is a path, or may be reserved as a story.
  * @param {Board} board
  */
 export function selectRows(board) {
   const query = words.folded(board.query.trim());
   const terms = query.split(/\s+/);
-  const found = [...collect(board).values()].filter((facts) => !query || matches(facts, terms));
+  const [all, folders] = [collect(board), board.folders ?? []];
+  const path = parsePath(board.query, folders);
+  const meant = new Set(path ? articlesAt(path, [...all.keys()], folders) : []);
+  const found = [...all.values()].filter((facts) => !query || meant.has(facts.article) || matches(facts, terms));
   const exact = new Set(query ? found.filter((facts) => isNamed(query, facts)) : []);
   const rank = (/** @type {Facts} */ facts) =>
     `${Number(exact.has(facts))}${Number(Boolean(facts.conflict))}${facts.modified ?? facts.past?.at ?? ""}`;
@@ -121,7 +129,8 @@ export function selectRows(board) {
   return {
     rows: shown.map((facts) => describe(facts, board)),
     hidden: found.length - shown.length,
-    mayReserve: query !== "" && exact.size === 0 && board.documents !== null,
+    isPath: path !== null,
+    mayReserve: query !== "" && !path && exact.size === 0 && board.documents !== null,
   };
 }
 
@@ -144,6 +153,7 @@ function describe(facts, board) {
         .join(" › ")
     : "";
   const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || (isOwn && !lock?.context));
+  const mayBeHers = isSeat && !lock && outside?.since && now() - Date.parse(outside.since) < newMarker;
   const state = [
     conflict && texts(conflict.authors),
     lock ? lockState(lock, board) : !conflict && freeState(facts, board),
@@ -162,6 +172,7 @@ function describe(facts, board) {
     person: lock && !isOwn ? lock.holder : null,
     isWarning: Boolean(conflict) || lock?.state === "unverified",
     verbs: verbsOf(facts, board).filter((verb) => !isSeat || !localVerbs.includes(verb)),
+    mainLabel: mayBeHers ? "That is me: claim" : undefined,
   };
 }
 
@@ -184,14 +195,21 @@ function texts(authors) {
  * @param {Board} board
  */
 function freeState({ article, outside, past, modified }, { members }) {
-  if (outside)
-    return words.clean(`open in ${outside.program}${outside.user ? ` (${outside.user})` : ""}, outside Byline`);
+  if (outside) return markerState(outside);
   const readers = members.filter(({ viewing }) => viewing.includes(article)).map(words.holder);
   if (readers.length)
     return `${words.list(readers)} ${readers.length > 1 || readers[0] === "you" ? "are" : "is"} reading it`;
   if (!modified) return past ? `${words.holder(past.by)} had it ${words.at(past.at)}` : "";
   const isKnown = past?.isSaved && Date.parse(modified) < Date.parse(past.at) + saveSlack;
   return `${isKnown ? `${words.holder(past.by)} saved it` : "changed"} ${words.at(modified)}`;
+}
+
+/** @param {Marker} marker */
+function markerState({ article, program, user, since, alternatives = [] }) {
+  const isWord = program === "Microsoft Office" && /\.(doc[xm]?|rtf|odt)$/i.test(article);
+  const subject = alternatives.length ? `this or ${alternatives.map(words.shortName).join(" or ")} is ` : "";
+  const where = `${isWord ? "Word" : program}${user ? ` (${user})` : ""}`;
+  return words.clean(`${subject}open in ${where}${since ? ` since ${words.time(since)}` : ""}, not claimed`);
 }
 
 /**
@@ -243,8 +261,9 @@ function colleagueState(lock, board) {
  * @param {Facts} facts
  * @param {Board} board
  */
-function verbsOf({ article, lock, ownPending, isFile, conflict }, { daemon, folders }) {
-  const open = isFile ? ["open"] : [];
+function verbsOf({ article, lock, ownPending, isFile, conflict }, { daemon, folders, openedKinds, unopenable }) {
+  const isOpenedKind = openedKinds?.some((kind) => article.toLowerCase().endsWith(`.${kind}`)) ?? true;
+  const open = isFile && isOpenedKind && !unopenable.includes(article) ? ["open"] : [];
   const merge = conflict ? ["merge"] : [];
   // A deleted file has versions too.
   const hasVersions = isFile || folders?.some(({ name }) => article.startsWith(`${name}/`));

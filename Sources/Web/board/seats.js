@@ -12,8 +12,8 @@ import * as words from "./words.js";
 export function openSeats() {
   const sheet = new Sheet("Add a guest");
   sheet.load("Loading…", async () => {
-    /** @type {{enabled: boolean, problem?: string, seats: Seat[]}} */
-    const { enabled, problem, seats } = await request("/v1/seats");
+    /** @type {{enabled: boolean, problem?: string, warnings?: string[], seats: Seat[]}} */
+    const { enabled, problem, warnings = [], seats } = await request("/v1/seats");
     if (!enabled) {
       return sheet.fill([
         paragraph("Guests use Byline in a browser, through a colleague's machine. This one hosts no guests."),
@@ -24,7 +24,8 @@ export function openSeats() {
     const current = seats.filter(({ state }) => state !== "removed");
     return sheet.fill(
       [
-        problem && problemView(problem),
+        problem && problemView("Guests may not be able to reach this machine.", [problem]),
+        warnings.length > 0 && problemView("Byline may not work for guests on this machine.", warnings),
         paragraph("Guests use Byline in a browser. It works only while this machine is on."),
         field("The guest's name", "name", { required: true, maxlength: 64 }),
         current.length > 0 && make("ul", { class: "list", "aria-label": "Guests" }, ...current.map(seatView)),
@@ -45,13 +46,13 @@ async function makeLink(sheet, verb, name) {
   return true;
 }
 
-/** @type {(problem: string) => HTMLElement} */
-const problemView = (problem) =>
+/** @type {(summary: string, causes: string[]) => HTMLElement} */
+const problemView = (summary, causes) =>
   make(
     "div",
     { class: "finding" },
-    paragraph("Guests may not be able to reach this machine."),
-    technicalDetails(paragraph(words.sentence(problem))),
+    paragraph(summary),
+    technicalDetails(...causes.map((cause) => paragraph(words.sentence(cause)))),
   );
 
 /** @param {Seat} seat */

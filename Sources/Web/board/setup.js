@@ -1,6 +1,7 @@
 // The first run: joins or founds a newsroom, starts Byline, and goes on to the board.
 
 import { request, signIn, signedOut } from "./api.js";
+import { reloadOnNewLink } from "./connection.js";
 import { causeOf, element, paragraph, valuesOf } from "./controls.js";
 import { examine, examining, findingView } from "./doctor.js";
 import { make, setText } from "./dom.js";
@@ -114,6 +115,7 @@ function onSubmit(step, submit) {
 }
 
 async function start() {
+  reloadOnNewLink();
   const problem = await signIn();
   if (problem) return refuse(problem);
   onSubmit("welcome", async (values) => follow(await request("/v1/setup/join", { name: "", ...values })));

@@ -3,6 +3,10 @@
 import { Newsroom } from "./newsroom.js";
 
 /** @import { Holder, Lock, Member, NewsroomEvent, NewsroomState, Waiter } from "../redux/byline-redux.js" */
+/** @import { Suggestions } from "./places.js" */
+/** @typedef {(type: string, payload?: unknown) => void} Dispatch */
+/** @typedef {{state: string, code?: string, folder?: string, path?: string, editorText: string}} Protection */
+/** @typedef {{article: string, program: string, user?: string, since?: string, alternatives?: string[]}} Marker */
 /** @typedef {Lock & {line: Waiter[], activity?: string, lastActive?: string}} ListedLock */
 /** @typedef {Member & {editing: string[], folders?: string[]}} Person */
 /** @typedef {{article: string, authors: string[], text: string}} Conflict */
@@ -11,9 +15,10 @@ import { Newsroom } from "./newsroom.js";
  * @property {string} name empty while it is unavailable
  * @property {string} path
  * @property {string} mode
+ * @property {"watched" | "partial" | "unavailable"} [state]
  * @property {number} fileCount
  * @property {{article: string, modified: string}[]} files
- * @property {{article: string, program: string, user?: string}[]} openOutside
+ * @property {Marker[]} openOutside
  * @property {Conflict[]} [conflicts]
  */
 /** @typedef {{title?: string | null, desk?: string | null, by: Holder, at: string, isSaved: boolean}} Past */
@@ -23,6 +28,12 @@ import { Newsroom } from "./newsroom.js";
  * @property {number} limit how many free articles are shown
  * @property {Folder[] | null} folders null until they are known
  * @property {NewsroomEvent[]} alerts
+ * @property {string[]} declined the colleagues' folders that the editor does not use
+ * @property {Protection | null} hostProtection for a guest; null until it is known
+ * @property {Suggestions | null} suggestions while a folder is missing
+ * @property {string[] | null} openedKinds the extensions that Open accepts; null until they are known
+ * @property {string[]} unopenable the articles that Open has refused for their content
+ * @property {number} folderRefreshes counts the reasons to fetch a guest's folders again
  * @property {string[]} dismissed the keys of the cards that the editor has closed
  * @property {string[] | null} documents all files; null while the folders' lists lack some
  * @property {Map<string, Past>} past who had each article last
@@ -32,7 +43,8 @@ import { Newsroom } from "./newsroom.js";
  */
 /**
  * @typedef {object} Room
- * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number}} daemon
+ * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number,
+ *   protection?: Protection}} daemon
  * @property {Person} self
  * @property {ListedLock[]} locks
  * @property {Person[]} members
@@ -43,33 +55,57 @@ import { Newsroom } from "./newsroom.js";
 
 const pageSize = 30;
 
-/** @type {Page} */
-const initialPage = {
+/** @type {Protection} */
+const silentHost = { state: "unprotected", editorText: "Your host does not answer, so this list may be out of date." };
+
+/** @type {() => Page} */
+const initialPage = () => ({
   query: "",
   limit: pageSize,
   folders: null,
   alerts: [],
+  declined: [],
+  hostProtection: null,
+  suggestions: null,
+  openedKinds: null,
+  unopenable: [],
+  folderRefreshes: 0,
   documents: null,
   past: new Map(),
   yields: new Map(),
   dismissed: JSON.parse(localStorage.getItem("dismissed") ?? "[]"),
   isCaughtUp: false,
   isTouring: false,
-};
+});
 
 /**
  * @param {Page | undefined} page
  * @param {{type: string, payload?: any, meta?: any}} action
  * @returns {Page}
  */
-export function pageReducer(page = initialPage, { type, payload, meta }) {
+export function pageReducer(page = initialPage(), { type, payload, meta }) {
   switch (type) {
     case "board/searched":
       return { ...page, query: payload, limit: pageSize };
     case "board/extended":
       return { ...page, limit: page.limit + 3 * pageSize };
     case "board/foldersLoaded":
-      return { ...page, folders: payload.folders, alerts: payload.openAlerts ?? [] };
+      return {
+        ...page,
+        folders: payload.folders,
+        alerts: payload.openAlerts ?? [],
+        declined: payload.declined ?? [],
+        hostProtection: payload.protection ?? null,
+        openedKinds: payload.openedKinds ?? null,
+      };
+    case "board/foldersOutdated":
+      return { ...page, folderRefreshes: page.folderRefreshes + 1 };
+    case "board/hostFailed":
+      return { ...page, hostProtection: silentHost };
+    case "board/suggested":
+      return { ...page, suggestions: payload };
+    case "board/openRefused":
+      return { ...page, unopenable: [...page.unopenable, payload] };
     case "board/documentsLoaded":
       return { ...page, documents: payload };
     case "board/dismissed":
@@ -139,10 +175,14 @@ export function isWorkingOn(lock, { daemon, members }) {
 export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => folder.conflicts ?? []);
 
 /**
- * The folders that colleagues use and this machine does not.
- * @param {Board} board
+ * Whether nobody in the newsroom has chosen a folder. That is in order if it uses only a CMS.
+ * @type {(board: Board) => boolean}
  */
-export function missingFolders({ members, self, folders }) {
-  const own = [...(self?.folders ?? []), ...(folders ?? []).map(({ name }) => name)];
-  return [...new Set(members.flatMap((member) => member.folders ?? []))].filter((name) => !own.includes(name));
-}
+export const isWithoutFolders = (board) =>
+  board.folders?.length === 0 &&
+  !hasWarning(board, "watcherStopped") &&
+  !hasWarning(board, "excluded") &&
+  board.members.every(({ folders }) => !folders?.length);
+
+/** @type {(alert: NewsroomEvent) => string} */
+export const alertKey = ({ article, at }) => `alert\n${article}\n${at}`;

@@ -1,65 +1,53 @@
-// The one status of the newsroom, in the masthead.
+// The one status in the masthead. The daemon decides whether she is protected; this chooses a tone and a button.
 
 import { signedOut, unreachable } from "./api.js";
 import { isSeat } from "./connection.js";
-import { hasWarning, missingFolders } from "./state.js";
 import * as words from "./words.js";
 
-/** @import { Board } from "./state.js" */
+/** @import { Board, Protection } from "./state.js" */
 /** @typedef {{tone: string, text: string, label?: string, verb?: string}} Status */
 
-/** The warnings under which Byline may not protect an article. The others are only under Details. */
-const serious = [
-  "copiedKey",
-  "diskFailing",
-  "cannotSync",
-  "syncStalled",
-  "outdatedMember",
-  "votersLost",
-  "logicalClock",
-];
-
-const why = isSeat ? {} : { label: "Find out why", verb: "examine" };
+/**
+ * By the protection's code. The doctor explains every other code.
+ * @type {Record<string, {label: string, verb: string}>}
+ */
+const remedies = {
+  excluded: { label: "Join again", verb: "rejoin" },
+  watcherStopped: { label: "Start", verb: "start" },
+  folderUnavailable: { label: "Find it…", verb: "choose" },
+  folderMissing: { label: "Choose…", verb: "choose" },
+};
+const examine = { label: "Find out why", verb: "examine" };
+const connecting = { tone: "neutral", text: "Connecting…" };
 
 /**
  * @param {Board} board
  * @returns {Status}
  */
 export function selectStatus(board) {
-  const { connection, daemon, folders } = board;
+  const { connection, daemon, hostProtection } = board;
   if (connection.code === "unauthorized") return { tone: "bad", text: signedOut };
   if (["away", "refused"].includes(connection.status)) {
     const text = isSeat && connection.code === "unavailable" ? words.sentence(connection.cause ?? "") : unreachable;
     return { tone: "bad", text, label: "Try again", verb: "retry" };
   }
-  const isKnown = daemon && (folders || isSeat);
-  if (connection.status !== "live" || !isKnown) return { tone: "neutral", text: "Connecting…" };
-  if (hasWarning(board, "excluded")) {
-    if (isSeat) return { tone: "bad", text: "You are no longer in the newsroom" };
-    return { tone: "bad", text: "This machine is no longer in the newsroom", label: "Join again", verb: "rejoin" };
-  }
-  if (hasWarning(board, "cutOff") || hasWarning(board, "unknownNetwork")) {
-    return { tone: "warning", text: "Offline: a colleague may be editing too", ...why };
-  }
-  if (daemon.cutOff) return { tone: "neutral", text: "Looking for colleagues…" };
-  if (serious.some((code) => hasWarning(board, code))) return { tone: "warning", text: "Byline has a problem", ...why };
-  return (!isSeat && folderStatus(board)) || companyStatus(board);
+  if (connection.status !== "live" || !daemon) return connecting;
+  const verdicts = isSeat ? [daemon.protection, hostProtection] : [daemon.protection];
+  if (verdicts.every((one) => one?.state === "protected")) return companyStatus(board);
+  const fault = verdicts.find((one) => one && !["protected", "checking"].includes(one.state));
+  if (fault) return faultStatus(fault);
+  const check = verdicts.find((one) => one?.state === "checking");
+  return check ? { tone: "neutral", text: words.clean(check.editorText) } : connecting;
 }
 
 /**
- * @param {Board} board
- * @returns {Status | null} null if this machine's folders are in order
+ * @param {Protection} protection
+ * @returns {Status}
  */
-function folderStatus(board) {
-  const folders = board.folders ?? [];
-  if (hasWarning(board, "watcherStopped")) {
-    return { tone: "warning", text: "Your folders are not protected", label: "Start", verb: "start" };
-  }
-  if (folders.some(({ name }) => !name)) return { tone: "warning", text: "Your folder cannot be reached", ...why };
-  const choose = { tone: "warning", label: "Choose…", verb: "choose" };
-  if (folders.length === 0) return { ...choose, text: "Choose your folder of articles" };
-  const missing = missingFolders(board).map(words.clean);
-  return missing.length ? { ...choose, text: `Colleagues also work in ${words.list(missing)}`, label: "Add…" } : null;
+function faultStatus({ code = "", editorText }) {
+  const status = { tone: code === "excluded" ? "bad" : "warning", text: words.clean(editorText) };
+  // Every remedy acts on the machine, which a guest cannot do.
+  return isSeat ? status : { ...status, ...(remedies[code] ?? examine) };
 }
 
 /**

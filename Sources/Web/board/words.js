@@ -1,5 +1,7 @@
 // An editor's words for times, people and articles.
 
+import { now } from "./clock.js";
+
 /** @import { Holder, Lock } from "../redux/byline-redux.js" */
 /** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
 
@@ -73,7 +75,7 @@ const shortDay = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "shor
  * @param {string} time
  */
 export function time(time) {
-  const [date, today] = [new Date(time), new Date()];
+  const [date, today] = [new Date(time), new Date(now())];
   if (day(date) === day(today)) return minute(date);
   if (date.getFullYear() !== today.getFullYear()) return `${shortDay.format(date)} ${date.getFullYear()}`;
   today.setDate(today.getDate() - 1);

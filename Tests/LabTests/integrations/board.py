@@ -34,6 +34,12 @@ def finding(page, ada, grace):
     page.sees(row(CAFE), "Café.md", "2026", "Open")
     page.fill("#find", "wire-4999")
     page.sees(row("Articles/wire-4999.md"))
+    page.fill("#find", (ada.folder / "2026/Café.md").as_uri())
+    page.sees(row(CAFE))
+    assert not page.texts("#reserve")
+    page.fill("#find", "~/Desktop/lead.md")
+    page.sees("#none", "No article has that path")
+    assert not page.texts("#reserve")
     page.fill("#find", "harbour strike")
     page.click("#reserve")
     page.sees("dialog", "protects no document")
@@ -47,7 +53,7 @@ def finding(page, ada, grace):
 def articles(ada, grace):
     opened = use_recording_program(ada)
     page = Page.on(ada)
-    page.sees("#status[data-tone=warning]", "Choose your folder of articles")
+    page.sees("#first-folder", "Choose your folder of articles")
     page.check("empty")
     (ada.folder / "2026").mkdir()
     # The watcher reports only the newest files, and the search must find the others too.
@@ -81,6 +87,26 @@ def articles(ada, grace):
     page.click("#status-action", "Find out why")
     page.sees(".finding[data-code=no-network]")
     page.check("doctor")
+
+
+def opening(ada, grace):
+    """Her program leaves no marker."""
+    use_recording_program(ada)
+    (ada.folder / "notes.xyz").write_text("Words.\n")
+    (ada.folder / "run.md").write_text("#!/bin/sh\n")
+    ada.watch_folder()
+    page = Page.on(ada)
+    page.sees(f"{row('Articles/notes.xyz')} .main", "Claim")
+    page.click(f"{row('Articles/run.md')} [data-verb=open]")
+    page.sees(f"{row('Articles/run.md')} .main", "Claim")
+
+    page.click(f"{row(STORY)} [data-verb=open]")
+    page.sees(".card", "story.md", "I am only reading")
+    assert not grace.lock()
+    page.check("unreported")
+    page.click(".card [data-verb=claim]")
+    grace.sees("Ada")
+    page.sees_no(".card")
 
 
 def ask_for_file_claimed_by_hand(page, ada, grace):
@@ -304,4 +330,4 @@ def limits(ada, _grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (articles, requests, texts, overlap, limits)})
+    main({scenario.__name__: scenario for scenario in (articles, opening, requests, texts, overlap, limits)})

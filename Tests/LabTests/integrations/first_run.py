@@ -157,7 +157,7 @@ def clicks(*machines):
         page.click("#details > summary")
         page.click("#folders button")
         page.click("dialog [type=submit]")
-        page.sees("#status", "Choose your folder of articles")
+        page.sees("#status[data-tone=warning]", "Articles")
         result = grace.run(
             "byline", "join", "-", "--name", "Grace", "--home", grace.home / "other", input=sheet
         )

@@ -192,6 +192,16 @@ class Page:
         self.run("() => document.activeElement.select()")
         self.paste(text)
 
+    def select(self, selector, value):
+        """Headless Chromium shows no list to click in."""
+        self.point(selector)
+        self.run("(selector, value) => { document.querySelector(selector).value = value; }", selector, value)
+
+    def reload(self):
+        self.run("() => { globalThis.isOld = true; }")
+        self.call("Page.reload")
+        self.until("the page is loaded again", lambda: self.run("() => !globalThis.isOld"))
+
     def key(self, name):
         key = {"key": name, "code": name, "windowsVirtualKeyCode": KEY_CODES[name]}
         self.call("Input.dispatchKeyEvent", type="keyDown", text="\r" if name == "Enter" else "", **key)

@@ -1,0 +1,114 @@
+// How a guest signs in and out. Only her press uses a link up: previews and code scanners open links too, and
+// WebKit deletes the storage of a page that was never tapped.
+
+import { request, signedOut, usedLink } from "./api.js";
+import { forget, kept, linkCode, redeem, takeCode } from "./connection.js";
+import { Sheet, button, paragraph } from "./controls.js";
+import { hideGate, showGate } from "./gate.js";
+import * as words from "./words.js";
+
+/** @import { Board, Person } from "./state.js" */
+
+/** Milliseconds for which signing out waits for a host that may be off. */
+const patience = 5000;
+
+/**
+ * Returns the verb of the button that she presses. The first is the main one.
+ * @param {string} text
+ * @param {Record<string, string>} labels by verb
+ * @returns {Promise<string>}
+ */
+const ask = (text, labels) =>
+  new Promise((resolve) => {
+    const buttons = Object.entries(labels).map(([verb, label], index) => {
+      const press = () => {
+        hideGate();
+        resolve(verb);
+      };
+      return button(label, press, { class: index === 0 && "primary", "data-verb": verb });
+    });
+    showGate(text, ...buttons);
+  });
+
+/**
+ * Returns null if the gateway does not know the code or the token.
+ * @type {<T>(answer: Promise<T>) => Promise<T | null>}
+ */
+const unlessUnknown = (answer) =>
+  answer.catch((error) => {
+    if ((error.status ?? error.cause) !== 401) throw error;
+    return null;
+  });
+
+/**
+ * A token that cannot be ended now is still of no use to anybody, because this browser had the only copy.
+ * @type {(token: string | null) => Promise<unknown>}
+ */
+const endToken = (token) =>
+  request("/v1/seat/sign-out", {}, { token, signal: AbortSignal.timeout(patience) }).catch(() => {});
+
+async function signOut() {
+  await endToken(kept());
+  forget();
+}
+
+/**
+ * Returns false if the link is used or has expired.
+ * @param {string} code
+ */
+async function offerLink(code) {
+  const seat = await unlessUnknown(request("/v1/seat/name", { code }, { token: null }));
+  if (!seat) return false;
+  const advice = "This link works once. Sign in with the browser that you will use for Byline.";
+  const replacement = kept() === null ? "" : " It replaces this browser's earlier sign-in.";
+  await ask(advice + replacement, { "sign-in": `Sign in as ${words.clean(seat.name)}` });
+  const earlier = kept();
+  if ((await unlessUnknown(redeem(code))) === null) return false;
+  localStorage.removeItem("dismissed");
+  if (earlier !== null) endToken(earlier);
+  return true;
+}
+
+/** A used link may have been another guest's. Returns whether she continues with this browser's sign-in. */
+async function offerEarlierSignIn() {
+  /** @type {Person[] | null} */
+  const members = kept() === null ? null : await unlessUnknown(request("/v1/presence"));
+  const self = members?.find((one) => one.self);
+  if (!self) return false;
+  const name = words.clean(self.editor);
+  const text =
+    `This link has been used, or has expired. This browser is signed in as ${name}. ` +
+    "If that is not you, ask the colleague who invited you for a new link.";
+  await ask(text, { continue: `Continue as ${name}` });
+  return true;
+}
+
+/**
+ * Returns why the page cannot be used; null if it can. The code stays in the address until she is in, so that
+ * she can reload the page, or pass it from a code scanner to her browser.
+ * @returns {Promise<string | null>}
+ */
+export async function signInGuest() {
+  const code = linkCode();
+  if (code === null) return kept() === null ? signedOut : null;
+  try {
+    if (!(await offerLink(code)) && !(await offerEarlierSignIn())) return usedLink;
+  } catch {
+    await ask("Byline cannot sign you in now. Try again in a few minutes.", { retry: "Try again" });
+    return signInGuest();
+  }
+  takeCode();
+  return null;
+}
+
+/** @param {Board} board */
+export function openSignOut({ locks }) {
+  const own = locks.filter(({ holder }) => holder.self).map(({ article }) => words.articleName(article));
+  new Sheet("Sign out").fill(
+    [
+      own.length > 0 && paragraph(`You still have ${words.list(own)}. Signing out releases nothing.`, "finding"),
+      paragraph("You need a new link to sign in with this browser again."),
+    ],
+    [{ label: "Sign out", run: () => signOut().then(() => location.reload()) }],
+  );
+}

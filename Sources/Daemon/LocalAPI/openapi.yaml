@@ -14,7 +14,8 @@ info:
     members in it cannot control a terminal.
 
     Every GET route also supports HEAD. The daemon honours `Expect: 100-continue`. It answers a request with
-    `Upgrade` in HTTP/1.1, and then closes the connection.
+    `Upgrade` in HTTP/1.1, and then closes the connection. Since 0.11.0, every response to a browser has a
+    `Date` header, which CORS exposes. Compare the API's times with it, and not with the browser's clock.
 servers:
   - url: http://localhost
     description: |
@@ -60,6 +61,8 @@ tags:
       If a change of membership needs confirmation, the status is 409 and `text` describes the consequences.
       Repeat the request with `"confirmed": true`.
   - name: Seats
+    description: >-
+      The routes that only a gateway serves, under `/v1/seat`, are in `components.pathItems` of openapi.yaml.
   - name: The daemon and the board
 paths:
   /:
@@ -251,7 +254,7 @@ paths:
       summary: Returns the recorded revisions of a held or free article.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'The last save, if there is one, and the names of the recent saves and their bases, oldest first', content: { application/json: { schema: { type: object, required: [known], properties: { last: { $ref: '#/components/schemas/Revision' }, known: { type: array, items: { type: string } }, saves: { type: array, description: 'The recent saves, oldest first. Since 0.8.0.', items: { $ref: '#/components/schemas/Revision' } } } } } } }
+        '200': { description: 'The last save, if there is one, and the names of the recent saves and their bases, oldest first', content: { application/json: { schema: { type: object, required: [known], properties: { last: { $ref: '#/components/schemas/Revision' }, known: { type: array, items: { type: string } }, guestSave: { $ref: '#/components/schemas/GuestSave' }, saves: { type: array, description: 'The recent saves, oldest first. Since 0.8.0.', items: { $ref: '#/components/schemas/Revision' } } } } } } }
   /v1/folders:
     get:
       tags: [Folders]
@@ -267,12 +270,22 @@ paths:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The new state, content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
+  /v1/folders/declined:
+    post:
+      tags: [Folders]
+      summary: Records whether this editor does without a folder of her colleagues.
+      description: The last 256 declined names are kept. Since 0.11.0.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name, declined], properties: { name: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]+$', description: 'At most 64 bytes' }, declined: { type: boolean } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The new state, content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
+        '503': { $ref: '#/components/responses/Error', description: 'The choice cannot be written (`unavailable`).' }
   /v1/folders/alerts:
     post:
       tags: [Folders]
       summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
       description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session. With `conflict`, a notification has a Compare button. `fileResolved` withdraws such notifications of an article.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/FileAlert' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
@@ -290,6 +303,7 @@ paths:
     post:
       tags: [Documents and this machine]
       summary: Opens a document in the desktop's program for it. Only a fixed list of file kinds is opened, and no script, program or launcher.
+      description: Since 0.11.0, the event `fileUnreported` follows if the article was free or orphaned, and no program reports the document within 15 s.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -383,7 +397,7 @@ paths:
       summary: Searches this machine for directories that may be the newsroom's folders.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: The names of the colleagues' folders that this machine lacks }, candidates: { type: array, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
+        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: 'The names of the colleagues'' folders that this editor has neither added nor declined, and of her own that are gone' }, candidates: { type: array, description: The best one first, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/browse:
     post:
@@ -398,7 +412,7 @@ paths:
     post:
       tags: [Documents and this machine]
       summary: Adds a folder, like `byline folder add`, and starts the folder watcher. Since 0.11.0, it refuses the home directory and those above it.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file }, replace: { type: [boolean, 'null'], default: false, description: 'Accepts the `replaces` and `leftover` of the directory''s report. Without it, such a directory is refused with status 400 and the cause `replacesFolder`. Since 0.11.0' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/Done' }
@@ -778,6 +792,17 @@ paths:
         '404': { $ref: '#/components/responses/Error', description: 'This machine has no seat of that name (`noEditor`).' }
         '409': { $ref: '#/components/responses/Error', description: 'Seats are disabled, the gateway does not run, or the seat is signed out but still a member (`failed`).' }
         '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
+  /v1/seats/alerts:
+    post:
+      tags: [Seats]
+      summary: Gives a guest a message about a file, which is kept until she has seen it. Unix socket only.
+      description: It replaces her earlier alert about that article. A guest has at most 50. Since 0.11.0.
+      security: []
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member, alert], properties: { member: { type: string, description: The id of the seat }, alert: { $ref: '#/components/schemas/FileAlert' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '503': { $ref: '#/components/responses/Error', description: 'The gateway does not run, or cannot store the alert (`unavailable`).' }
   /v1/seats/enable:
     post:
       tags: [Seats]
@@ -792,7 +817,7 @@ paths:
               type: object
               properties:
                 listen: { type: [string, 'null'], description: 'ADDRESS:PORT. The default is 0.0.0.0:7958, or 127.0.0.1:7958 with `plainHTTP`' }
-                url: { type: [string, 'null'], description: 'The https origin in the guests'' links. The default has the certificate''s host name, or else this machine''s address' }
+                url: { type: [string, 'null'], description: 'The https origin in the guests'' links. The default has the certificate''s host name, or else this machine''s address. A wildcard certificate needs it' }
                 certificate: { type: [string, 'null'], description: 'The absolute path of a PEM certificate chain. Without it, the gateway makes its own certificate' }
                 key: { type: [string, 'null'], description: 'The absolute path of that certificate''s PEM key' }
                 plainHTTP: { type: [boolean, 'null'], description: 'Whether to listen on loopback without TLS, behind a reverse proxy at `url`' }
@@ -875,6 +900,42 @@ paths:
         '403': { $ref: '#/components/responses/Error', description: 'This machine is not a member, or is a clone of one (`forbidden`).' }
         '413': { $ref: '#/components/responses/Error', description: 'The action exceeds 16 KiB of JSON (`tooLarge`).' }
 components:
+  pathItems:
+    SeatName:
+      summary: /v1/seat/name, at a gateway
+      post:
+        summary: Returns the guest whom a link would sign in, without using the link up. Since 0.11.0.
+        security: []
+        requestBody: { required: true, content: { application/json: { schema: { type: object, required: [code], properties: { code: { type: string } } } } } }
+        responses:
+          '200': { description: Her name, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string } } } } } }
+          '401': { $ref: '#/components/responses/Error', description: 'The link was used, or has expired (`unauthorized`).' }
+          '429': { $ref: '#/components/responses/Error', description: 'This address has sent too many wrong codes (`limit`).' }
+    SeatSignOut:
+      summary: /v1/seat/sign-out, at a gateway
+      post:
+        summary: Ends the request's token, and closes the seat's streams. Its other tokens stay valid. Since 0.11.0.
+        security: [{ token: [] }]
+        requestBody: { $ref: '#/components/requestBodies/Nothing' }
+        responses:
+          '200': { $ref: '#/components/responses/Done' }
+    SeatAlertSeen:
+      summary: /v1/seat/alerts/seen, at a gateway
+      post:
+        summary: Removes the guest's alert about an article from `openAlerts`. Since 0.11.0.
+        security: [{ token: [] }]
+        requestBody: { required: true, content: { application/json: { schema: { type: object, required: [article], properties: { article: { type: string } } } } } }
+        responses:
+          '200': { $ref: '#/components/responses/Done' }
+    SeatLinks:
+      summary: /v1/seat/links, at a gateway
+      post:
+        summary: Returns a further sign-in link to the guest's own seat.
+        security: [{ token: [] }]
+        requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { origin: { type: [string, 'null'], description: The origin of the CMS that will get the link } } } } } }
+        responses:
+          '200': { $ref: '#/components/responses/SeatLink' }
+          '403': { $ref: '#/components/responses/Error', description: 'The host does not allow that origin (`forbidden`).' }
   securitySchemes:
     token: { type: http, scheme: bearer, description: Required on loopback; see POST /v1/board/token }
   parameters:
@@ -1010,6 +1071,17 @@ components:
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
         cause: { type: string, description: 'cutOff, unknownNetwork: the cause alone' }
         editorText: { $ref: '#/components/schemas/EditorText' }
+    Protection:
+      description: Whether colleagues will know if this editor opens an article now. Since 0.11.0
+      type: object
+      required: [state, text, editorText]
+      properties:
+        state: { type: string, examples: [protected, checking, unprotected], description: 'checking: the daemon is still looking for colleagues' }
+        code: { type: string, examples: [folderUnavailable, folderProblem, folderMissing], description: 'unprotected: the most serious reason, which may also be the code of a DaemonWarning. folderUnavailable: a folder was moved or unmounted, or has lost its `.byline`; folderProblem: not all of it is protected; folderMissing: colleagues use a folder that this editor has neither added nor declined' }
+        folder: { type: string, description: The name of the folder that the reason is about }
+        path: { type: string, description: 'That folder''s directory on this machine; never sent to a guest' }
+        text: { type: string, description: The reason and its remedy }
+        editorText: { $ref: '#/components/schemas/EditorText' }
     TextTime:
       type: object
       description: Where a text names a time of day, which is in the daemon's time zone
@@ -1037,13 +1109,17 @@ components:
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message. Since 0.11.0' }
     AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent. Since 0.11.0' }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
     FolderList:
       type: object
       required: [folders, alerts]
       properties:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
-        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended' }
+        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest, since 0.11.0: her own alerts, until she has seen them' }
+        declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest. Since 0.11.0' }
+        openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest. Since 0.11.0' }
+        protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of her host. She is protected if both this and `protection` in her seat''s DaemonSummary say so' }
     FolderReport:
       type: object
       required: [name, path, mode, fileCount, files, openOutside, warnings]
@@ -1051,20 +1127,25 @@ components:
         name: { type: string, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]*$', description: 'The prefix of the folder''s article ids, at most 64 bytes; empty if it has not been read yet' }
         path: { type: string }
         mode: { type: string, examples: [share, copy] }
+        state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, modified: { $ref: '#/components/schemas/Time' } } } }
-        openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] } } } }
+        openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }
         warnings: { type: array, items: { type: string } }
         conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
-    Directory: { type: [string, 'null'], pattern: '^/[^\x00]*$', description: 'An absolute path; browsing begins in the user''s home directory' }
+    Directory: { type: [string, 'null'], pattern: '^[^\x00]+$', description: 'An absolute path. Since 0.11.0, browse and add also take it as people type it: with ~ or $HOME, relative to the home directory, as a file:// URL, or with quotes or blanks around it. Browsing begins in the home directory' }
     DirectoryReport:
       type: object
-      required: [path, rulesFiles]
+      required: [path, rulesFiles, articles, hasMore]
       properties:
         path: { type: string, description: The path after links are resolved }
-        name: { type: string, description: The name in its `.byline` }
+        name: { type: string, description: 'The name in its `.byline`, or else the name that the folder had before' }
         mode: { type: string, examples: [share, copy], description: Absent if it cannot be recognized }
         tool: { type: string, description: The sync tool that carries it }
+        articles: { type: integer, description: 'The number of its documents. Since 0.11.0' }
+        hasMore: { type: boolean, description: 'Whether that count was cut short. Since 0.11.0' }
+        replaces: { type: string, description: 'The directory that would no longer be watched: the folder''s old place, or a parent that was chosen by mistake. Since 0.11.0' }
+        leftover: { type: string, description: 'The path of this editor''s unused `.byline` above it, which would be deleted. Since 0.11.0' }
         rulesFiles: { type: array, items: { type: string }, description: The files to which `writeIgnores` adds rules }
         problem: { type: string, description: Why it cannot be added }
         directories: { type: array, items: { type: string }, description: 'browse: the names of its subdirectories, except hidden ones' }
@@ -1135,6 +1216,14 @@ components:
         baseStamp: { type: integer, description: 'The stamp of the save of `base`, if the saver knew it. Since 0.11.0.' }
         run: { type: string, description: 'The same for consecutive saves of one member, each made from the one before. Since 0.11.0.' }
         origin: { type: object, description: 'The save from which the run began. Since 0.11.0.', required: [revision], properties: { revision: { type: string }, stamp: { type: integer }, run: { type: string } } }
+    GuestSave:
+      description: A save that a guest has reported after the last recorded revision. Its own revision is unknown. Since 0.11.0
+      type: object
+      required: [by, since, at]
+      properties:
+        by: { $ref: '#/components/schemas/Holder' }
+        since: { $ref: '#/components/schemas/Time', description: When she claimed the article }
+        at: { $ref: '#/components/schemas/Time', description: When she reported the save }
     Holder:
       type: object
       required: [member, editor, device, self, kind, agent]
@@ -1161,7 +1250,7 @@ components:
         note: { type: [string, 'null'] }
         established: { type: boolean, description: Whether a majority of the machines has acknowledged the claim }
         reason: { type: [string, 'null'], description: The holder's reason for the take-over }
-        activity: { type: [string, 'null'], examples: [active, idle], description: 'Whether a user is active on the holder''s machine; null if unknown' }
+        activity: { type: [string, 'null'], examples: [active, idle], description: 'Whether a user is active on the holder''s machine; null if unknown, as while a guest holds an article by hand' }
         lastActive: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'The time of the holder''s last activity, to the minute' }
         lastRevision: { oneOf: [{ $ref: '#/components/schemas/Revision' }, { type: 'null' }], description: 'The last recorded save of the article' }
         context: { description: 'The JSON that the holder''s application attached to the claim; absent if there is none' }
@@ -1219,7 +1308,7 @@ components:
         lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection' }
         changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
         cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: tells the daemon after a `yield` not to wait for this program to save' }
-        sequence: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
+        sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
         now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
         undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
     ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }
@@ -1291,7 +1380,7 @@ components:
           type: string
           examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, exclusive, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
           description: 'refused: the reason'
-        warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id' }
+        warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id. For a guest, also that the file may be open outside Byline' }
         question: { type: string, description: 'asked: the id of the request; the notice of its answer has the same id' }
         seconds: { type: integer, minimum: 30, description: 'asked: how long the holder has to answer; a shorter time is raised to 30' }
         ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
@@ -1356,6 +1445,7 @@ components:
         fingerprint: { $ref: '#/components/schemas/Fingerprint' }
         pid: { type: integer, description: 'The gateway''s process' }
         problem: { type: string, description: Why the gateway does not run }
+        warnings: { type: array, items: { type: string }, description: 'Why guests may not get in, or may not see all articles. Since 0.11.0' }
         seats:
           type: array
           items:
@@ -1425,6 +1515,7 @@ components:
         connectivity: { $ref: '#/components/schemas/Connectivity' }
         undoable: { type: array, items: { type: string }, description: 'The articles that this editor may take back, the latest loss first' }
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: The warnings with their codes }
+        protection: { $ref: '#/components/schemas/Protection' }
         cutOffReason: { type: string, examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody] }
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
         discovery: { type: string }
@@ -1506,7 +1597,8 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported, fileReported, unprotected, protected, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          description: 'Since 0.11.0: `fileUnreported` if no program reports a document that the board has opened, and `fileReported` once one does or the editor claims it; `unprotected` when a folder has been unprotected for a minute, and `protected` when that ends'
         text: { type: string, description: 'A description of the event for this daemon''s editor' }
         editorText: { type: string, description: 'For an event that concerns this editor personally: whole sentences, as in a desktop notification. They name no command, and a machine only if its editor has several. Since 0.10.0' }
         article: { type: string, description: 'The affected article; absent if the event concerns members, several articles or the stream''s client' }
@@ -1558,6 +1650,7 @@ components:
         instance: { type: string, description: Identifies this run of the daemon }
         warnings: { type: array, items: { type: string } }
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: 'The warnings with their codes. Since 0.10.0' }
+        protection: { $ref: '#/components/schemas/Protection' }
         foldersVersion: { type: integer, description: 'Changes whenever GET /v1/folders does; absent while no folder watcher runs' }
     ActionRequest:
       description: A Flux Standard Action
@@ -1600,6 +1693,6 @@ components:
         detail: { type: string, description: 'The subject of the error, its cause or the exceeded limit, and what to do next' }
         message: { type: string, deprecated: true, description: 'The same as `detail`' }
         field: { type: string, description: 'The invalid field of the request body, if the error concerns one' }
-        cause: { type: string, examples: [notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare, outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen, noVersion, severalVersions, nothingToCompare, noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged, modeNeeded, nameNeeded, hasOtherName, noPython, otherVersion, notHeld, pending, invalid, failed], description: 'Under /v1/documents and /v1/machine: a more specific code. Since 0.11.0' }
+        cause: { type: string, examples: [notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare, outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen, noVersion, severalVersions, nothingToCompare, noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged, modeNeeded, nameNeeded, hasOtherName, replacesFolder, noPython, otherVersion, notHeld, pending, invalid, failed], description: 'Under /v1/documents and /v1/machine: a more specific code. Since 0.11.0' }
         subject: { type: string, description: 'The article or path that `cause` is about. Since 0.11.0' }
         editorText: { $ref: '#/components/schemas/EditorText' }

@@ -177,7 +177,7 @@ let clients: [Target] = [
 let editing: [Target] = [
     module("Editing/Documents", on: ["BylineClient", "PrivateFiles"]),
     module("Editing/DocumentIO", on: ["BylineClient", "Documents", "PrivateFiles", crypto]),
-    module("Editing/Folders", on: documentShell),
+    module("Editing/Folders", on: documentShell + ["CSpawn"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC"]),
     module("Editing/Agents", on: documentShell + ["JSONRPC"]),
@@ -257,6 +257,15 @@ let testTargets: [Target] = [
         "ReleaseTests",
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
     tests("TidyTests"),
+    tests(
+        "OfficeTests",
+        on: nio + [
+            "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
+            "Hooks", "JSONRPC", "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node",
+            "Replication", "Storage", "TestSupport", "Transport", "TypedNames", "Vocabulary",
+            "Wire", "bylined",
+            logging, lifecycle,
+        ]),
     tests(
         "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],
         exclude: ["file-events.txt"]),

@@ -62,7 +62,7 @@ import Testing
         let save = Revision(revision: "1", by: grace, at: Timestamp(milliseconds: 0))
         let notices: [EventName] = [.revisionForked, .cloned, .promoted, .removed, .rekeyed]
         let personal = try codes("EventName").filter {
-            Event($0, "").isPersonal && !FileAlert.names.contains($0)
+            Event($0, "").isPersonal && !FileAlert.names.contains($0) && $0 != .unprotected
         }
         for name in notices + personal {
             expectPlain(

@@ -74,7 +74,7 @@ import Testing
         let one = try diagnose(view: .daemon(warnings: ["it rains; close the window"])).findings
         #expect(
             one.map { [$0.code, $0.cause, $0.fix] } == [
-                ["daemon-warning", "It rains.", "Close the window."]
+                ["daemon-warning", "Byline reports a problem.", "It rains; close the window."]
             ])
         let many = Array(repeating: String(repeating: "x", count: 1_000), count: 200)
         let report = try diagnose(view: .daemon(warnings: many))

@@ -82,14 +82,6 @@ import Testing
             await problem { try await WatchedDocument(article, in: home).open() } == .notOpenable)
     }
 
-    @Test(arguments: ["", "/.", "/..", "/../../.."])
-    func `the board offers neither the home directory nor one above it`(suffix: String) {
-        #expect(
-            DirectoryReport(FolderSuggestions.userHome + suffix).problem?.contains("private files")
-                == true)
-        #expect(DirectoryReport(scratch.root + "/Articles").problem == nil)
-    }
-
     @Test func `a version is restored beside the unchanged document`() async throws {
         try keep(base)
         let versions = try KeptVersions(of: path, in: home)

@@ -33,8 +33,11 @@ import Testing
     @Test func `a marker name truncated by Office still matches its document`() {
         let names = ["Annual report.docx", "minutes.doc", "memo.docx", "Annual report.xlsx"]
         let markers = ["~$nual report.docx", "~$inutes.doc", "~$memo.docx", "~$Annual report.xlsx"]
-        #expect(markers.map { MarkerName($0)?.document(among: names) } == names)
-        #expect(MarkerName("~$gone.docx")?.document(among: names) == nil)
+        #expect(markers.map { MarkerName($0)?.documents(among: names) } == names.map { [$0] })
+        #expect(MarkerName("~$gone.docx")?.documents(among: names) == [])
+        #expect(MarkerName("~$mo.docx")?.documents(among: names) == [])
+        let numbered = ["01 Editorial.docx", "02 Editorial.docx"]
+        #expect(MarkerName("~$ Editorial.docx")?.documents(among: numbered) == numbered)
     }
 
     @Test func `planted markers name any holder, and every truncation is refused`() throws {

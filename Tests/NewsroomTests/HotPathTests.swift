@@ -26,7 +26,7 @@ private final class CountingSigner: Signing {
     func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity, paths: PathReport?
+        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?, paths: PathReport?
     ) -> Beacon {
         count.withLock { $0 += 1 }
         return signer.signBeacon(

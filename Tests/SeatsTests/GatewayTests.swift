@@ -29,6 +29,30 @@ import Testing
         #expect(try certificate(for: "https://other.example", inDays: 795).fingerprint != prints[2])
     }
 
+    @Test func `a wildcard certificate needs a URL, and one that it does not cover is a warning`()
+        throws
+    {
+        _ = try certificate(for: "https://*.example.org")
+        var settings = GatewaySettings {
+            ($0.certificate, $0.key) = (files.certificate, files.certificate)
+        }
+        #expect(throws: APIError.self) { try settings.completed(ownAddress: "10.0.0.5") }
+        for (host, isCovered) in [
+            ("desk.example.org", true), ("a.b.example.org", false), ("10.0.0.5", false),
+        ] {
+            settings.url = "https://" + host
+            #expect((settings.certificateWarning == nil) == isCovered, "\(host)")
+        }
+    }
+
+    @Test(arguments: [
+        ("10.0.0.5", false), ("10.0.0.6", true), ("[fd00::5]", false), ("desk.example", false),
+    ])
+    func `links to an address that the host has lost are a warning`(host: String, warns: Bool) {
+        let settings = GatewaySettings { $0.url = "https://\(host):7958" }
+        #expect((settings.addressWarning(own: ["10.0.0.5", "fd00::5"]) != nil) == warns)
+    }
+
     @Test func `the office's certificate gives the URL, and needs its own key`() throws {
         let (old, new) = (home + "/old.pem", files.certificate)
         _ = try certificate(for: "https://desk.example")

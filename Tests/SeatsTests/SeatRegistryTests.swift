@@ -15,6 +15,18 @@ import Testing
         return try #require(token)
     }
 
+    @Test mutating func `showing a link's name does not use it, and signing out ends one token`()
+        throws
+    {
+        let code = registry.issueCode(for: "mia", until: now + 60)
+        #expect(registry.name(for: code, at: now) == "Mia")
+        let tokens = [registry.redeem(code, at: now), try signIn("mia")].compactMap(\.self)
+        #expect(registry.name(for: code, at: now) == nil)
+        registry.signOut(tokens[0], at: now)
+        let names = tokens.map { registry.seat(of: $0, at: now)?.name }
+        #expect(names == [nil, "Mia"])
+    }
+
     @Test mutating func `a sign-in link works once, and not after it expires`() {
         let codes = (0..<2).map { _ in registry.issueCode(for: "mia", until: now + 60) }
         let tokens = [(0, 59), (0, 59), (1, 60)].map {

@@ -5,7 +5,7 @@
 # The default tier. Add a suite only if load cannot fail it, apart from its tests with the trait `.timed`.
 allow_list=(
     BylinedTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
-    LocalAPITests LogindTests NewsroomTests NotificationsTests ReduxTests ReleaseTests ReplicationTests
+    LocalAPITests LogindTests NewsroomTests NotificationsTests OfficeTests ReduxTests ReleaseTests ReplicationTests
     SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WireTests
     LabTests.LabSuite/Upgrades LabTests.LabSuite/UpgradedGuestsAndConflicts
 )

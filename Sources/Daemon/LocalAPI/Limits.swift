@@ -43,6 +43,8 @@ enum Limits {
     static let boardCodeBytes = 16
     /// How long a link is valid. A browser opens it at once, but a person may need time to copy it.
     static let boardCodeLifetime = Duration.seconds(5 * 60)
+    /// How long a page may take from redeeming its code to its first request.
+    static let pageLoad = Duration.seconds(5)
     /// Maximum number of valid links. A new link beyond that invalidates the oldest.
     static let boardCodes = 16
     /// Bytes in an access token.

@@ -11,6 +11,15 @@ enum NewsroomAPILimits {
     static let shortScan = 64
     /// The number of file alerts that `byline folder list` and the board show.
     static let fileAlerts = 20
+    /// How long a program may take to report a file that the board has opened. LibreOffice needs
+    /// several seconds to start.
+    static let openingReport = Span.seconds(15)
+    /// For how long such a report still withdraws the alert: a day.
+    static let openingMemory = Span.seconds(86_400)
+    /// How long a folder may be unprotected without a notification, as while a share is mounted.
+    static let unprotectedFolder = Span.seconds(60)
+    /// The declined folders that are remembered. The oldest makes room.
+    static let declinedFolders = 256
     /// The maximum size of an alert's text, enough for a sentence with three article ids.
     static let fileAlertBytes = 2_048
     /// The maximum number of one member's claim and release events that subscribers receive in each

@@ -1,15 +1,15 @@
 internal import Discovery
 internal import Dispatch
 public import Logging
-internal import Newsroom
-internal import Replication
+public import Newsroom
+public import Replication
 internal import Synchronization
 internal import Transport
 internal import Wire
 
 /// Answers the core's questions about the local network. The probes block, so they run on threads
 /// of their own, and so do the completion handlers.
-public final class NetworkSurveyor: Sendable {
+public final class NetworkSurveyor: NodeSurveyor {
     private let probe: GatewayProbe
     private let usesMDNS: Bool
     private let logger: Logger
@@ -25,7 +25,7 @@ public final class NetworkSurveyor: Sendable {
     }
 
     /// Probes the gateways, and asks mDNS which of `members` answer.
-    func survey(
+    public func survey(
         for members: [MemberID], of newsroom: NewsroomID,
         completion: @escaping @Sendable (NetworkSurvey) -> Void
     ) {
@@ -48,15 +48,15 @@ public final class NetworkSurveyor: Sendable {
     }
 
     /// Tests whether this machine can send to `peer`.
-    func probePath(to peer: Endpoint, completion: @escaping @Sendable (Bool) -> Void) {
+    public func probePath(to peer: Endpoint, completion: @escaping @Sendable (Bool) -> Void) {
         queue.async { [self] in completion(probe.canSend(to: peer)) }
     }
 
     /// The networks that this machine is on.
-    var currentNetworks: [NetworkID] { probe.networks.compactMap(NetworkID.init) }
+    public var currentNetworks: [NetworkID] { probe.networks.compactMap(NetworkID.init) }
 
     /// Calls `completion` if this machine shares a network with `peer`.
-    func identify(_ peer: Endpoint, completion: @escaping @Sendable (NetworkID) -> Void) {
+    public func identify(_ peer: Endpoint, completion: @escaping @Sendable (NetworkID) -> Void) {
         queue.async { [self] in
             guard let network = probe.network(of: peer), let id = NetworkID(network) else { return }
             completion(id)

@@ -18,6 +18,8 @@ public actor NodeActor {
 
     /// The event loop on which the node runs.
     public nonisolated let eventLoop: any EventLoop
+    /// The node's time and timers.
+    public nonisolated let clock: any NodeClock
     /// The executor of ``eventLoop``.
     public nonisolated var unownedExecutor: UnownedSerialExecutor {
         eventLoop.executor.asUnownedSerialExecutor()
@@ -34,8 +36,8 @@ public actor NodeActor {
     let logger: Logger
     private let keyMaker: KeyMaker
     var packets: PacketCodec
-    let surveyor: NetworkSurveyor?
-    private(set) var transport: NetworkTransport?
+    let surveyor: (any NodeSurveyor)?
+    private(set) var transport: (any NodeTransport)?
     /// The digest of the roster last passed to the transport.
     private var rosterDigest: Bytes32?
     private var listener: (@Sendable (Announcement, NewsroomState) -> Void)?
@@ -46,7 +48,7 @@ public actor NodeActor {
     var early: [TransportEvent]? = []
     /// When to tick; nil while the node is not running.
     private var ticks: TickSchedule?
-    private var tickTimer: Scheduled<Void>?
+    private var cancelTick: () -> Void = {}
     /// Whether the node has stopped. Writes may still complete, but nothing is dispatched.
     private var isClosed = false
     /// Datagrams and frames that were dropped before they reached the store, by reason.
@@ -62,10 +64,12 @@ public actor NodeActor {
     /// A `recorder` receives every action and every use of the key.
     public init(
         boot: Boot, signer: Signer, keyMaker: KeyMaker, records: any RecordStore,
-        journal: Journal?, eventLoop: any EventLoop, logger: Logger,
-        recorder: Recorder<TimedAction, KeyUse>?, surveyor: NetworkSurveyor?
+        journal: Journal?, eventLoop: any EventLoop, clock: any NodeClock = SystemTime(),
+        logger: Logger,
+        recorder: Recorder<TimedAction, KeyUse>?, surveyor: (any NodeSurveyor)?
     ) {
         self.eventLoop = eventLoop
+        self.clock = clock
         (presenceChanges, presenceChanged) = AsyncStream.makeStream(
             bufferingPolicy: .bufferingNewest(1))
         self.records = records
@@ -75,7 +79,7 @@ public actor NodeActor {
         self.keyMaker = keyMaker
         self.surveyor = surveyor
         store = Store(
-            NewsroomState(member: boot.member, newsroom: boot.newsroom, at: SystemTime.now),
+            NewsroomState(member: boot.member, newsroom: boot.newsroom, at: clock.now),
             reducer: NewsroomReducer(
                 signing: recorder.map { Signer(recording: signer, $0.note) } ?? signer),
             middleware: recorder.map { [$0.middleware()] } ?? [])
@@ -121,7 +125,7 @@ public actor NodeActor {
 
     /// Starts the node on a transport that is already running.
     public func start(
-        _ boot: Boot, over transport: NetworkTransport,
+        _ boot: Boot, over transport: any NodeTransport,
         announcing listener: @escaping @Sendable (Announcement, NewsroomState) -> Void
     ) {
         self.transport = transport
@@ -137,7 +141,7 @@ public actor NodeActor {
     /// Sends the goodbye message and stops the node.
     public func stop() async {
         ticks = nil
-        tickTimer?.cancel()
+        cancelTick()
         dispatch(.stopping)
         await awaitPendingWrites()
         await transport?.stop()
@@ -201,9 +205,9 @@ public actor NodeActor {
     }
 
     /// Dispatches an action and performs its effects. Does nothing after the node has stopped.
-    public func dispatch(_ action: Action, at time: Time = SystemTime.now) {
+    public func dispatch(_ action: Action, at time: Time? = nil) {
         guard !isClosed else { return }
-        store.dispatch(TimedAction(at: time, action)) { timed, effects in
+        store.dispatch(TimedAction(at: time ?? clock.now, action)) { timed, effects in
             packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
                 instance: store.state.node.instance,
@@ -223,10 +227,10 @@ public actor NodeActor {
     private func scheduleTick(after timed: TimedAction, _ effects: [Effect]) {
         switch ticks?.note(timed, effects, beaconDue: store.state.peers.beaconDue) {
         case nil: return
-        case .tick: store.enqueue(TimedAction(at: SystemTime.now, .tick))
+        case .tick: store.enqueue(TimedAction(at: clock.now, .tick))
         case .setTimer(let delay):
-            tickTimer?.cancel()
-            tickTimer = eventLoop.scheduleTask(in: .milliseconds(delay.milliseconds)) {
+            cancelTick()
+            cancelTick = clock.schedule(after: delay, on: eventLoop) {
                 self.assumeIsolated { $0.dispatch(.tick) }
             }
         }
@@ -264,8 +268,7 @@ public actor NodeActor {
                 writes.add(write, records)
                 beginWrite()
             case .gather:
-                let time = TimeAmount.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds)
-                eventLoop.scheduleTask(in: time) {
+                clock.schedule(after: NewsroomLimits.ackBatchDelay, on: eventLoop) {
                     self.assumeIsolated { $0.dispatch(.gathered) }
                 }
             case .dial(let endpoint):
@@ -278,12 +281,12 @@ public actor NodeActor {
             case .rotateKey(let order):
                 requests += 1
                 let adopt = Command.adopt(keyMaker.rotation(order))
-                store.enqueue(TimedAction(at: SystemTime.now, .command(RequestID(requests), adopt)))
+                store.enqueue(TimedAction(at: clock.now, .command(RequestID(requests), adopt)))
             case .notify(let announcement):
                 listener?(announcement, store.state)
             case .journal(let task):
                 if case .conclude(let outcome) = task { logger.note(outcome) }
-                journal?.perform(task, at: SystemTime.now) { [eventLoop] answer in
+                journal?.perform(task, at: clock.now) { [eventLoop] answer in
                     eventLoop.execute {
                         self.assumeIsolated { $0.dispatch(.journalAnswered(answer)) }
                     }

@@ -1,14 +1,26 @@
 internal import Foundation
+public import NIOCore
 public import Newsroom
 
 /// The machine's clocks, in the form that actions carry.
-public enum SystemTime {
+public struct SystemTime: NodeClock {
     private static let start = ContinuousClock.now
+
+    /// Creates the clock.
+    public init() {}
+
+    /// Uses the loop's own timer.
+    public func schedule(
+        after delay: Span, on loop: any EventLoop, _ work: @escaping @Sendable () -> Void
+    ) -> @Sendable () -> Void {
+        let timer = loop.scheduleTask(in: .milliseconds(delay.milliseconds), work)
+        return { timer.cancel() }
+    }
 
     /// The current monotonic and wall time. The monotonic clock keeps running while the machine
     /// sleeps, so that beacons missed during a suspend count as missed.
-    public static var now: Time {
-        let elapsed = start.duration(to: .now).components
+    public var now: Time {
+        let elapsed = Self.start.duration(to: .now).components
         let milliseconds = elapsed.seconds * 1_000 + elapsed.attoseconds / 1_000_000_000_000_000
         return Time(
             monotonic: Moment(milliseconds: milliseconds),

@@ -19,7 +19,7 @@ struct DesktopNotification: Hashable, Sendable {
     var isRequest: Bool { if case .request = cause { true } else { false } }
 
     private static let alarms: Set<EventName> = [
-        .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned,
+        .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned, .unprotected,
     ]
 
     init(_ text: String, about article: String?) {
@@ -39,7 +39,8 @@ struct DesktopNotification: Hashable, Sendable {
             switch event.name {
             case .fileChanged, .revisionForked: Self.changeTopic(of: article)
             case .asked: "request by \(event.by?.member ?? "") \(article)"
-            case .fileHeld, .fileStale, .blocked: "\(event.name.rawValue) \(article)"
+            case .fileHeld, .fileStale, .blocked, .fileUnreported, .unprotected:
+                "\(event.name.rawValue) \(article)"
             default: nil
             }
     }

@@ -63,6 +63,7 @@ public struct NotificationButton: Hashable, Sendable {
                 button(label, .answer) { ($0.answer, $0.to) = (answer, event.by?.member) }
             }
         case .blocked: return [take]
+        case .fileUnreported: return [button("Claim", .claim) { _ in }]
         case .fileHeld where event.session != nil:
             let ask = button("Ask", .ask) { $0.session = event.session }
             return [

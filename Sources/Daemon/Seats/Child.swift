@@ -27,14 +27,15 @@ package enum Child {
                 error: .combinedWithOutput
             ) { execution in
                 for try await line in execution.standardOutput.strings() {
-                    last = line.trimmingCharacters(in: .newlines)
+                    let failure = try? APICoding.decode(APIError.self, from: Data(line.utf8))
+                    last = failure?.message ?? line.trimmingCharacters(in: .newlines)
                     log(last)
                 }
             }
             if case .signaled(let signal) = result.terminationStatus {
                 return "it was ended by signal \(signal)"
             }
-            return String(last.trimmingPrefix("bylined: "))
+            return last
         } catch {
             return "it cannot be run (\(error)); install Byline again"
         }

@@ -90,7 +90,8 @@ package final class Gateway: Service {
         guard guests.clients.open(from: client) else { throw ChannelError.ioOnClosedChannel }
         channel.closeFuture.whenComplete { [guests] _ in guests.clients.close(from: client) }
         guard let context = certificate.withLock({ $0?.context }) else { return }
-        try channel.pipeline.syncOperations.addHandler(NIOSSLServerHandler(context: context))
+        try channel.pipeline.syncOperations.addHandlers(
+            PlainRedirect(to: guests.url), NIOSSLServerHandler(context: context))
     }
 
     /// Stops unneeded daemons and follows the certificate, until graceful shutdown.
@@ -117,6 +118,11 @@ package final class Gateway: Service {
     private var controlRoutes: [Route] {
         [
             Route(.get, "/v1/seats") { _ in try await self.list() },
+            Route(.post, "/v1/seats/alerts") { call in
+                let request = try call.decode(GuestAlert.self)
+                try await self.table.deliver(request.alert, to: request.member)
+                return EmptyResult()
+            },
             route("add") { try await self.link(to: self.table.add($0)) },
             route("link") { try await self.link(to: self.table.revoke($0.name)) },
             route("remove") { request in
@@ -140,10 +146,21 @@ package final class Gateway: Service {
 
     private func list() async throws -> SeatList {
         let seats = try await table.list()
+        let warnings = warnings(try await table.host.view())
         return SeatList {
+            $0.warnings = warnings
             ($0.enabled, $0.url, $0.listen, $0.seats) = (true, settings.url, settings.listen, seats)
             ($0.fingerprint, $0.pid) = (certificate.withLock { $0?.fingerprint }, getpid())
         }
+    }
+
+    private func warnings(_ view: HostWatch.View) -> [String] {
+        let addresses = ((try? System.enumerateDevices()) ?? []).compactMap(\.address?.ipAddress)
+        let folder = view.status.protection.flatMap {
+            $0.isAboutFolders ? "guests are not protected: " + $0.text : nil
+        }
+        return [settings.addressWarning(own: addresses), settings.certificateWarning, folder]
+            .compactMap(\.self)
     }
 
     private func link(to seat: SeatRegistry.Seat) async throws -> SeatLink {
@@ -154,9 +171,10 @@ package final class Gateway: Service {
         }
         var link = try table.store.link(to: seat, at: guests.url, for: SeatLimits.linkLifetime)
         link.fingerprint = certificate.withLock { $0?.fingerprint }
+        link.warnings = warnings(view)
         let older = view.members.filter(\.predatesSeats).map { "\($0.editor) on \($0.device)" }
         if !older.isEmpty {
-            link.warnings = [
+            link.warnings += [
                 "Byline before 0.10.0 counts absent guests as members, so its claims may stay open "
                     + "to a tie; upgrade it for \(older.joined(separator: ", "))"
             ]

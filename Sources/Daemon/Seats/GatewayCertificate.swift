@@ -57,16 +57,23 @@ struct GatewayCertificate: Sendable {
         expires = Date(timeIntervalSince1970: TimeInterval(chain[0].notValidAfter))
     }
 
-    /// Returns the first host name in a certificate that is not a wildcard.
-    static func hostName(in path: String) throws -> String? {
+    /// Returns the host names in a certificate, including wildcards.
+    static func hostNames(in path: String) throws -> [String] {
+        try names(in: path).compactMap {
+            if case .dnsName(let host) = $0 { host.lowercased() } else { nil }
+        }
+    }
+
+    /// Whether a browser accepts a certificate for a host (RFC 9525, section 6.3).
+    static func covers(_ host: String, at path: String) throws -> Bool {
+        let wildcard = "*" + host.drop { $0 != "." }
+        return try names(in: path).contains(name(of: host))
+            || hostNames(in: path).contains { [host, wildcard].contains($0) }
+    }
+
+    private static func names(in path: String) throws -> [GeneralName] {
         let leaf = try Certificate(derEncoded: try chain(at: path)[0].toDERBytes())
-        return try leaf.extensions.subjectAlternativeNames?.lazy.compactMap { name in
-            if case .dnsName(let host) = name, !host.contains("*") {
-                host.lowercased()
-            } else {
-                nil
-            }
-        }.first
+        return try leaf.extensions.subjectAlternativeNames.map(Array.init) ?? []
     }
 
     private static func chain(at path: String) throws(Obstacle) -> [NIOSSLCertificate] {
@@ -98,7 +105,7 @@ struct GatewayCertificate: Sendable {
             .joined()
     }
 
-    private static func host(of origin: String) -> String {
+    static func host(of origin: String) -> String {
         (URLComponents(string: origin)?.host ?? "").filter { !"[]".contains($0) }
     }
 

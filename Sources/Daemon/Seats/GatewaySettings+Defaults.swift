@@ -44,7 +44,13 @@ extension GatewaySettings {
         let listening = address.socket.ipAddress.flatMap {
             ["0.0.0.0", "::"].contains($0) ? nil : $0
         }
-        let named = try certificate.flatMap(GatewayCertificate.hostName)
+        let names = try certificate.map(GatewayCertificate.hostNames) ?? []
+        // A certificate for *.example.org also names example.org, which is another machine.
+        let named = names.first { !$0.contains("*") && !names.contains("*." + $0) }
+        guard named != nil || names.isEmpty else {
+            throw APIError.badRequest(
+                "a wildcard certificate does not name this machine; give its address with --url")
+        }
         guard let host = named ?? listening ?? ownAddress else {
             throw APIError.badRequest(
                 "this machine has no address on a network; give the guests' address with --url")

@@ -7,6 +7,7 @@ internal import NIOHTTP1
 /// Everything that a guest's browser can reach.
 struct GuestRoutes: PageGate {
     private struct SignIn: Decodable { let code: String }
+    private struct Seen: Decodable { let article: String }
     private struct LinkRequest: Decodable { let origin: String? }
 
     /// The routes that go to the guest's own daemon. None of them concerns a membership, a file's
@@ -36,14 +37,36 @@ struct GuestRoutes: PageGate {
 
     var all: [Route] {
         let forwarding = Self.forwarded.flatMap { method, paths in
-            paths.map { Route(method, "/v1/" + $0, for: .all) { try await forward($0.request) } }
+            paths.map { Route(method, "/v1/" + $0, for: .all) { try await forward($0) } }
         }
         return forwarding + Route.page(isSeat: true) + [
-            Route(.post, "/v1/board/token", for: .boardBeforeToken) { try .json(signIn($0)) },
+            Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
+                try .json([
+                    "token": attempt(call) { code in
+                        try table.store.change { $0.redeem(code, at: Date()) }
+                    }
+                ])
+            },
+            Route(.post, "/v1/seat/name", for: .boardBeforeToken) { call in
+                try .json(["name": attempt(call) { table.store.registry.name(for: $0, at: Date()) }]
+                )
+            },
+            Route(.post, "/v1/seat/sign-out") { call in
+                try await table.signOut(call.request.token)
+                return EmptyResult()
+            },
+            Route(.post, "/v1/seat/alerts/seen") { call in
+                let seat = try table.store.seat(of: call.request.token)
+                let article = try call.decode(Seen.self).article
+                try table.store.change { $0.setAlert(nil, about: article, for: seat.member) }
+                return EmptyResult()
+            },
             Route(.post, "/v1/seat/links") { try await furtherLink($0) },
             Route(.get, "/v1/folders") { call in
-                _ = try await table.admit(call.request.token)
-                return try await table.host.folders()
+                let (seat, _) = try await table.admit(call.request.token)
+                var list = try await table.host.folders()
+                list.openAlerts = seat.alerts ?? []
+                return list
             },
             Route(.get, "/v1/documents") { call in
                 _ = try await table.admit(call.request.token)
@@ -77,20 +100,21 @@ struct GuestRoutes: PageGate {
 
     // MARK: Signing in
 
-    private func signIn(_ call: Call) throws -> [String: String] {
+    /// Passes a link's code to `use`, which returns nil for a wrong one. Wrong codes are limited.
+    private func attempt(_ call: Call, _ use: (String) throws -> String?) throws -> String {
         let code = try call.decode(SignIn.self).code
         // A proxy appends the address that it has seen to whatever the client has sent.
         let forwarded = call.request.field("x-forwarded-for")?.split(separator: ",").last
         let client = isBehindProxy ? forwarded.map { String($0.suffix(64)) } : nil
-        let token = try clients.signIn(from: client ?? call.request.client?.ipAddress ?? "") {
-            try table.store.change { $0.redeem(code, at: Date()) }
+        let result = try clients.signIn(from: client ?? call.request.client?.ipAddress ?? "") {
+            try use(code)
         }
-        guard let token else {
+        guard let result else {
             throw APIError(
                 .unauthorized,
                 "this link has been used, or has expired; ask your colleague for a new one")
         }
-        return ["token": token]
+        return result
     }
 
     private func furtherLink(_ call: Call) async throws -> SeatLink {
@@ -104,7 +128,32 @@ struct GuestRoutes: PageGate {
 
     // MARK: Forwarding
 
-    private func forward(_ request: Request) async throws -> Response {
+    /// Only the host sees the markers of a share, so the gateway adds their warning to a claim.
+    private func forward(_ call: Call) async throws -> Response {
+        guard !call.article.isEmpty, call.request.path.hasSuffix("/claim"),
+            let outside = try? await table.host.folders().folders.flatMap(\.openOutside).first(
+                where: { $0.article == call.article })
+        else { return try await forward(call.request) }
+        return try await forward(call.request) { body in
+            guard
+                var answer = try? APICoding.decode(
+                    LockAnswer.self, from: Data(body.readableBytesView)), answer.outcome == .held
+            else { return body }
+            let clauses = [
+                "it may already be open in \(outside.opener)", outside.ambiguity,
+                "if that is not you, ask who has it open before you save it",
+            ]
+            answer.warning = Wording.terminal.join([answer.warning, outside.warning])
+            answer.editorText = answer.editorText.map {
+                $0 + " " + Wording(about: call.article).join(clauses)
+            }
+            return ByteBuffer(bytes: try APICoding.encode(answer))
+        }
+    }
+
+    private func forward(
+        _ request: Request, amending amend: (ByteBuffer) throws -> ByteBuffer = { $0 }
+    ) async throws -> Response {
         let (daemon, client) = try await table.begin(request.token)
         let end = { @Sendable in _ = Task { await daemon.end() } }
         let headers = request.head.headers.filter {
@@ -122,7 +171,7 @@ struct GuestRoutes: PageGate {
                 }
                 return .events(Feed(relaying: relay, onClose: end))
             }
-            let body = try await answer.collect()
+            let body = try await amend(answer.collect())
             end()
             return Response(
                 status: answer.head.status, headers: ["Content-Type": type], body: .bytes(body))

@@ -19,9 +19,12 @@ actor HostWatch {
 
     nonisolated let client: DaemonClient
     private var latest: (view: Task<View, any Error>, at: ContinuousClock.Instant)?
-    private var listing: (all: Task<Documents?, Never>, of: [Int], at: ContinuousClock.Instant)?
+    private let home: HomeLocation
 
-    init(_ home: HomeLocation) { client = DaemonClient(socketPath: home.socket) }
+    init(_ home: HomeLocation) {
+        self.home = home
+        client = DaemonClient(socketPath: home.socket)
+    }
 
     /// Returns the host's state, which is at most a tick old unless `isFresh`.
     func view(isFresh: Bool = false) async throws(APIError) -> View {
@@ -45,28 +48,33 @@ actor HostWatch {
             return shown
         }
         var list = FolderList(folders: shown, alerts: [])
-        list.openAlerts = []
+        list.protection = try await view().status.protection?.forGuest
         return list
     }
 
     func documents() async throws(APIError) -> Documents {
-        if let all = await listing?.all.value { return all }
-        return Documents(articles: try await folders().folders.flatMap(\.files).map(\.article))
-    }
-
-    /// Lists all files, if a folder has more than its report names. The host runs a program for
-    /// that, so it is done on the gateway's schedule and never for a guest's request.
-    func refreshListing() async {
-        guard let folders = try? await folders().folders else { return }
-        guard folders.contains(where: { $0.fileCount > $0.files.count }) else {
-            return listing = nil
-        }
-        let counts = folders.map(\.fileCount)
-        guard listing.map({ $0.of != counts || .now - $0.at > SeatLimits.listingAge }) ?? true
-        else { return }
-        listing = (Task { [client] in try? await client.fetch("/v1/documents") }, counts, .now)
+        let folders = try await folders().folders
+        let isCut = folders.contains { $0.fileCount > $0.files.count }
+        let all = isCut ? try? SeatFiles(of: home).read([String].self, at: home.guestListing) : nil
+        return Documents(
+            articles: Set(folders.flatMap(\.files).map(\.article)).union(all ?? []).sorted())
     }
 
     private static let silent = APIError.unavailable(
         "Byline on your seat's host does not answer; try again in a moment")
+}
+
+extension Protection {
+    /// The host's protection as its guest sees it. She cannot repair it, and learns no path.
+    fileprivate var forGuest: Protection {
+        guard state == .unprotected else { return self }
+        let cause =
+            isAboutFolders
+            ? "Byline cannot watch \(folder ?? "the folders") for you"
+            : "Byline has a problem on the machine that serves you"
+        let clauses = [cause, "tell your administrator"]
+        return Protection(
+            state, code: code, folder: folder, text: Wording.terminal.join(clauses),
+            editorText: Wording(about: "").join(clauses))
+    }
 }

@@ -15,6 +15,7 @@ actor SeatDaemon {
     private var client: DaemonClient
     private var requests = 0
     private var lastUse = ContinuousClock.now
+    private var lastWait = ContinuousClock.now
 
     init(of name: String, at home: HomeLocation, logger: Logger) {
         (self.name, self.home, self.logger) = (name, home, logger)
@@ -22,7 +23,22 @@ actor SeatDaemon {
     }
 
     var isRunning: Bool { process != nil }
-    var isIdle: Bool { requests == 0 && .now - lastUse > SeatLimits.idle }
+
+    /// Whether no page uses it, and its guest is in no line. Only a running daemon takes its turn.
+    func isUnneeded() async -> Bool {
+        guard isIdle else { return false }
+        if .now - lastUse < SeatLimits.waiting, let locks = try? await client.locks(),
+            locks.contains(where: { $0.line.contains(where: \.who.isSelf) })
+        {
+            lastWait = .now
+        }
+        return isIdle
+    }
+
+    private var isIdle: Bool { requests == 0 && .now - max(lastUse, lastWait) > SeatLimits.idle }
+
+    /// Shows an alert to the guest's open pages.
+    func show(_ alert: FileAlert) async { try? await client.alert(alert) }
 
     /// Begins a request, which the caller must ``end()``. Starts the daemon if necessary.
     ///

@@ -53,6 +53,14 @@ package actor SeatHost: Service {
             passing("add", for: SeatLink.self), passing("link", for: SeatLink.self),
             passing("remove", for: SeatList.self),
             Route(.get, "/v1/seats") { _ in try await self.list() },
+            Route(socketOnly: .post, "/v1/seats/alerts") { [gateway] call in
+                let request = try call.decode(GuestAlert.self)
+                guard (try? await gateway.alert(request.alert, toGuest: request.member)) != nil
+                else {
+                    throw APIError.unavailable("the gateway does not run; see `byline seats list`")
+                }
+                return EmptyResult()
+            },
             Route(socketOnly: .post, "/v1/seats/enable") { call in
                 try await self.change(to: call.decode(GatewaySettings.self))
             },

@@ -35,10 +35,14 @@ enum SeatLimits {
     static let tokenWriteInterval: TimeInterval = 86_400
     /// Maximum links, and maximum tokens, of one seat. The one that expires first makes room.
     static let secrets = 32
+    /// Maximum unseen alerts of one guest. The oldest makes room.
+    static let alerts = 50
 
     /// How long a seat's daemon runs after its last request or stream. It is longer than a reload,
     /// and than the 10 s after which the daemon releases the claims of a closed page.
     static let idle = Duration.seconds(30)
+    /// The same while the guest asks or waits for an article: a working day.
+    static let waiting = Duration.seconds(8 * 3_600)
     /// How long a new process may take to answer, and a seat to join.
     static let startSeconds = 20
     /// How long a first request waits for its daemon to sync with the host.
@@ -51,8 +55,6 @@ enum SeatLimits {
     static let (restartDelay, retryDelay) = (Duration.milliseconds(500), Duration.seconds(5))
     /// How long the host's answers are reused, and the interval at which seats are checked.
     static let tick = Duration.seconds(1)
-    /// How long a listing of all files is reused.
-    static let listingAge = Duration.seconds(60)
     /// Maximum bytes of a process's output that are kept for an error message.
     static let messageBytes = 4_096
 

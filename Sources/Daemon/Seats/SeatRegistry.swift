@@ -16,6 +16,8 @@ struct SeatRegistry: Codable, Equatable, Sendable {
         let directory: String
         var links: [Secret] = []
         var tokens: [Secret] = []
+        /// The latest unseen alert about each article.
+        var alerts: [Event]?
 
         func listed(as state: SeatList.Seat.State, at now: Date) -> SeatList.Seat {
             SeatList.Seat(
@@ -34,6 +36,25 @@ struct SeatRegistry: Codable, Equatable, Sendable {
     /// Ends all of a seat's links and tokens.
     mutating func revoke(_ member: String) {
         change(member) { ($0.links, $0.tokens) = ([], []) }
+    }
+
+    mutating func signOut(_ token: String, at now: Date) {
+        if let (seat, place) = find(token, among: \.tokens, at: now) {
+            seats[seat].tokens.remove(at: place)
+        }
+    }
+
+    /// Replaces a guest's alert about an article; nil removes it.
+    mutating func setAlert(_ alert: Event?, about article: String, for member: String) {
+        change(member) { seat in
+            let others = (seat.alerts ?? []).filter { $0.article != article }
+            seat.alerts = (others + [alert].compactMap(\.self)).suffix(SeatLimits.alerts)
+        }
+    }
+
+    /// Returns the guest whom a code would sign in, and leaves the code valid.
+    func name(for code: String, at now: Date) -> String? {
+        find(code, among: \.links, at: now).map { seats[$0.0].name }
     }
 
     /// Returns a code that signs one browser in.

@@ -45,7 +45,6 @@ actor SeatTable {
     func begin(_ token: String?) async throws -> (SeatDaemon, DaemonClient) {
         let (seat, view) = try await admit(token)
         let daemon = try daemon(of: seat)
-        if await !daemon.isRunning { await host.refreshListing() }
         let client = try await daemon.begin(with: arguments(view))
         do {
             // It may have been revoked before the request was counted.
@@ -55,6 +54,22 @@ actor SeatTable {
             throw error
         }
         return (daemon, client)
+    }
+
+    /// Ends one browser's token and its streams. The guest's other browsers connect again.
+    func signOut(_ token: String?) async throws {
+        let seat = try store.seat(of: token)
+        try store.change { $0.signOut(token ?? "", at: Date()) }
+        await daemons[seat.member]?.disconnect()
+    }
+
+    func deliver(_ alert: FileAlert, to member: String) async throws {
+        let event = Event(alert.event, alert.text, of: alert.article) {
+            $0.at = Timestamp(Date())
+            $0.editorText = alert.editorText
+        }
+        try store.change { $0.setAlert(event, about: alert.article, for: member) }
+        await daemons[member]?.show(alert)
     }
 
     /// Stops the daemons that are not needed. A seat hears its host whatever the network does, so
@@ -68,11 +83,10 @@ actor SeatTable {
         }
         guard !running.isEmpty else { return }
         let view = try? await host.view()
-        await host.refreshListing()
         await withDiscardingTaskGroup { group in
             for (seat, daemon) in running {
                 let isUsable = view.map { $0.includes(seat.member) && !$0.status.cutOff } ?? true
-                group.addTask { if await daemon.isIdle || !isUsable { await daemon.stop() } }
+                group.addTask { if await daemon.isUnneeded() || !isUsable { await daemon.stop() } }
             }
         }
     }
@@ -104,6 +118,12 @@ actor SeatTable {
             _ = try Text(name, limit: VocabularyLimits.nameBytes)
         } catch {
             throw APIError.badRequest("the guest's name \(error)", field: "name")
+        }
+        // An admin may have removed her from the newsroom.
+        if let old = store.registry.seat(called: name),
+            try await !host.view(isFresh: true).includes(old.member)
+        {
+            try await remove(name)
         }
         guard store.registry.seat(called: name) == nil, !changing.contains(name.lowercased()) else {
             throw APIError(

@@ -93,7 +93,7 @@ struct Daemon {
             home: location, discovery: { discoveryService.backend },
             portWarnings: portWarnings(listeningOn: port, metrics, seats))
         let machineRoutes = settings.map {
-            [$0.route(at: location, of: node)] + PageRoutes(home: location).all
+            [$0.route(at: location, of: node)] + PageRoutes(home: location).all(of: newsroom)
         }
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }

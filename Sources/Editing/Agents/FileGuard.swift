@@ -86,8 +86,8 @@ public struct FileGuard: Sendable {
         case .granted: return nil
         case .lacks(let save):
             return
-                "\(save.by.plainName) saved a newer version of \(article), which has not reached "
-                + "this machine; do not edit it until it has been synced"
+                "\(save.by.plainName) saved a newer version of \(article), which "
+                + "\(save.absence); do not edit it until it has been synced"
         case .openOutside(let outside):
             return
                 "\(article) may be open outside Byline, in \(outside.program); do not edit it, and "

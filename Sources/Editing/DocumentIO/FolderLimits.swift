@@ -19,6 +19,10 @@ package enum FolderLimits {
     package static let resolutionPause = Duration.seconds(3_600)
     /// Warnings of one folder that are shown.
     package static let warnings = 8
+    /// Alerts that wait for the daemon or the gateway.
+    package static let pendingAlerts = 32
+    /// The articles that a host lists for its guests.
+    package static let listedForGuests = 50_000
     /// Events of the kernel that wait for the watcher. Beyond that, it reads the folder again.
     package static let queuedEvents = 32_768
 
@@ -40,8 +44,6 @@ package enum FolderLimits {
     package static let unusedListing = Duration.seconds(600)
     /// A planted marker is dated this long before its lock, which allows for different clocks.
     package static let backdating = Duration.seconds(600)
-    /// `.byline` may be missing for this long without a notification, as during `git rebase`.
-    package static let missingName = Duration.seconds(2)
 
     /// Polling pauses for this many times its own duration, which bounds its share of a core.
     package static let pollFactor = 20

@@ -8,7 +8,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
     /// One folder.
     public struct Entry: Codable, Hashable, Sendable {
         /// Its root: absolute, without symbolic links.
-        public let path: String
+        public var path: String
         /// Share or copy.
         public var mode: FolderMode
         /// True to look for changes at intervals, and use no reports of the kernel.

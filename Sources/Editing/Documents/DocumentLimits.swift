@@ -22,6 +22,10 @@ package enum DocumentLimits {
     /// A closed buffer keeps its lock for this long, because editors reload a file by closing and
     /// opening it.
     package static let reload = Duration.milliseconds(500)
+    /// A write this soon after a claim by hand is the claimant's, even if the watcher missed it.
+    static let quickSave = Duration.seconds(5)
+    /// The kernel's clock for file times is up to one of its ticks behind.
+    package static let fileClockLag = Duration.milliseconds(10)
     /// A formatter that runs after a save has finished in this time.
     static let formatting = Duration.seconds(3)
     /// Editors may send the last change after they have written the file.
@@ -60,6 +64,8 @@ package enum DocumentLimits {
     static let arrival = Duration.seconds(3_600)
     /// A save that has not arrived after this time no longer makes a copy stale.
     package static let staleness = Duration.seconds(7 * 86_400)
+    /// The same for a guest's save, which may have arrived before she claimed: a long weekend.
+    static let guestSave = Duration.seconds(3 * 86_400)
     /// An old version that was written after the last save is a late sync for this long, and
     /// then a revert.
     static let lateSync = Duration.seconds(600)

@@ -63,7 +63,7 @@ public enum PrivateFile {
     private static func isTrusted(_ user: uid_t) -> Bool { user == geteuid() || user == 0 }
 
     /// The apparent owner of root's files. It is `nobody` in a user namespace that does not map
-    /// root, such as that of the `bylined` systemd unit. Other users' files appear to have the same
+    /// root, as in a systemd unit with `PrivateUsers=`. Other users' files appear to have the same
     /// owner there, but an attacker who could replace the user's home directory would control the
     /// user's programs anyway.
     private static var rootsUser: uid_t { status(at: "/proc", stat)?.st_uid ?? 0 }

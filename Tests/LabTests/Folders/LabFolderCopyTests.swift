@@ -232,7 +232,7 @@ extension LabSuite {
                 try grace.sh(#"git pull -q "$1""#, ada.folder)
                 #expect(try grace.listing().alerts.isEmpty)
                 try grace.sh("git checkout -q HEAD~1")
-                try await grace.isTold("fileChanged", "has lost its file .byline")
+                try await grace.isWarned("has lost its file .byline")
                 try grace.sh("byline folder add .; grep -x Articles .byline")
             }
         }

@@ -6,11 +6,15 @@ package enum Cause: Hashable, Sendable {
     case loss(article: String, notice: String?)
     case staleCopy(article: String)
     case conflict(article: String)
+    case unreportedFile(article: String)
+    case unprotectedFolder
 
     /// Nil if no event would show its end.
     package init?(of event: Event) {
-        guard let article = event.article else { return nil }
+        let article = event.article ?? ""
         switch event.name {
+        case .unprotected: self = .unprotectedFolder
+        case .fileUnreported: self = .unreportedFile(article: article)
         case .asked:
             guard let asker = event.by else { return nil }
             self = .request(article: article, asker: asker.member)
@@ -36,6 +40,9 @@ package enum Cause: Hashable, Sendable {
         case .loss(let article, let notice):
             return event.article == article && hasMoved && event.lock?.holder.isSelf == true
                 || event.name == .seen && notice.map { event.notices?.contains($0) } == true
+        case .unprotectedFolder: return event.name == .protected
+        case .unreportedFile(let article):
+            return event.article == article && event.name == .fileReported
         case .staleCopy(let article): return event.article == article && event.name == .fileArrived
         case .conflict(let article): return event.article == article && event.name == .fileResolved
         }

@@ -83,4 +83,8 @@ extension WarningCode {
     public static var watcherStopped: Self { named() }
     /// The folder watcher reports a problem.
     public static var folderProblem: Self { named() }
+    /// Only in ``Protection``: a folder was moved or unmounted, or has lost its name.
+    public static var folderUnavailable: Self { named() }
+    /// Only in ``Protection``: colleagues use a folder that the editor has not added or declined.
+    public static var folderMissing: Self { named() }
 }

@@ -121,7 +121,8 @@ public struct Event: Codable, Hashable, Sendable {
 
     /// Whether the event concerns this machine's editor personally.
     public var isPersonal: Bool {
-        notice != nil || [.asked, .given, .moved, .yield, .blocked, .joined].contains(name)
+        notice != nil
+            || [.asked, .given, .moved, .yield, .blocked, .joined, .unprotected].contains(name)
             || FileAlert.names.contains(name) && name != .fileResolved
     }
 }

@@ -32,6 +32,14 @@ extension EventName {
     public static var fileNote: Self { named() }
     /// An article's conflict has ended on this machine.
     public static var fileResolved: Self { named() }
+    /// The board has opened a file, and no program has reported it.
+    public static var fileUnreported: Self { named() }
+    /// A program has reported such a file after all, or the editor has claimed it.
+    public static var fileReported: Self { named() }
+    /// A folder has been unprotected for a minute.
+    public static var unprotected: Self { named() }
+    /// The folders are protected again.
+    public static var protected: Self { named() }
     /// The line for an article changed.
     public static var line: Self { named() }
     /// An article was taken over.

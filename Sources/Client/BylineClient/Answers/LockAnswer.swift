@@ -97,7 +97,7 @@ public struct LockAnswer: StatusReply {
     public let refusal: RefusalWord?
     /// A warning about a successful request: the caller's copy is not the last revision, or a
     /// colleague holds an article with a similar id.
-    public let warning: String?
+    public var warning: String?
     /// The caller's position in line, starting at 1, while it waits.
     public let place: Int?
     /// The member whose turn is next: the article was given or released to, or is reserved for,

@@ -6,11 +6,29 @@ public struct RevisionList: Codable, Hashable, Sendable {
     public let known: [String]
     /// The recent saves, oldest first; nil from daemons before 0.8.0.
     public var saves: [Revision]?
+    /// A guest's later save, whose revision is unknown.
+    public var guestSave: GuestSave?
 
     /// Creates a list.
     public init(last: Revision?, known: [String]) {
         self.last = last
         self.known = known
+    }
+}
+
+/// A save that a guest has reported for a file that Byline cannot see.
+public struct GuestSave: Codable, Hashable, Sendable {
+    /// The guest.
+    public let by: Holder
+    /// When she claimed the article.
+    public let since: Timestamp
+    /// When she reported the save.
+    public let at: Timestamp
+
+    package init(by: Holder, since: Timestamp, at: Timestamp) {
+        self.by = by
+        self.since = since
+        self.at = at
     }
 }
 

@@ -38,6 +38,9 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     /// The ``warnings`` with their codes; nil before 0.10.0.
     public var warningDetails: [DaemonWarning]?
 
+    /// Whether the editor is protected; nil before 0.11.0.
+    public var protection: Protection?
+
     /// Creates a summary.
     public init(
         name: String, policy: String, cutOff: Bool, version: String, instance: String,
@@ -106,6 +109,9 @@ public struct Status: Codable, Hashable, Sendable {
     /// The ``warnings`` with their codes; nil before 0.9.0.
     public var warningDetails: [DaemonWarning]?
 
+    /// Whether the editor is protected; nil before 0.11.0.
+    public var protection: Protection?
+
     /// Creates a status.
     public init(
         newsroom: String, name: String, policy: String, identity: Identity, peers: Int,
@@ -139,7 +145,7 @@ public struct Status: Codable, Hashable, Sendable {
         case newsroom, name, policy, peers, members, cutOff, discovery, stateDigest, pending,
             lamport
         case version, instance, pid, port, board, warnings, counters, peerVersions
-        case connectivity, cutOffReason, undoable, lastContact, warningDetails
+        case connectivity, cutOffReason, undoable, lastContact, warningDetails, protection
         case identity = "self"
     }
 }

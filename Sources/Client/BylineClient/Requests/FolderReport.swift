@@ -8,6 +8,18 @@ extension FolderMode {
     public static var copy: Self { named() }
 }
 
+/// How much of a folder the watcher protects.
+public typealias FolderState = OpenEnum<FolderList>
+
+extension FolderState {
+    /// All of it.
+    public static var watched: Self { named() }
+    /// Not all of it, for example because a directory cannot be read.
+    public static var partial: Self { named() }
+    /// Nothing, because it is not at its path.
+    public static var unavailable: Self { named() }
+}
+
 /// The watcher's report on a folder.
 public struct FolderReport: Codable, Hashable, Sendable {
     /// A file of the folder.
@@ -32,11 +44,24 @@ public struct FolderReport: Codable, Hashable, Sendable {
         public let program: String
         /// The user, if the program's marker names one.
         public let user: String?
+        /// When the marker was written; nil before 0.11.0.
+        public var since: Timestamp?
+        /// Other articles that the marker may belong to instead, because Word shortens names.
+        public var alternatives: [String]?
+
+        /// Such as "Microsoft Office (Jo)".
+        package var opener: String { program + (user.map { " (\($0))" } ?? "") }
+
+        package var ambiguity: String? {
+            alternatives.map { "the open file may instead be " + $0.joined(separator: " or ") }
+        }
 
         /// The warning for an editor who is about to change the file.
         package var warning: String {
-            "\(article) may be open outside Byline, in \(program)\(user.map { " (\($0))" } ?? ""); "
-                + "ask who has it open before you save it"
+            Wording.terminal.join([
+                "\(article) may be open outside Byline, in \(opener)", ambiguity,
+                "ask who has it open before you save it",
+            ])
         }
 
         /// Creates an entry.
@@ -78,6 +103,8 @@ public struct FolderReport: Codable, Hashable, Sendable {
     public var warnings: [String] = []
     /// The open conflicts, the newest first; nil if there are none, and before 0.10.0.
     public var conflicts: [Conflict]?
+    /// How much of it is protected; nil before 0.11.0.
+    public var state: FolderState?
 
     /// Creates the report of an empty folder.
     public init(name: String, path: String, mode: FolderMode) {
@@ -109,6 +136,12 @@ public struct FolderList: Codable, Hashable, Sendable {
     public let alerts: [Event]
     /// Those whose cause has not ended; nil from daemons before 0.10.0.
     public var openAlerts: [Event]?
+    /// The names of the colleagues' folders that the editor does not use; nil before 0.11.0.
+    public var declined: [String]?
+    /// The file extensions that the board opens; nil for a guest, and before 0.11.0.
+    public var openedKinds: [String]?
+    /// For a guest: whether her host is protected.
+    public var protection: Protection?
 
     /// Creates a list.
     public init(folders: [FolderReport], alerts: [Event]) {
@@ -122,6 +155,7 @@ public struct FileAlert: Codable, Hashable, Sendable {
     /// The event names that an alert may have.
     public static let names: [EventName] = [
         .fileHeld, .fileStale, .fileArrived, .fileChanged, .fileNote, .fileResolved,
+        .fileUnreported,
     ]
 
     /// The event, one of ``names``.
@@ -147,7 +181,19 @@ public struct FileAlert: Codable, Hashable, Sendable {
     }
 }
 
+/// The body of `POST /v1/folders/declined`.
+package struct FolderChoice: Codable, Sendable {
+    package let name: String
+    package let declined: Bool
+}
+
 extension DaemonClient {
+    /// Records whether the editor does without a folder of her colleagues.
+    package func setFolder(_ name: String, isDeclined: Bool) async throws(ClientError) {
+        let _: FolderList = try await fetch(
+            "/v1/folders/declined", FolderChoice(name: name, declined: isDeclined))
+    }
+
     /// Returns the folder watcher's latest report (`GET /v1/folders`).
     public func folders() async throws(ClientError) -> FolderList { try await fetch("/v1/folders") }
 

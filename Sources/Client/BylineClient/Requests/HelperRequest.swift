@@ -9,6 +9,14 @@ package enum HelperRequest: Codable, Sendable {
         case resolve(text: String)
     }
 
+    /// The kinds of file that a desktop opens in a program, and does not run.
+    package static let openedKinds = Set(
+        """
+        odt ott fodt ods ots fods odp otp fodp odg doc docx dotx rtf xls xlsx ppt pptx csv tsv \
+        txt text md markdown rst adoc asciidoc org tex sla icml idml pdf epub \
+        png jpg jpeg gif tif tiff webp
+        """.split(separator: " ").map(String.init))
+
     /// A page's action. It reaches only documents in watched folders.
     case document(article: String, Action)
     /// A notification's action. A language server also reports conflicts in other folders.
@@ -46,12 +54,14 @@ package struct OpenComparison: Codable, Sendable {
 
 /// A directory to watch as a folder.
 package struct FolderRequest: Codable, Sendable {
-    package let path: String
+    package var path: String
     /// The name for a new `.byline`.
     package let name: String?
     package let mode: FolderMode?
     /// Whether to add the sync tool's ignore rules without asking.
     package let writesIgnores: Bool
+    /// Whether the editor agrees that it replaces an earlier choice of hers.
+    package var replaces: Bool?
 
     package init(path: String, name: String?, mode: FolderMode?, writesIgnores: Bool) {
         self.path = path

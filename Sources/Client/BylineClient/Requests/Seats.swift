@@ -46,6 +46,8 @@ package struct SeatList: Codable, Hashable, Sendable {
     /// The gateway's process.
     package var pid: Int32?
     package var seats: [Seat] = []
+    /// Why guests may not get in, or see all articles.
+    package var warnings: [String]?
 
     package init(fill: (inout Self) -> Void = { _ in }) { fill(&self) }
 }
@@ -75,7 +77,19 @@ package struct SeatLink: Codable, Hashable, Sendable {
     }
 }
 
+/// The body of `POST /v1/seats/alerts`.
+package struct GuestAlert: Codable, Sendable {
+    package let member: String
+    package let alert: FileAlert
+}
+
 extension DaemonClient {
+    /// Gives one of this machine's guests an alert, which is kept until she has seen it.
+    package func alert(_ alert: FileAlert, toGuest member: String) async throws(ClientError) {
+        let _: EmptyResult = try await fetch(
+            "/v1/seats/alerts", GuestAlert(member: member, alert: alert))
+    }
+
     /// Returns the gateway's state and its seats (`GET /v1/seats`).
     package func seats() async throws(ClientError) -> SeatList { try await fetch("/v1/seats") }
 

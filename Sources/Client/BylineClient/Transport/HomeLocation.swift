@@ -73,6 +73,13 @@ public struct HomeLocation: Hashable, Sendable {
     /// The file that lists the folders of `byline folder add`; it is missing if there are none.
     package var folderSettings: String { Self.file("folders.json", in: state) }
 
+    /// The file in which the watcher lists the articles for guests.
+    package var guestListing: String { Self.file("seats/articles.json", in: state) }
+
+    /// The always-on member's home, and the unit of its watcher.
+    package static let alwaysOn = "/var/lib/byline"
+    package static let alwaysOnWatcher = "byline-always-on-folders.service"
+
     /// The socket of the server of the set-up page, while that runs.
     package var setupSocket: String { Self.file("setup.sock", in: state) }
 
@@ -83,7 +90,9 @@ public struct HomeLocation: Hashable, Sendable {
 
     /// The command that starts this home's folder watcher.
     package var watcherCommand: String {
-        hasUnit ? "systemctl --user start \(UserUnit.watcher)" : "byline folder watch\(option)"
+        if state == Self.alwaysOn { return "sudo byline daemon install" }
+        return hasUnit
+            ? "systemctl --user start \(UserUnit.watcher)" : "byline folder watch\(option)"
     }
 
     /// The `--home` option that selects this home in `byline` and `bylined`, with a leading space;

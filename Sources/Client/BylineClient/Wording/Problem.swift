@@ -5,7 +5,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen
         case noVersion, severalVersions, nothingToCompare
         case noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged
-        case modeNeeded, nameNeeded, hasOtherName, noPython, otherVersion
+        case modeNeeded, nameNeeded, hasOtherName, replacesFolder, noPython, otherVersion
         // For these, the detail is the whole message.
         case notHeld, pending, invalid, failed
     }
@@ -54,6 +54,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .modeNeeded: "Byline cannot tell whether all editors open the same files in \(subject)"
         case .nameNeeded: "colleagues use \(detail)"
         case .hasOtherName: "\(subject) is already the folder \(detail)"
+        case .replacesFolder: "to add \(subject), Byline must \(detail)"
         case .noPython: "comparing texts needs \(subject)"
         case .otherVersion: "Byline has been updated"
         case .notHeld, .pending, .invalid, .failed: detail
@@ -68,7 +69,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .notOpenable: "open it in your file manager"
         case .textElsewhere: "wait until it has been synced, or ask its author for a copy"
         case .unsavedWindow: "save and close it first"
-        case .fileChanged, .noSuchText: "begin again"
+        case .fileChanged, .noSuchText, .replacesFolder: "begin again"
         case .modeNeeded: "choose how the folder is shared"
         case .nameNeeded: "choose one of these names, or a new one"
         case .hasOtherName: "to rename it, edit its .byline on every machine"
@@ -87,6 +88,7 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         case .nothingToCompare: "name a file to compare it with"
         case .noConflict: "`byline conflicts` lists those that have"
         case .noSuchText: "`byline conflicts` lists them"
+        case .replacesFolder: "allow that with --replace"
         case .modeNeeded: "specify --share or --copy"
         case .nameNeeded: "use --name to select one of these folders or to name a new one"
         default: nil
@@ -99,7 +101,7 @@ extension APIError {
         let code: Code =
             switch problem.code {
             case .outsideFolders, .conflictOutsideFolder, .notOpenable: .forbidden
-            case .invalid, .modeNeeded, .nameNeeded, .hasOtherName: .badRequest
+            case .invalid, .modeNeeded, .nameNeeded, .hasOtherName, .replacesFolder: .badRequest
             default: .failed
             }
         self.init(code, problem.description.withoutControls)

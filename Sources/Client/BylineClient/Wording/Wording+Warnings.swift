@@ -8,13 +8,12 @@ extension Wording {
     func warning(_ code: WarningCode, about member: Holder?) -> [String?]? {
         let machine = member?.isSelf == false ? "the machine of \(name(member))" : "this machine"
         let tell = "tell your administrator"
+        let folder = article.isEmpty ? "one of your folders" : "your folder \(article)"
         let risk = "an article that is in use may look free"
         return switch code {
         case .outdatedMember: ["Byline is too old on \(machine)", risk, tell]
         case .outdatedNewcomer: ["a machine could not join, because its Byline is too old"]
-        case .cutOff: ["this machine is not connected to your colleagues", risk]
-        case .unknownNetwork:
-            ["this machine is on an unknown network, and reaches no colleague", risk]
+        case .cutOff, .unknownNetwork: ["offline: a colleague may be editing too"]
         case .votersLost:
             ["nobody can claim an article, because too many machines were removed", tell]
         case .notVoter:
@@ -49,7 +48,9 @@ extension Wording {
         case .hookProblem: ["a program that Byline should run for you cannot run"]
         case .watcherStopped:
             ["your folders are not protected, so opening a document does not claim it"]
-        case .folderProblem: ["one of your folders has a problem"]
+        case .folderProblem: ["\(folder) has a problem"]
+        case .folderUnavailable: ["\(folder) cannot be reached, so its articles are not protected"]
+        case .folderMissing: ["colleagues also work in \(article)"]
         default: nil
         }
     }

@@ -35,6 +35,7 @@ struct AlwaysOnInstaller {
                 needs no new code
                 """)
         }
+        try await AlwaysOnWatcher(of: home)?.update()
         try await printSummary()
     }
 

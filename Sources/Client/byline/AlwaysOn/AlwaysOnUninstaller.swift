@@ -30,6 +30,7 @@ struct AlwaysOnUninstaller {
             ])
         }
         if home.isAlwaysOn { try FileManager.default.removeItem(atPath: home.state) }
+        try? FileManager.default.removeItem(atPath: AlwaysOnWatcher.directory)
         try await account.delete()
         try Output.lines(["The always-on member, its data and its user are deleted.", roster])
     }

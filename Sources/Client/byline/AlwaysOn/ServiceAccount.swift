@@ -7,7 +7,7 @@ struct ServiceAccount {
     /// The underscore keeps it apart from people's accounts (Debian Policy, section 9.2.1).
     static let name = "_byline"
     /// The always-on member's home. The unit names it too.
-    static let home = "/var/lib/byline"
+    static let home = HomeLocation.alwaysOn
 
     let user: uid_t
     let group: gid_t
@@ -51,7 +51,7 @@ struct ServiceAccount {
 
     /// Gives up root for this account, so that no file in its home comes to belong to root.
     func become() throws(Obstacle) {
-        guard setgroups(0, nil) == 0, setgid(group) == 0, setuid(user) == 0 else {
+        guard initgroups(Self.name, group) == 0, setgid(group) == 0, setuid(user) == 0 else {
             throw Obstacle(
                 "cannot switch to the user \(Self.name): \(String(cString: strerror(errno))); run "
                     + "the command as that user")

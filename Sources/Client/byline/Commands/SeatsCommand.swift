@@ -55,6 +55,7 @@ struct SeatsCommand: ParsableCommand {
                 $0.key = key.map { URL(fileURLWithPath: $0).path }
             }
             let list: SeatList = try await daemon.changeSeats("enable", settings)
+            for warning in list.warnings ?? [] { Output.error("byline: warning: \(warning)") }
             if daemon.json { return try Output.json(list) }
             let port = list.listen?.split(separator: ":").last ?? ""
             let firewall = plainHttp ? "" : " If it has a firewall, open TCP port \(port)."
@@ -91,6 +92,7 @@ struct SeatsCommand: ParsableCommand {
 
         func run() async throws {
             let list = try await daemon.home.ask { try await $0.seats() }
+            for warning in list.warnings ?? [] { Output.error("byline: warning: \(warning)") }
             if daemon.json { return try Output.json(list) }
             let state =
                 list.problem?.asSentence ?? list.url.map { "Guests reach this machine at \($0)." }

@@ -21,7 +21,8 @@ struct StatusCommand: AsyncParsableCommand {
             [Cell("newsroom"), Cell("\(status.name) (\(status.policy))", .strong)],
             [Cell("you"), Cell("\(status.identity.editor) on \(status.identity.device)")],
             [Cell("member"), Cell(status.identity.member, .faint)],
-            [Cell("peers"), Cell(peers(status), status.cutOff ? .warning : .good)],
+            [Cell("peers"), status.cutOff ? Cell(peers(status), .warning) : Cell(peers(status))],
+            [Cell("protected"), protection(status)],
             [Cell("roster"), Cell("\(status.members) in total")],
             [Cell("discovery"), Cell(status.discovery)],
             [Cell("pending"), Cell(Phrases.articles(status.pending, orElse: "nothing"))],
@@ -34,6 +35,13 @@ struct StatusCommand: AsyncParsableCommand {
             [Cell("warning", .warning), Cell($0, .warning)]
         }
         try Output.table(nil, rows + versions(status) + warnings)
+    }
+
+    private func protection(_ status: Status) -> Cell {
+        guard let protection = status.protection else { return Cell("unknown") }
+        guard protection.state != .protected else { return Cell("yes", .good) }
+        let reason = status.warnings.contains(protection.text) ? "see the warning" : protection.text
+        return Cell("no: " + reason, .warning)
     }
 
     private func peers(_ status: Status) -> String {

@@ -34,6 +34,15 @@ extension EditCommand {
                 target.article, home: try home.location(), under: lock, in: session, client: client,
                 isAlone: !wasHeld)
             let isFile = file != nil
+            if isFile, !wasHeld, agent == nil {
+                // Without a context, colleagues would take it for a claim by hand.
+                let request = LockRequest {
+                    $0.session = session
+                    $0.resume = lock.claim
+                    $0.context = .object(["program": .string("byline edit")])
+                }
+                _ = try? await client.perform(.claim, article, request)
+            }
             let status = await ChildProcess.run(target.command, with: inherited) { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client, responder: responder,

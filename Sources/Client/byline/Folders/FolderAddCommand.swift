@@ -51,6 +51,9 @@ struct FolderAddCommand: AsyncParsableCommand {
     @Flag(name: .long, help: "Add the sync tool's ignore rules without asking.")
     var writeIgnores = false
 
+    @Flag(name: .long, help: "Give up the folder's old place, or a parent chosen by mistake.")
+    var replace = false
+
     @Flag(
         name: .long, inversion: .prefixedNo,
         help: "Confirm that an unrecognized sync tool, such as rsync, excludes marker files.")
@@ -88,11 +91,16 @@ struct FolderAddCommand: AsyncParsableCommand {
     @OptionGroup var home: HomeOption
 
     func run() async throws {
+        if let watcher = try AlwaysOnWatcher(of: home.selection()) {
+            try await watcher.checkAccess(to: directory)
+            return try await watcher.performCommand()
+        }
         let location = try home.location()
         guard location.hasNewsroom else { throw Failure(.noDaemon, location.noNewsroomMessage) }
-        let request = FolderRequest(
+        var request = FolderRequest(
             path: directory, name: name, mode: mode.map { FolderMode(rawValue: $0.rawValue) },
             writesIgnores: writeIgnores)
+        request.replaces = replace
         let members = (try? await home.ask { try await $0.presence() }) ?? []
         let folders = WatchedFolders(
             in: location, dialogue: Dialogue(ask: Prompt.ask) { try Output.lines($0) })
@@ -117,6 +125,7 @@ struct FolderAddCommand: AsyncParsableCommand {
 
     /// Starts the watcher through systemd if possible, and returns a status message for the editor.
     private func startWatcher(at location: HomeLocation) async -> String {
+        guard !location.isAlwaysOn else { return "Guests see its articles while the watcher runs." }
         var isRunning = WatcherLock.isTaken(home: location)
         if !isRunning, location.hasUnit {
             isRunning = await UserUnit.control("start", UserUnit.watcher)

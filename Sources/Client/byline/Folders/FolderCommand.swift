@@ -17,6 +17,6 @@ struct FolderCommand: ParsableCommand {
             """,
         subcommands: [
             FolderAddCommand.self, FolderListCommand.self, FolderRemoveCommand.self,
-            FolderWatchCommand.self, FolderIDCommand.self,
+            FolderDeclineCommand.self, FolderWatchCommand.self, FolderIDCommand.self,
         ], defaultSubcommand: FolderListCommand.self)
 }

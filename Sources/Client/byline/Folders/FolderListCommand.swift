@@ -77,6 +77,9 @@ struct FolderListCommand: AsyncParsableCommand {
 extension FolderReport.OpenOutside {
     /// A sentence such as "a.docx is open outside Byline, in Microsoft Office (Jo)."
     var sentence: String {
-        "\(article) is open outside Byline, in \(program)\(user.map { " (\($0))" } ?? "")."
+        let verb = alternatives == nil ? "is" : "may be"
+        return Wording.terminal.join([
+            "\(article) \(verb) open outside Byline, in \(opener)", ambiguity,
+        ]) + "."
     }
 }

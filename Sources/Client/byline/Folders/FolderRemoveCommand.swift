@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import EditorActions
 
-struct FolderRemoveCommand: ParsableCommand {
+struct FolderRemoveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
         abstract: "Stop watching a folder.",
@@ -18,7 +18,10 @@ struct FolderRemoveCommand: ParsableCommand {
 
     @OptionGroup var home: HomeOption
 
-    func run() throws {
+    func run() async throws {
+        if let watcher = try AlwaysOnWatcher(of: home.selection()) {
+            return try await watcher.performCommand()
+        }
         let path = try WatchedFolders(in: home.location()).remove(directory)
         try Output.lines(["\(path) is no longer watched."])
     }

@@ -42,6 +42,9 @@ struct FolderWatchCommand: AsyncParsableCommand {
         defer { withExtendedLifetime(lock) {} }
         let guardian = startGuardian(location)
         let signals = await UnixSignalsSequence(trapping: [.sigint, .sigterm, .sighup])
+        let bindings = try FolderBindings(
+            paths: FolderSettings.load(from: location).folders.map(\.path))
+        async let _: Void = bindings.restartWhenStale(log: Self.log)
         try await withThrowingTaskGroup { group in
             let (stop, stopper) = AsyncStream<Void>.makeStream()
             group.addTask {

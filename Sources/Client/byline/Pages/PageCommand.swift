@@ -42,6 +42,8 @@ struct PageCommand: AsyncParsableCommand {
         -> any Encodable
     {
         let startup = Startup(home: home)
+        let client = DaemonClient(socketPath: home.socket)
+        let setup = { try await FolderSetup(in: home, among: client.presence()) }
         switch request {
         case .document(let article, let action):
             let document = try await WatchedDocument(article, in: home)
@@ -54,13 +56,14 @@ struct PageCommand: AsyncParsableCommand {
             _ = try await LocalConflict.required(article, in: home)
             try await Desktop.open(startup.board().url + "&merge=" + PathSegment.encode(article))
         case .documents: return try await DocumentList(in: home)
-        case .suggestions: return try await FolderSuggestions(in: home)
-        case .browse(let path):
-            return try DirectoryReport(browsing: path ?? FolderSuggestions.userHome)
-        case .addFolder(let folder):
-            try DirectoryReport.refuseHome(folder.path)
-            try WatchedFolders(in: home).add(
-                folder, among: await DaemonClient(socketPath: home.socket).presence())
+        case .suggestions:
+            return try await FolderSuggestions(setup(), declined: client.folders().declined ?? [])
+        case .browse(let path): return try await DirectoryReport(browsing: path ?? "~", setup())
+        case .addFolder(var folder):
+            let setup = try await setup()
+            folder.path = setup.directory(typed: folder.path)
+            try setup.refuseHome(folder.path)
+            try WatchedFolders(in: home).add(folder, among: await client.presence())
             await startup.startWatcher()
         case .removeFolder(let path): try WatchedFolders(in: home).remove(path)
         case .start: return try await startup.board()

@@ -13,8 +13,8 @@ struct Startup {
     /// Returns a link to the board, or to the set-up page while that has something to say.
     /// Returns nil if the daemon runs without its board.
     func page() async throws -> BoardLink? {
-        guard await !DaemonClient(socketPath: home.setupSocket).isListening() else {
-            return try await setup()
+        if let link = try? await DaemonClient(socketPath: home.setupSocket).boardLink() {
+            return link
         }
         do {
             return try await board()
@@ -70,7 +70,7 @@ struct Startup {
 
     private func writeAutostartEntry() throws {
         let environment = ProcessInfo.processInfo.environment
-        let settings = environment["XDG_CONFIG_HOME"] ?? FolderSuggestions.userHome + "/.config"
+        let settings = environment["XDG_CONFIG_HOME"] ?? FolderSetup.userHome + "/.config"
         let command = ([program, "page", "start", "{}"] + options).map(Self.quotedForDesktop)
         let entry = """
             [Desktop Entry]

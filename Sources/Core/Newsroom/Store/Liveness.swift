@@ -5,7 +5,7 @@ extension NewsroomState {
     var beaconContent: BeaconContent {
         BeaconContent(
             version: log.version, digestHint: log.digestHint,
-            activity: locking.sessionTable.activity(at: moment))
+            activity: locking.activity(of: member))
     }
 
     mutating func sendBeacon(_ out: inout Outbox) { peers.sendBeacon(beaconContent, &out) }

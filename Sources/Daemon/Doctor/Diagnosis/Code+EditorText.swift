@@ -5,7 +5,9 @@ extension Code {
     func editorText(about machines: String) -> String? {
         let who = machines.isEmpty ? "your colleagues" : machines
         return switch self {
-        case .folderProblem, .otherNewsroom, .homeUnusable, .unsafeWatcher: nil
+        case .folderProblem, .otherNewsroom, .unsafeWatcher, .unprotected: nil
+        case .homeUnusable: "Byline cannot use its own files on this machine."
+        case .guestProblem: "This machine may not be able to serve its guests."
         case .notJoined: "This machine is not in a newsroom yet."
         case .noDaemon: "Byline is not running on this machine."
         case .daemonHung: "Byline is stuck on this machine. Log out and in again."

@@ -16,7 +16,10 @@ extension Diagnosis {
                 "network", [.noNetwork, .wrongInterface, .deadRoute, .vpnCapturesRoute],
                 networkOutcome
             ),
-            ("firewall", [.firewallHere, .portOutsideProfile, .firewallGuests], firewallOutcome),
+            (
+                "firewall", [.firewallHere, .portOutsideProfile, .firewallGuests, .guestProblem],
+                firewallOutcome
+            ),
             (
                 "colleagues",
                 [
@@ -30,7 +33,10 @@ extension Diagnosis {
             ("versions", [.mixedVersions], comparison("all \(Version.current)")),
             ("keys", [.copiedKey], seen.view == nil ? noDaemon : (.ok, "no key is used twice")),
             ("disk", [.diskFull], diskOutcome),
-            ("folders", [.folderProblem, .unsafeWatcher, .officePython], foldersOutcome),
+            (
+                "folders", [.folderProblem, .unsafeWatcher, .officePython, .unprotected],
+                foldersOutcome
+            ),
         ]
         return areas.map { name, codes, otherwise in
             let found = codes.filter { findings.has($0) }.map(\.rawValue)

@@ -59,12 +59,24 @@ extension Diagnosis {
             !folderWarnings.contains(warning.text) && !Self.symptoms.contains(warning.code)
                 && !Self.covered[warning.code, default: []].contains { findings.has($0) }
         }.map {
-            var finding = Finding(
-                .daemonWarning, Self.harmless.contains($0.code) ? .note : .problem, quoting: $0.text
-            )
-            finding.editorText = $0.editorText ?? finding.editorText
-            return finding
+            Finding(
+                .daemonWarning, Self.harmless.contains($0.code) ? .note : .problem,
+                cause: $0.editorText, quoting: $0.text)
         }
+    }
+
+    /// Why the board is not green. It is a note, because the daemon itself works.
+    var unprotected: [Finding] {
+        guard let protection = seen.view?.status.protection, protection.state == .unprotected else {
+            return []
+        }
+        return [
+            Finding(.unprotected, .note, cause: protection.editorText, quoting: protection.text)
+        ]
+    }
+
+    var guestProblems: [Finding] {
+        (seen.view?.seats?.warnings ?? []).map { Finding(.guestProblem, quoting: $0) }
     }
 
     var otherNewsroom: [Finding] {

@@ -25,7 +25,18 @@ extension Diagnosis {
     var folders: [Finding] {
         let reports = seen.view?.folders ?? []
         let problems = reports.isEmpty ? seen.folders.problems : reports.flatMap(\.warnings)
-        let findings = problems.map { Finding(.folderProblem, quoting: $0) }
+        let causes = Dictionary(
+            reports.flatMap { report in
+                let cause =
+                    report.state == .unavailable ? "cannot be reached" : "needs your attention"
+                return report.warnings.map { ($0, "Your folder \(report.path) \(cause).") }
+            }
+        ) { first, _ in first }
+        let findings = problems.map {
+            Finding(
+                .folderProblem, cause: causes[$0] ?? "One of your folders has a problem.",
+                quoting: $0)
+        }
         guard seen.warning(.watcherStopped) != nil else {
             return findings
         }

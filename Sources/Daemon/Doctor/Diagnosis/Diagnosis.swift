@@ -31,11 +31,12 @@ struct Diagnosis {
         all += network + versions + clocks + folders + unsafeWatchers
         all += officePython + otherNewsroom
         if !all.has(.firewallHere) { all += port }
-        all += guests
+        all += guests + guestProblems
         // Every refusal of saves needs an explanation, and some problems do not give one.
         let causes = network.filter { $0.severity == .problem && !$0.isAboutMulticast }
         if causes.isEmpty && !all.has(.diskFull) && !isOwnKeyCopied && !isExcluded { all += cutOff }
         all += warnings(besides: all)
+        if !all.hasProblem { all += unprotected }
         return all.filter { $0.severity == .problem } + all.filter { $0.severity != .problem }
     }
 

@@ -32,6 +32,8 @@ enum Code: String, CaseIterable {
     case folderProblem = "folder-problem"
     case unsafeWatcher = "unsafe-watcher"
     case officePython = "libreoffice-python"
+    case unprotected
+    case guestProblem = "guest-problem"
 }
 
 typealias Finding = DoctorReport.Finding
@@ -50,16 +52,15 @@ extension Finding {
     /// Whether it concerns only multicast or mDNS, which links can replace.
     var isAboutMulticast: Bool { [self].has(.multicastLost, .mdnsBlocked) }
 
-    /// Creates a finding from a warning or an error, which gives the cause and then the next step.
-    init(_ code: Code, _ severity: DoctorReport.Level = .problem, quoting message: String) {
-        let marks = ["; ", ". ", ": "].lazy.compactMap { message.firstRange(of: $0) }
-        guard let mark = marks.first else {
-            self.init(code, severity, cause: message.asSentence, fix: "See `byline status`.")
-            return
-        }
+    /// Creates a finding whose fix is a warning or an error, which has the details and next step.
+    init(
+        _ code: Code, _ severity: DoctorReport.Level = .problem, cause: String? = nil,
+        quoting message: String
+    ) {
         self.init(
-            code, severity, cause: String(message[..<mark.lowerBound]).asSentence,
-            fix: String(message[mark.upperBound...]).asSentence)
+            code, severity, cause: cause ?? code.editorText(about: "") ?? "",
+            fix: message.asSentence)
+        editorText = self.cause
     }
 }
 

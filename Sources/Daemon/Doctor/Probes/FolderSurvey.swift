@@ -13,7 +13,7 @@ struct FolderSurvey {
     /// The `python3` that may make LibreOffice crash.
     var foreignPython: String?
     var shares: [Share] = []
-    /// One sentence for each problem, with its remedy after a semicolon.
+    /// One sentence for each problem, with its remedy.
     var problems: [String] = []
 
     static func read(_ home: HomeLocation) async -> FolderSurvey {

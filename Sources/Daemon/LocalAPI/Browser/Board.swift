@@ -37,6 +37,7 @@ public final class Board: Sendable {
     /// cannot have one.
     let host = "\(hostPrefix)\(BoardKeys.secret(bytes: Limits.boardHostBytes)).localhost"
     private let state = Mutex(State.starting)
+    private let issuesLinks = Mutex(true)
 
     /// Creates a board. ``LocalServer`` serves it.
     ///
@@ -92,14 +93,25 @@ public final class Board: Sendable {
 
     func setState(_ new: State) { state.withLock { $0 = new } }
 
+    /// Stops issuing links unless a page is on its way, and returns whether the server may end.
+    package func retire() -> Bool {
+        issuesLinks.withLock {
+            $0 = $0 && keys.awaitsPage
+            return !$0
+        }
+    }
+
     /// Returns a single-use link.
     func link() throws(APIError) -> BoardLink {
         guard let port = listeningPort else {
             throw .unavailable("there is no board: \(status.message ?? "")")
         }
+        guard let code = issuesLinks.withLock({ $0 ? keys.code() : nil }) else {
+            throw .unavailable("the page's server is ending; try again")
+        }
         let (seconds, _) = Limits.boardCodeLifetime.components
         return BoardLink(
-            url: "http://\(host):\(port)/#code=\(keys.code())",
+            url: "http://\(host):\(port)/#code=\(code)",
             expires: Timestamp(Date(timeIntervalSinceNow: Double(seconds))))
     }
 

@@ -18,6 +18,7 @@ package final class BoardKeys: Sendable {
         /// The valid codes, oldest first.
         var codes: [Code] = []
         var kept: BoardFile.Content
+        var lastRedemption: ContinuousClock.Instant?
     }
 
     private let state: Mutex<State>
@@ -49,6 +50,15 @@ package final class BoardKeys: Sendable {
         }
     }
 
+    /// Whether a link has not been opened yet, or its page may still be loading.
+    var awaitsPage: Bool {
+        let now = now()
+        return state.withLock { state in
+            state.codes.contains { $0.end > now }
+                || state.lastRedemption.map { now - $0 < Limits.pageLoad } == true
+        }
+    }
+
     func record(port: UInt16) { change { $0.port = port } }
 
     /// Returns a single-use code that is valid for ``Limits/boardCodeLifetime``. At the limit on
@@ -76,6 +86,7 @@ package final class BoardKeys: Sendable {
                 return false
             }
             state.codes.remove(at: place)
+            state.lastRedemption = now
             return true
         }
         guard isGood else { return nil }

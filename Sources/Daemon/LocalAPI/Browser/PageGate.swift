@@ -1,4 +1,5 @@
 package import BylineClient
+internal import Glibc
 internal import NIOHTTP1
 
 /// A gate for web pages: they show a token, declare JSON, and get only some routes if they come
@@ -29,12 +30,15 @@ extension PageGate {
 
     package func finish(_ response: inout Response, to request: Request) {
         response.headers.replaceOrAdd(name: "Cache-Control", value: "no-store")
+        // Pages use it in place of their own clock.
+        response.headers.add(name: "Date", value: httpDate)
         response.headers.add(name: "X-Content-Type-Options", value: "nosniff")
         if response.status == .unauthorized {
             response.headers.add(name: "WWW-Authenticate", value: "Bearer")
         }
         guard let origin = request.field("origin"), allows(origin) else { return }
         response.headers.add(name: "Access-Control-Allow-Origin", value: origin)
+        response.headers.add(name: "Access-Control-Expose-Headers", value: "Date")
         response.headers.add(name: "Vary", value: "Origin")
     }
 
@@ -50,6 +54,16 @@ extension PageGate {
             headers.add(name: "Access-Control-Allow-Private-Network", value: "true")
         }
         return Response(status: .noContent, headers: headers)
+    }
+
+    /// The time as in RFC 9110, section 5.6.7. The daemon never leaves the C locale.
+    private var httpDate: String {
+        var (now, parts) = (time(nil), tm())
+        gmtime_r(&now, &parts)
+        return String(unsafeUninitializedCapacity: 32) { buffer in
+            buffer.baseAddress.map { strftime($0, buffer.count, "%a, %d %b %Y %T GMT", &parts) }
+                ?? 0
+        }
     }
 
     private func checkType(of request: Request) throws(APIError) {

@@ -19,7 +19,7 @@ public struct Refresher: Service {
     private var rateLimiter: EventRateLimiter { newsroom.events.rateLimiter }
 
     /// The state that is visible to people.
-    private struct VisibleState {
+    struct VisibleState {
         var locks: [ArticleID: VisibleLock] = [:]
         var members: [String: BylineClient.Presence] = [:]
         var daemon: DaemonSummary?
@@ -49,7 +49,7 @@ public struct Refresher: Service {
 
     /// The parts of an article's claims that can change without an event. An idle daemon repeatedly
     /// builds one for every article, so it contains no strings.
-    private struct VisibleLock: Equatable {
+    struct VisibleLock: Equatable {
         private let claim: StampID?
         private let isEstablished: Bool?
         private let isUnverified: Bool
@@ -79,7 +79,7 @@ public struct Refresher: Service {
     }
 
     /// The differences between two visible states.
-    private struct VisibleChanges {
+    struct VisibleChanges {
         let articles: Set<ArticleID>
         let members: Set<String>
         let daemon: DaemonSummary?
@@ -87,33 +87,36 @@ public struct Refresher: Service {
 
     /// Run it on the node's event loop, so that an idle daemon wakes no other thread.
     public func run() async throws {
-        try? await cancelWhenGracefulShutdown { try await refresh() }
+        try? await cancelWhenGracefulShutdown {
+            var last = VisibleState()
+            while true {
+                try await pause()
+                await refresh(&last)
+            }
+        }
     }
 
-    private func refresh() async throws {
-        // The first subscriber gets a full refresh, because its snapshot may be one interval old.
-        var last = VisibleState()
-        while true {
-            try await pause()
-            if rateLimiter.endsGap(at: await node.read { $0.now.monotonic }) { hub.resetStreams() }
-            last.forget(newsroom.events.mentions.take())
-            guard hub.count > 0 else {
-                last = VisibleState()
-                continue
-            }
-            let state = await node.read { $0 }
-            let scan = { @Sendable [last] () async -> (VisibleState, VisibleChanges) in
-                let visible = await self.visibleState(at: state)
-                return (visible, visible.changes(since: last))
-            }
-            // Scanning a thousand locks would block the node's loop, but a short scan takes less
-            // time than waking another thread.
-            let size = state.locking.lockTable.contests.count + state.roster.members.count
-            let isShort = size <= NewsroomAPILimits.shortScan
-            let (visible, news) = isShort ? await scan() : await runOffLoop(scan)
-            last = visible
-            await publish(news)
+    /// Does the work of one interval.
+    func refresh(_ last: inout VisibleState) async {
+        await node.read { state in
+            if rateLimiter.endsGap(at: state.now.monotonic) { hub.resetStreams() }
+            newsroom.remind(in: state)
         }
+        last.forget(newsroom.events.mentions.take())
+        // The first subscriber gets a full refresh, because its snapshot may be one interval old.
+        guard hub.count > 0 else { return last = VisibleState() }
+        let state = await node.read { $0 }
+        let scan = { @Sendable [last] () async -> (VisibleState, VisibleChanges) in
+            let visible = await self.visibleState(at: state)
+            return (visible, visible.changes(since: last))
+        }
+        // Scanning a thousand locks would block the node's loop, but a short scan takes less
+        // time than waking another thread.
+        let size = state.locking.lockTable.contests.count + state.roster.members.count
+        let isShort = size <= NewsroomAPILimits.shortScan
+        let (visible, news) = isShort ? await scan() : await runOffLoop(scan)
+        last = visible
+        await publish(news)
     }
 
     /// Waits for one interval with the loop's own timer. `Task.sleep` would wake two more threads.

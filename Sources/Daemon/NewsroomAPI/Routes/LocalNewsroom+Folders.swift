@@ -2,13 +2,15 @@ internal import BylineClient
 internal import LocalAPI
 internal import Newsroom
 internal import Node
+internal import Synchronization
 
 extension LocalNewsroom {
-    /// The routes that the folder watcher uses.
+    /// The routes about folders, most of which the watcher uses.
     var folderRoutes: [Route] {
         [
             Route(.get, "/v1/folders") { _ in await node.read { folders.list(in: $0) } },
             Route(.post, "/v1/folders") { try await report($0.decode(FoldersRequest.self)) },
+            Route(.post, "/v1/folders/declined") { try await choose($0.decode(FolderChoice.self)) },
             Route(.post, "/v1/folders/alerts") { try await show($0.decode(FileAlert.self)) },
             Route(.get, "/v1/locks/{article}/revisions") { call in
                 let article = try id(call.article)
@@ -17,13 +19,58 @@ extension LocalNewsroom {
         ]
     }
 
+    /// Opens a document with `open`, and alerts the editor if no program reports it soon.
+    package func watchOpening(of article: String, _ open: () async throws -> Void) async throws {
+        let article = try id(article)
+        await node.read { state in
+            folders.reminders.withLock { $0.expectReport(of: article, in: state) }
+        }
+        do {
+            try await open()
+        } catch {
+            folders.reminders.withLock { $0.cancelOpening(of: article) }
+            throw error
+        }
+    }
+
+    /// Publishes the reminders that are due.
+    func remind(in state: NewsroomState) {
+        for event in folders.reminders.withLock({ $0.checkOpenings(in: state) }) {
+            folders.add(event)
+            publish(event)
+        }
+        let warnings = folders.warnings(in: state).map { Views(state: state).withEditorText($0) }
+        var evidence = folders.evidence(with: warnings, in: state)
+        // Only the folders are judged here.
+        evidence.isConnectedOrAlone = true
+        folders.reminders.withLock { $0.checkFolders(evidence.verdict, at: state.now.monotonic) }
+            .map(publish)
+    }
+
+    private func publish(_ event: Event) {
+        hub.publish(event)
+        sinks.enqueue(event, on: node.eventLoop)
+    }
+
+    private func choose(_ choice: FolderChoice) async throws(APIError) -> FolderList {
+        guard let name = try text("name", choice.name, NewsroomLimits.folderNameBytes) else {
+            throw .badRequest("the request names no folder; add its name", field: "name")
+        }
+        return try await node.read { state throws(APIError) in
+            try folders.set("\(name)", isDeclined: choice.declined)
+            return folders.list(in: state)
+        }
+    }
+
     private func report(_ request: FoldersRequest) async throws(APIError) -> FolderList {
         guard request.folders.count <= NewsroomLimits.folders else {
             throw .badRequest(
                 "\(request.folders.count) folders were given; the limit is "
                     + "\(NewsroomLimits.folders)", field: "folders")
         }
-        let names = try request.folders.map { folder throws(APIError) in
+        // Colleagues expect this machine to record the saves in each folder that it announces.
+        let names = try request.folders.filter { $0.state != .unavailable }.map {
+            folder throws(APIError) in
             try text("name", folder.name, NewsroomLimits.folderNameBytes)
         }
         guard let session = try sessionID(request.session),
@@ -57,8 +104,7 @@ extension LocalNewsroom {
                 $0.editorText = editorText?.description.withoutControls ?? $0.text.asSentence
             }
             folders.add(event)
-            hub.publish(event)
-            sinks.enqueue(event, on: node.eventLoop)
+            publish(event)
             return event
         }
     }

@@ -49,7 +49,7 @@ extension LocalNewsroom {
                 "an invite can be valid for 1 second to 365 days, not \(seconds) seconds")
         }
         return WallTime(
-            millisecondsSinceEpoch: SystemTime.now.wall.millisecondsSinceEpoch + seconds * 1_000)
+            millisecondsSinceEpoch: node.clock.now.wall.millisecondsSinceEpoch + seconds * 1_000)
     }
 
     private func withdraw(_ request: WithdrawRequest) async throws(APIError) -> [OpenInvite] {

@@ -4,6 +4,7 @@ internal import LocalAPI
 internal import NIOCore
 internal import Newsroom
 internal import Node
+internal import Synchronization
 
 extension LocalNewsroom {
     /// The routes for sessions, which tie claims to programs that may exit without warning.
@@ -91,6 +92,7 @@ extension LocalNewsroom {
         let report = ActivityReport(isActive: request.state == .active, viewing: viewing)
         let isTaken = try await ask(.report(id, report)) { reply, _ in reply == .noted }
         guard isTaken else { throw .noSession(session) }
+        folders.reminders.withLock { $0.markViewed(viewing) }
         return ActivityRequest(state: request.state, viewing: viewing.map(\.description))
     }
 

@@ -6,7 +6,7 @@ internal import Node
 extension LocalNewsroom {
     /// Claims an article or joins its line, and responds immediately.
     func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
-        let deadline = try request.seconds.map(waitTimeout).map(SystemTime.now.wall.deadline)
+        let deadline = try request.seconds.map(waitTimeout).map(node.clock.now.wall.deadline)
         return try await perform(
             try entry(article, request, in: try sessionID(request.session), until: deadline),
             having: try revision(request.revision))

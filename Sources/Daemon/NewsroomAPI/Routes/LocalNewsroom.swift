@@ -127,7 +127,8 @@ public struct LocalNewsroom: Sendable {
             pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.node.port),
             board: board.status, warnings: summary.warnings,
             counters: await counters(state))
-        status.warningDetails = warnings.map(Views(state: state).withEditorText)
+        status.warningDetails = summary.warningDetails
+        status.protection = summary.protection
         status.peerVersions = views.peerVersions
         status.connectivity = views.connectivity
         status.cutOffReason = state.peers.connectivity.cutOffReason.map { .init($0) }
@@ -158,7 +159,9 @@ public struct LocalNewsroom: Sendable {
             warnings: warnings.map(\.text))
         summary.connectivity = Views(state: state).connectivity
         summary.foldersVersion = folders.version(in: state)
-        summary.warningDetails = warnings.map(Views(state: state).withEditorText)
+        let details = warnings.map(Views(state: state).withEditorText)
+        summary.warningDetails = details
+        summary.protection = folders.evidence(with: details, in: state).verdict
         return summary
     }
 

@@ -30,6 +30,11 @@ extension Views {
             last: state.locking.lastRevision(of: article).map { revision($0, of: article) },
             known: state.locking.knownRevisions(of: article).map(\.description))
         list.saves = state.locking.savedRevisions(of: article).map { revision($0, of: article) }
+        if let claim = state.locking.guestSave(of: article), let saved = claim.changes?.since {
+            let local = { timestamp(state.peers.localTime($0, of: claim.member)) }
+            list.guestSave = GuestSave(
+                by: holder(of: claim), since: local(claim.since), at: local(saved))
+        }
         return list
     }
 

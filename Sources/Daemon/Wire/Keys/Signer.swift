@@ -96,7 +96,7 @@ public struct Signer: Signing {
     public func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity,
+        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
         paths: PathReport? = nil
     ) -> Beacon {
         let field = Byline_V1_Beacon.filled {
@@ -110,7 +110,7 @@ public struct Signer: Signing {
             $0.echoes = echoes.map(\.value)
             if let twin { $0.twin = twin.field }
             $0.wall = wall.millisecondsSinceEpoch
-            $0.activity = activity.field
+            if let activity { $0.activity = activity.field }
             if let paths { $0.paths = paths.field }
         }
         return Beacon(

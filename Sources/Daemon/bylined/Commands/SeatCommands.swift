@@ -3,6 +3,7 @@ internal import BylineClient
 internal import Logging
 internal import Seats
 internal import ServiceLifecycle
+internal import StandardStreams
 internal import UnixSignals
 
 /// `bylined gateway`: the process through which guests reach their seats. The daemon starts it.
@@ -14,8 +15,7 @@ struct GatewayCommand: AsyncParsableCommand {
     @ParentCommand var daemon: Bylined
 
     func run() async throws {
-        Child.followParent()
-        try await Bylined.withLog(level: .warning) { logger in
+        try await runAsChild { logger in
             let gateway = try Gateway(
                 of: HomeLocation(home: daemon.home), allowing: daemon.allowedOrigins,
                 interfaces: daemon.network.interfaces, logger: logger)
@@ -34,14 +34,24 @@ struct SeatCommand: AsyncParsableCommand {
     @ParentCommand var daemon: Bylined
 
     func run() async throws {
-        Child.followParent()
         var options = daemon
         // Only its host can tell whether the office is empty.
         (options.noBoard, options.noNotify, options.alone) = (true, true, false)
         let location = try HomeLocation(home: daemon.home)
-        try await Bylined.withLog(level: .warning) { logger in
+        try await runAsChild { logger in
             try await Daemon(options: options, settings: nil, location: location, logger: logger)
                 .run()
         }
+    }
+}
+
+/// Runs until the parent ends. The parent reads a failure as an `APIError`, on the last line.
+private func runAsChild(_ body: (Logger) async throws -> Void) async throws {
+    Child.followParent()
+    do {
+        try await Bylined.withLog(level: .warning, body)
+    } catch {
+        try StandardStream.output.write(json: APIError(.failed, "\(error)"))
+        throw ExitCode.failure
     }
 }

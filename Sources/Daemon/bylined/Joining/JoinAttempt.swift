@@ -127,7 +127,7 @@ struct JoinAttempt {
 ///
 /// From the newsroom key onwards it reports every write as failed. Otherwise the node would send
 /// messages that depend on durability, such as acks, for a membership that a crash could undo.
-private final class JoinRecordBuffer: RecordStore {
+final class JoinRecordBuffer: RecordStore {
     private struct Records {
         var written: [Newsroom.Record] = []
         var refused: [Newsroom.Record] = []

@@ -44,7 +44,7 @@ enum LostLocks {
         let entries = try await journal.changes(of: nil).entries
         let held = History.tenures(of: entries, under: policy.rules)
             .filter { $0.end == nil && $0.claim.member == member }.map(\.claim)
-        let now = SystemTime.now.wall
+        let now = SystemTime().now.wall
         try repository.write(
             held.map {
                 .notice(

@@ -1,15 +1,22 @@
 internal import BylineClient
 internal import LocalAPI
+internal import NewsroomAPI
 
 /// The routes that read files or start programs. The helper does their work, and enforces their
 /// limits. No page of another origin reaches them, because of their first path segments.
 struct PageRoutes {
     let home: HomeLocation
 
-    var all: [Route] {
+    func all(of newsroom: LocalNewsroom) -> [Route] {
         [
             route(.get, "/v1/documents") { _ in .documents },
-            document(.post, "open") { _ in .open },
+            Route(.post, "/v1/documents/{article}/open") { call in
+                _ = try call.decode(Body.self)
+                try await newsroom.watchOpening(of: call.article) {
+                    try await Helper(home: home).perform(.document(article: call.article, .open))
+                }
+                return EmptyResult()
+            },
             document(.get, "versions") { _ in .versions },
             document(.post, "diff") { try .diff(revision: $0.version()) },
             document(.post, "restore") { try .restore(revision: $0.version()) },
@@ -60,12 +67,12 @@ struct PageRoutes {
 private struct Body: Decodable {
     let revision, text, path, name: String?
     let mode: FolderMode?
-    let writeIgnores: Bool?
+    let writeIgnores, replace: Bool?
 
     func directory() throws(APIError) -> String {
-        guard let path, path.hasPrefix("/"), !path.contains("\0") else {
+        guard let path, !path.isEmpty, !path.contains("\0") else {
             throw .badRequest(
-                "the request has no absolute path; begin it with a slash", field: "path")
+                "the request names no directory; add its path", field: "path")
         }
         return path
     }
@@ -88,7 +95,9 @@ private struct Body: Decodable {
         guard [nil, .copy, .share].contains(mode) else {
             throw .badRequest("a folder's mode is copy or share; choose one", field: "mode")
         }
-        return FolderRequest(
+        var request = FolderRequest(
             path: try directory(), name: name, mode: mode, writesIgnores: writeIgnores == true)
+        request.replaces = replace
+        return request
     }
 }

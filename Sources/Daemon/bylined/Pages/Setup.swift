@@ -37,6 +37,7 @@ final class Setup: Service {
         var isOver = false
     }
 
+    let board = Board(setupAt: 0)
     private let home: HomeLocation
     private let idleTime: Duration
     private let logger: Logger
@@ -62,7 +63,10 @@ final class Setup: Service {
             Route(.post, "/v1/setup/found") { [self] in try await found($0.decode(Request.self)) },
             Route(.post, "/v1/setup/finish") { [self] _ in
                 let link: BoardLink = try await helper.ask(.start)
-                state.withLock { $0.isOver = true }
+                state.withLock {
+                    $0.isOver = true
+                    $0.progress = Progress()
+                }
                 return link
             },
             PageRoutes(home: home).doctor,
@@ -71,7 +75,7 @@ final class Setup: Service {
 
     func run() async throws {
         try? await cancelWhenGracefulShutdown { [self] in
-            while !hasEnded {
+            while !hasEnded || !board.retire() {
                 if let (attempt, address) = state.withLock({ $0.nextJoin.take() }) {
                     await complete(attempt, keeping: address)
                 }
@@ -90,6 +94,7 @@ final class Setup: Service {
     private func progress() -> Progress {
         var progress = state.withLock { state in
             state.lastUse = .now
+            state.isOver = false
             return state.progress
         }
         guard !progress.isJoining else { return progress }

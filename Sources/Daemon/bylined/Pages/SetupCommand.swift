@@ -26,7 +26,7 @@ struct SetupCommand: AsyncParsableCommand {
         let home = try HomeLocation(home: daemon.home)
         let setup = Setup(home: home, idleTime: .seconds(idleSeconds), logger: logger)
         let server = LocalServer(
-            socketPath: home.setupSocket, board: Board(setupAt: 0), routes: setup.routes,
+            socketPath: home.setupSocket, board: setup.board, routes: setup.routes,
             logger: logger, eventLoop: MultiThreadedEventLoopGroup.singleton.next())
         let services = ServiceGroupConfiguration(
             services: [

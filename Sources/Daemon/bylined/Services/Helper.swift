@@ -51,7 +51,11 @@ struct Helper {
 
     /// LibreOffice must not share the sandbox of the daemon's unit, nor end with it.
     private static func outsideService(_ command: [String]) -> [String] {
-        guard ProcessInfo.processInfo.environment["SYSTEMD_EXEC_PID"] == "\(getpid())" else {
+        let environment = ProcessInfo.processInfo.environment
+        // The system unit has no user manager to ask.
+        guard environment["SYSTEMD_EXEC_PID"] == "\(getpid())",
+            environment["XDG_RUNTIME_DIR"] != nil
+        else {
             return command
         }
         let options = ["--user", "--quiet", "--collect", "--pipe", "--property=KillMode=process"]

@@ -8,15 +8,16 @@ public struct FolderCandidate: Sendable {
     /// The folder that it is already.
     public let existing: Folder?
 
+    /// - Parameter outerRoot: a folder around it that is about to lose its name.
     /// - Throws: unless it is a readable directory that is neither inside a folder nor around one.
-    public init(_ directory: String) throws(FolderError) {
+    public init(_ directory: String, ignoring outerRoot: String? = nil) throws(FolderError) {
         root = Path.resolved(directory)
         guard !directory.isEmpty, FileStamp(root)?.isDirectory == true else {
             throw FolderError("\(directory) is not a directory; name the one that has the articles")
         }
         _ = try Files.list(root)
         existing = try Folder.at(root)
-        if existing == nil, let outer = try Folder.containing(root) {
+        if existing == nil, let outer = try Folder.containing(root), outer.root != outerRoot {
             throw FolderError(
                 "\(root) is part of the folder \(outer.name); add \(outer.root) instead")
         }

@@ -9,20 +9,31 @@ package struct SeenMarker {
     package let marker: Marker?
     /// The document's path in the folder; nil if there is none, or it lies outside.
     package let document: String?
+    /// The further documents that have the same marker name.
+    package let alternatives: [String]
     /// Whether the document is a symbolic link that leads out of the folder.
     package let leavesFolder: Bool
-    package let seen = ContinuousClock.now
+    package let seen: ContinuousClock.Instant
 
-    package var isNew: Bool { seen.duration(to: .now) < FolderLimits.newMarker }
+    package var documents: [String] { document.map { [$0] + alternatives } ?? [] }
+
+    package func isNew(at now: ContinuousClock.Instant) -> Bool {
+        now - seen < FolderLimits.newMarker
+    }
 }
 
 /// The markers in a folder, by their paths in it.
 package struct MarkerTable {
     package let folder: Folder
     private let listings: Listings
+    private let clock: () -> ContinuousClock.Instant
     package private(set) var markers: [String: SeenMarker] = [:]
 
-    package init(folder: Folder, listings: Listings = Listings(on: Mount())) {
+    package init(
+        folder: Folder, listings: Listings = Listings(on: Mount()),
+        clock: @escaping () -> ContinuousClock.Instant = { .now }
+    ) {
+        self.clock = clock
         (self.folder, self.listings) = (folder, listings)
     }
 
@@ -44,9 +55,10 @@ package struct MarkerTable {
     private func read(_ path: String, _ stamp: FileStamp) -> SeenMarker? {
         let (directory, fileName) = Path.split(path)
         guard !stamp.isDirectory, let name = MarkerName(fileName) else { return nil }
-        var document = name.document(among: Files.names(in: folder.absolute(directory)))
-            .flatMap { FileName.isDocument($0) ? Path.join(directory, $0) : nil }
-            .map(folder.spelling)
+        let documents = name.documents(among: Files.names(in: folder.absolute(directory))).filter(
+            FileName.isDocument
+        ).map { folder.spelling(of: Path.join(directory, $0)) }
+        var document = documents.first
         var leavesFolder = false
         if let link = document.map(folder.absolute), listings.stamp(of: link)?.isLink == true {
             document = Path.relative(Path.resolved(link), to: folder.root)
@@ -55,7 +67,8 @@ package struct MarkerTable {
         let (bytes, marker) = content(of: path, name.kind, stamp)
         return SeenMarker(
             name: name, stamp: stamp, bytes: bytes, marker: marker, document: document,
-            leavesFolder: leavesFolder)
+            alternatives: Array(documents.dropFirst()),
+            leavesFolder: leavesFolder, seen: clock())
     }
 
     private func content(

@@ -3,16 +3,22 @@ internal import Documents
 internal import Glibc
 
 extension SeenMarker {
-    /// Its document as open outside Byline; nil unless another user or machine has made it.
-    package func openOutside(in folder: Folder, user: LocalUser) -> FolderReport.OpenOutside? {
-        guard let marker, marker.author == .editor, let document else { return nil }
+    /// One of its documents as open outside Byline; nil unless another user or machine has made it.
+    package func openOutside(_ document: String, in folder: Folder, user: LocalUser) -> FolderReport
+        .OpenOutside?
+    {
+        guard let marker, marker.author == .editor, documents.contains(document) else { return nil }
         let isOwn =
             marker.wasRead && stamp.owner == geteuid() && !marker.program.rules.namesUser
             || marker.host.map(user.isOn) == true && marker.login ?? marker.user == user.login
         guard !isOwn else { return nil }
-        return FolderReport.OpenOutside(
+        var outside = FolderReport.OpenOutside(
             article: folder.article(of: document), program: marker.program.rawValue,
             user: marker.user.map { String($0.prefix(64)).withoutControls })
+        outside.since = Timestamp(since1970: stamp.modified)
+        let others = documents.filter { $0 != document }.prefix(FolderLimits.warnings)
+        outside.alternatives = others.isEmpty ? nil : others.map(folder.article)
+        return outside
     }
 
     /// Whether its program is known to have no changes. Reading is not editing.
@@ -34,9 +40,9 @@ extension FolderFile {
         return table.markers.sorted { $0.key < $1.key }.lazy.map(\.value).filter { seen in
             let mayBeOwn =
                 seen.marker?.wasRead == false && seen.name.kind.program.rules.changes != .hidden
-            return seen.document == relativePath && !seen.isOnlyViewed
+            return !seen.isOnlyViewed
                 && !(isTextEditor && mayBeOwn)
-        }.compactMap { $0.openOutside(in: folder, user: .current) }.first
+        }.compactMap { $0.openOutside(relativePath, in: folder, user: .current) }.first
     }
 
     /// Whether it has a marker that this user's LibreOffice may not take for its own.
@@ -46,6 +52,7 @@ extension FolderFile {
         var table = MarkerTable(folder: folder, listings: Listings(on: Mount(of: self.path)))
         table.refresh([path])
         guard let seen = table.markers[path] else { return false }
-        return seen.marker?.author != .editor || seen.openOutside(in: folder, user: .current) != nil
+        return seen.marker?.author != .editor
+            || seen.openOutside(relativePath, in: folder, user: .current) != nil
     }
 }

@@ -16,6 +16,7 @@ package final class DocumentRunner {
         package var versions: VersionStore?
         /// Asks for a flush, because a session has news.
         package var wake: @Sendable () -> Void = {}
+        package var clock: @Sendable () -> ContinuousClock.Instant = { .now }
         package var log: (String) -> Void = { _ in }
         /// The editor's wording for an article.
         package var wording: (String) -> Wording = { Wording(about: $0) }
@@ -63,7 +64,8 @@ package final class DocumentRunner {
     package func observe(_ observation: Observation) {
         var observations = [observation]
         while !observations.isEmpty {
-            let time = ClockReading(monotonic: Self.start.duration(to: .now), wall: .wallClock)
+            let time = ClockReading(
+                monotonic: Self.start.duration(to: services.clock()), wall: .wallClock)
             observations += document.reduce(observations.removeFirst(), at: time).compactMap(
                 perform)
         }

@@ -20,6 +20,23 @@ package final class NewsroomMirror: Sendable {
 
         package func lock(of article: String) -> Lock? { snapshot.lock(of: article) }
 
+        /// Shows the claims by hand that have begun and ended since the last view, so that their
+        /// saves are seen. Returns whether there are any.
+        package mutating func restoreShortTenures(from events: [Event]) -> Bool {
+            let ended = events.filter { $0.name == .claimed }.compactMap(\.lock).filter {
+                $0.isClaimedByHand && lock(of: $0.article) == nil
+            }
+            for lock in ended { snapshot.note(lock) }
+            return !ended.isEmpty
+        }
+
+        /// Whether a member is a guest of any host.
+        package func isGuest(_ holder: Holder) -> Bool { members[holder.member]?.host != nil }
+
+        package func isOwnGuest(_ holder: Holder) -> Bool {
+            members[holder.member]?.host.flatMap { members[$0] }?.isSelf == true
+        }
+
         package func wording(about article: String) -> Wording {
             Wording(
                 about: article, members: members.values.map { ($0.editor, $0.device) },
@@ -34,6 +51,9 @@ package final class NewsroomMirror: Sendable {
             guard let holder = view.lock?.holder.member else { return view }
             view.isHolderHere = snapshot.member(holder)?.state == .here
             view.isHolderWatching = members[holder]?.folders?.contains(folder.name) == true
+            view.holdersHost = members[holder]?.host.flatMap(snapshot.member).flatMap {
+                $0.folders?.contains(folder.name) == true ? $0 : nil
+            }
             return view
         }
     }
@@ -62,12 +82,16 @@ package final class NewsroomMirror: Sendable {
                 return nil
             }
             let isKept = isKept(event)
-            state.withLock {
-                if isKept { $0.events.append(event) }
-                if event.action == nil { Self.apply(event, to: &$0.view) }
-            }
+            receive(event, isKept: isKept)
             if isKept || event.action == nil { wake() }
             return nil
+        }
+    }
+
+    package func receive(_ event: Event, isKept: Bool) {
+        state.withLock {
+            if isKept { $0.events.append(event) }
+            if event.action == nil { Self.apply(event, to: &$0.view) }
         }
     }
 

@@ -2,6 +2,8 @@ internal import Documents
 internal import Glibc
 
 /// Asks git about the files of a directory.
+///
+/// The model of a document needs its answers synchronously, which swift-subprocess does not offer.
 struct Git {
     let directory: String
 

@@ -18,6 +18,7 @@ package struct DocumentNotes: Sendable {
     private let bases: String
     private let reporters: String
     private let temporaries: String
+    private let namedFolders: String
 
     package init(in home: String) {
         arrivals = Path.join(home, "versions/arrived")
@@ -25,6 +26,7 @@ package struct DocumentNotes: Sendable {
         bases = Path.join(home, "versions/bases")
         reporters = Path.join(home, "versions/reporters")
         temporaries = Path.join(home, "versions/temporary")
+        namedFolders = Path.join(home, "versions/named")
     }
 
     /// The last revision of a colleague that has been on this machine.
@@ -37,6 +39,18 @@ package struct DocumentNotes: Sendable {
         let path = Path.join(arrivals, article.shortHash)
         unlink(path)
         try? Files.create(path, Array(revision.utf8), mode: 0o600)
+    }
+
+    /// Records that this editor has written a folder's `.byline`.
+    package func registerNaming(of folder: Folder) {
+        try? Files.makeDirectory(namedFolders)
+        try? Files.create(namingRecord(of: folder), [], mode: 0o600)
+    }
+
+    package func hasNamed(_ folder: Folder) -> Bool { FileStamp(namingRecord(of: folder)) != nil }
+
+    private func namingRecord(of folder: Folder) -> String {
+        Path.join(namedFolders, "\(folder.name)\n\(folder.root)".shortHash)
     }
 
     /// Records that a program reports on its documents itself, so that its markers mean nothing.

@@ -81,7 +81,9 @@ extension Document {
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))
             return forgetSave()
         }
-        let isHeard = newsroom.isHolderWatching || age < DocumentLimits.failingClaim
+        let isHeard =
+            newsroom.isHolderWatching || newsroom.holdersHost != nil
+            || age < DocumentLimits.failingClaim
         // Just after the daemons reconnect, the lock shown may already have ended.
         let isLockCurrent =
             claim.inTouchSince.map {

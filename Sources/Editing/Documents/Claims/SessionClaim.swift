@@ -173,7 +173,8 @@ extension Document {
     // MARK: Observations
 
     mutating func updateClaimFromLock() {
-        let isInTouch = newsroom.isLive && newsroom.isConnected && newsroom.isHolderHere
+        let isHeard = newsroom.isConnected && newsroom.isHolderHere || newsroom.holdersHost != nil
+        let isInTouch = newsroom.isLive && isHeard
         claim.inTouchSince = isInTouch ? claim.inTouchSince ?? now.monotonic : nil
         guard newsroom.isLive else { return }
         if let lock, lock.isEditorsOwn {

@@ -29,21 +29,29 @@ package struct MarkerName: Hashable, Sendable {
 
     package var fileName: String { kind.naming.prefix + document + kind.naming.suffix }
 
-    /// Finds the marker's document among the file names in the same directory.
-    package func document(among names: @autoclosure () -> [String]) -> String? {
+    /// The documents that it may belong to, among the file names in the same directory.
+    package func documents(among names: @autoclosure () -> [String]) -> [String] {
         switch kind {
         case .microsoftOffice:
-            // Word overwrites up to two leading characters of a long name.
-            let candidates = names().filter(FileName.isDocument)
-            return (0...2).lazy.compactMap { lost in
-                candidates.first { $0.dropFirst(lost) == document }
-            }.first
+            return names().filter { FileName.isDocument($0) && Self.ownerName(of: $0) == document }
+                .sorted()
         case .inCopy:
             let stem = document[..<(document.lastIndex(of: "~") ?? document.endIndex)].lowercased()
             let adobe = ["icml", "icma", "incx", "indd", "indt", "indb"]
             return names().filter { $0.lowercased().hasPrefix(stem) }.sorted()
-                .first { adobe.contains($0.fileExtension) }
-        default: return document
+                .filter { adobe.contains($0.fileExtension) }
+        default: return [document]
         }
+    }
+
+    /// What follows `~$` in the name of a document's owner file. Word drops one character from a
+    /// name of seven before the extension, and two from a longer one. Excel drops none.
+    private static func ownerName(of document: String) -> String {
+        let ending = document.fileExtension
+        guard ["doc", "docx", "docm", "dot", "dotx", "dotm", "rtf", "odt"].contains(ending) else {
+            return document
+        }
+        let length = document.count - ending.count - 1
+        return String(document.dropFirst(min(max(length - 6, 0), 2)))
     }
 }

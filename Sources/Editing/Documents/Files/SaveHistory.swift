@@ -19,7 +19,20 @@ extension Document {
     package var lastSave: Revision? { revisions?.last }
 
     /// The colleague's save that the file lacks. On a share, everybody has the same file.
-    package var missingSave: Revision? { setup.isCopy ? saveThatMayArrive : nil }
+    package var missingSave: Revision? {
+        setup.isCopy ? missingGuestSave ?? saveThatMayArrive : nil
+    }
+
+    /// Mia, a guest, has claimed, saved and released the article. Ada's copy has not changed since
+    /// that claim, so it may be old.
+    private var missingGuestSave: Revision? {
+        guard let save = revisions?.guestSave, revision != nil, let stamp = file.stamp,
+            stamp.modified < save.since.since1970 - DocumentLimits.fileClockLag,
+            stamp.changed < save.at.since1970,
+            now.wall - save.at.since1970 < DocumentLimits.guestSave
+        else { return nil }
+        return Revision(revision: "", by: save.by, at: save.at)
+    }
 
     private var isCheckout: Bool { history.records?.checkout == file.stamp }
 
@@ -95,6 +108,12 @@ extension RevisionList {
 }
 
 extension Revision {
+    /// Whether it stands for a guest's save, whose text is unknown.
+    var isUnnamed: Bool { revision.isEmpty }
+
+    /// What a message can say of a save that a copy lacks.
+    package var absence: String { "\(isUnnamed ? "may not have" : "has not") reached this machine" }
+
     /// Whether it is named like a file's hash. A name from a CMS cannot be compared with a file.
     var isOfFile: Bool {
         revision.isFileRevision

@@ -20,6 +20,11 @@ extension Alert {
                 "do not save it, but ask for it or wait in line",
             ]
         case .openOutside(let outside): return [outside.warning]
+        case .openedElsewhere(let outside):
+            return [
+                "somebody else may have opened \(article) in \(outside.opener) while you hold it",
+                outside.ambiguity, "ask them to close it without saving",
+            ]
         case .unprotected(let cause):
             return ["\(article) is open, but you do not hold it: \(cause)"]
         case .note(let handover):
@@ -27,7 +32,7 @@ extension Alert {
         case .stale(let save):
             return [
                 "\(words.name(save.by)) saved a newer version of \(article) at "
-                    + "\(words.time(save.at)), and it has not reached this machine",
+                    + "\(words.time(save.at)), and it \(save.absence)",
                 "wait until it arrives before you edit",
             ]
         case .arrived(let save):

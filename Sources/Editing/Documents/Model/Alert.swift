@@ -15,6 +15,8 @@ package enum Alert: Hashable, Sendable {
 
     case held(Lock)
     case openOutside(FolderReport.OpenOutside)
+    /// A program without Byline may have opened the article that the editor holds.
+    case openedElsewhere(FolderReport.OpenOutside)
     case unprotected(cause: String)
     case note(HandoverReport)
     case stale(Revision)
@@ -43,7 +45,8 @@ package enum Alert: Hashable, Sendable {
         case .note: .fileNote
         case .stale, .outdated, .saveBlocked: .fileStale
         case .arrived: .fileArrived
-        case .changed, .savedWithoutLock, .savedUnderOldName, .conflict, .savedOverNewer, .replaced:
+        case .changed, .savedWithoutLock, .savedUnderOldName, .conflict, .savedOverNewer, .replaced,
+            .openedElsewhere:
             .fileChanged
         }
     }

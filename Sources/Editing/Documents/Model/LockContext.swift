@@ -27,6 +27,9 @@ extension Lock {
     /// Whether the editor of this machine holds it, and not a colleague or a local agent.
     package var isEditorsOwn: Bool { holder.isSelf && holder.agent == nil }
 
+    /// Whether this machine holds it without a program that would report its saves.
+    package var isClaimedByHand: Bool { holder.isSelf && lasting == true && context == nil }
+
     var isInferred: Bool { field("hashes") != nil }
     var isReportedOn: Bool { field("reports") == .bool(true) }
 

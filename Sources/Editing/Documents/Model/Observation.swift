@@ -58,12 +58,15 @@ package struct ArticleView: Sendable {
     package var isHolderHere = false
     /// Whether the holder runs a watcher on this folder, which records saves.
     package var isHolderWatching = false
+    /// If the holder is a guest: her host, while that is here and watches this folder.
+    package var holdersHost: Presence?
     /// On a share, the ids of the colleagues who have it open.
     package var viewers: Set<String> = []
 
     package init() {}
 
     package var isLive: Bool { absence == nil }
+    var isHolderHostedElsewhere: Bool { holdersHost?.isSelf == false }
 
     /// The lock that keeps this editor out: a colleague's, or that of a local agent.
     package var obstacle: Lock? {

@@ -113,7 +113,7 @@ extension LockView {
         } else if let save = document.missingSave, reason != .held {
             bar = Message(
                 .stale, .warning,
-                "\(sentence(about: save)), which has not reached this machine yet.")
+                "\(sentence(about: save)), which \(save.absence) yet.")
         } else {
             return nil
         }

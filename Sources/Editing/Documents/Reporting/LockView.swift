@@ -129,8 +129,8 @@ package struct LockView {
         let text: String
         if let save = document.missingSave {
             text =
-                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which has not "
-                + "reached this machine. Wait for it, then reload the file."
+                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which "
+                + "\(save.absence). Wait for it, then reload the file."
         } else if document.isBehindFile {
             let save = document.othersSave(of: document.revision)
             text =

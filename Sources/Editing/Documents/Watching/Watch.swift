@@ -128,7 +128,10 @@ extension Document {
     private mutating func takeHolder() {
         guard newsroom.isLive else { return }
         let earlier = watch.lock.follow(lock)
-        if earlier == .unknown { recoverMissedSave() }
+        if earlier == .unknown {
+            recoverMissedSave()
+            recoverQuickSave()
+        }
         guard earlier.member != lock?.holder.member else { return }
         // A pending change is still judged under the lock that it began with.
         if watch.writes.change == nil { watch.notices.forgetChanges() }
@@ -145,6 +148,21 @@ extension Document {
         acceptPredecessorsSave()
         keep(file.content, because: .opened)
         watch.notices.schedule(.staleCopy)
+    }
+
+    /// Ada's script claims the article and writes it, before the watcher has first seen the file.
+    private mutating func recoverQuickSave() {
+        guard let lock, lock.isClaimedByHand, watch.own.programs.isEmpty, let stamp = file.stamp,
+            let revision, revision != lock.lastRevision?.revision
+        else { return }
+        let start = lock.since.since1970 - DocumentLimits.fileClockLag
+        // After a take-over, the write may be the last holder's.
+        let followsColleague = lock.handover.map { !$0.from.isSelf && $0.state.isUnsaved } == true
+        guard stamp.modified >= start, stamp.changed >= start,
+            stamp.changed - start < DocumentLimits.quickSave, !followsColleague
+        else { return }
+        let isKept = keep(file.content, because: .saved)
+        queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept, isByProgram: false)
     }
 
     /// Records what the editor has saved while the watcher was restarting.

@@ -143,7 +143,9 @@ extension Document {
             return
         }
         watch.notices.stopExpecting()
-        guard facts.isLastRevision || facts.origin == .remote, !newsroom.hasReporter else { return }
+        guard facts.isLastRevision || facts.origin == .remote || awaited.isUnnamed,
+            !newsroom.hasReporter
+        else { return }
         alert(.arrived(awaited))
         markAnnounced()
     }
@@ -177,7 +179,8 @@ extension Document {
             facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
             // Without the daemon, a program's record of its save cannot be seen.
             facts.isLateArrival =
-                isKnown && watch.notices.awaitedSave != nil || facts.hasReporter && revisions == nil
+                isKnown && watch.notices.awaitedSave != nil || mayBeGuestSave(stamp)
+                || facts.hasReporter && revisions == nil
             if !setup.isCopy, watch.lock.isFromColleague, let lock {
                 facts.predatesHandover =
                     change?.ownClaim == nil || stamp.changed < lock.since.since1970
@@ -188,11 +191,22 @@ extension Document {
             lock.openedRevision.map { $0 == new.revision }
             ?? (stamp.modified < lock.since.since1970)
         facts.isLateArrival =
-            setup.isCopy && (isKnown || predatesLock || change?.isCheckout == true)
+            setup.isCopy
+            && (isKnown || predatesLock || mayBeGuestSave(stamp) || change?.isCheckout == true)
             // A new file has overwritten nothing, unless the holder's text is known to differ.
             || file.content == nil && lock.openedRevision == nil
         facts.holderRecordsSaves =
             newsroom.isHolderWatching && (setup.isCopy || !lock.savesWithoutRevision)
+            // A guest's saves reach this copy only as downloads.
+            || newsroom.isHolderHostedElsewhere && setup.recognizesArrivals
+                && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
         return facts
+    }
+
+    /// Sync tools keep the time at which the guest wrote the file.
+    private func mayBeGuestSave(_ stamp: FileStamp) -> Bool {
+        guard let save = revisions?.guestSave, setup.isCopy else { return false }
+        return stamp.modified < save.at.since1970 + DocumentLimits.fileClockLag
+            && stamp.modified > file.stamp?.modified ?? .zero
     }
 }

@@ -1,5 +1,5 @@
 internal import BylineClient
-package import DocumentIO
+internal import DocumentIO
 internal import Documents
 
 /// What the board must know of a directory before it adds that as a folder.
@@ -9,7 +9,14 @@ package struct DirectoryReport: Encodable, Sendable {
     private(set) var name: String?
     /// Nil if the editor must be asked.
     private(set) var mode: FolderMode?
-    private(set) var tool: String?
+    var tool: String?
+    private(set) var articles = 0
+    /// Whether the count of articles was cut short.
+    private(set) var hasMore = false
+    /// The directory of the folder that it would replace.
+    private(set) var replaces: String?
+    /// The `.byline` that would be deleted.
+    private(set) var leftover: String?
     /// The files to which Byline would add ignore rules.
     private(set) var rulesFiles: [String] = []
     /// Why it cannot be added.
@@ -17,13 +24,20 @@ package struct DirectoryReport: Encodable, Sendable {
     /// The names of its subdirectories, for browsing.
     private(set) var directories: [String]?
 
-    init(_ directory: String) {
-        path = Path.resolved(directory)
+    init(_ directory: String, _ setup: FolderSetup) {
+        path = setup.directory(typed: directory)
         do {
-            try Self.refuseHome(path)
-            let candidate = try FolderCandidate(path)
+            try setup.refuseHome(path)
+            let plan = try setup.plan(for: path)
             let tools = SyncTool.carrying(path)
-            (name, mode) = (candidate.existing?.name, candidate.recognizedMode)
+            let earlier = plan.replaced ?? setup.settings.entry(of: path)
+            name = plan.candidate.existing?.name ?? earlier?.name
+            mode = plan.candidate.recognizedMode ?? earlier?.mode
+            replaces = plan.replaced?.path
+            leftover = plan.leftover
+            let listing = Folder(root: path, name: "-").documents(within: ActionLimits.folderCount)
+            articles = listing.files.count
+            hasMore = listing.isCut
             tool = tools.first?.kind.rawValue
             guard mode != .share else { return }
             rulesFiles = tools.filter { !$0.ignoresMarkers }.compactMap(\.rulesFile)
@@ -32,20 +46,9 @@ package struct DirectoryReport: Encodable, Sendable {
         }
     }
 
-    /// Refuses the editor's home directory and those above it.
-    package static func refuseHome(_ directory: String) throws(FolderError) {
-        let path = Path.resolved(directory)
-        guard Path.ancestors(from: Path.resolved(FolderSuggestions.userHome)).contains(path) else {
-            return
-        }
-        throw FolderError(
-            "\(path) has your private files, whose names colleagues would see; "
-                + "choose the folder that has only the articles")
-    }
-
-    package init(browsing directory: String) throws {
+    package init(browsing directory: String, _ setup: FolderSetup) throws {
         let report = unlessHung(after: ActionLimits.documentListing) {
-            var report = DirectoryReport(directory)
+            var report = DirectoryReport(directory, setup)
             report.directories = (try? Files.list(report.path))?.entries.visibleDirectories ?? []
             return report
         }

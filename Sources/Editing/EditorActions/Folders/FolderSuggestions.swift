@@ -1,34 +1,50 @@
-package import BylineClient
+internal import BylineClient
 internal import DocumentIO
 internal import Documents
-internal import FoundationEssentials
 
 /// The directories that may be the newsroom's folders, from a bounded search of the editor's sync
 /// tools, home directory and mounted shares.
 package struct FolderSuggestions: Encodable {
-    /// The colleagues' folders that this machine lacks.
+    /// The colleagues' folders that this machine lacks, and its own that are gone.
     let wanted: [String]
+    /// The best one first.
     let candidates: [DirectoryReport]
     /// Whether LibreOffice is installed without Byline's extension.
     let lacksExtension: Bool
 
-    package static var userHome: String { ProcessInfo.processInfo.environment["HOME"] ?? "/" }
-
-    package init(in home: HomeLocation) async throws {
-        let settings = try FolderSettings.load(from: home)
-        let members = try await DaemonClient(socketPath: home.socket).presence()
-        let wanted = FolderNaming.missing(among: members, settings).map(\.name)
-        let synced = Self.syncedDirectories
+    package init(_ setup: FolderSetup, declined: [String]) {
+        let gone = setup.settings.folders.filter(\.isGone)
+        let present = setup.settings.folders.filter { !gone.contains($0) }
+        let missing = FolderNaming.missing(among: setup.members, setup.settings).map(\.name)
+        let wanted = gone.compactMap(\.name) + missing.filter { !declined.contains($0) }
+        let synced = SyncedDirectories(setup)
         let shares = Mount.networkPoints.filter { !$0.hasPrefix("/proc") && !$0.hasPrefix("/sys") }
-        let found = (synced + [Self.userHome] + shares).prefix(ActionLimits.searchedPlaces)
-            .flatMap { place in unlessHung { Self.search(place, for: wanted) } ?? [] }
-        var seen = Set(settings.folders.map(\.path))
-        let paths = found.filter(\.isNamed) + found.filter { !$0.isNamed }
+        let oldPlaces = gone.map { Path.split($0.path).directory }
+        let found = (synced.all + oldPlaces + [setup.userHome] + shares).prefix(
+            ActionLimits.searchedPlaces
+        )
+        .flatMap { place in unlessHung { Self.search(place, for: wanted) } ?? [] }
+        // A folder may have arrived inside a directory that was given its name.
+        let arrivals = present.compactMap { entry in entry.name.map { Path.join(entry.path, $0) } }
+        func rank(_ path: String, _ isNamed: Bool) -> Int {
+            let isLive = synced.contain(path) || Mount(covering: path).isOnNetwork
+            return (isLive ? 0 : 2) + (isNamed ? 0 : 1)
+        }
+        var seen = Set(present.map(\.path))
+        var offers: [DirectoryReport] = []
+        for path in arrivals
+            + found.sorted(by: { rank($0.path, $0.isNamed) < rank($1.path, $1.isNamed) }).map(
+                \.path)
+        where offers.count < ActionLimits.suggestedFolders && seen.insert(path).inserted {
+            guard var report = unlessHung({ DirectoryReport(path, setup) }), report.problem == nil
+            else { continue }
+            let isBackup = report.replaces == nil && present.contains { $0.name == report.name }
+            if isBackup || declined.contains(report.name ?? "") { continue }
+            if synced.contradict(report) { report.tool = nil }
+            offers.append(report)
+        }
         self.wanted = wanted
-        candidates = Array(
-            paths.map(\.path).filter { seen.insert($0).inserted }.lazy
-                .compactMap { path in unlessHung { DirectoryReport(path) } }
-                .filter { $0.problem == nil }.prefix(ActionLimits.suggestedFolders))
+        candidates = offers
         lacksExtension = FileStamp("/usr/lib/libreoffice") != nil && !OfficeExtension.isInstalled
     }
 
@@ -48,7 +64,6 @@ package struct FolderSuggestions: Encodable {
                 let folder = try? Folder.at(path)
             {
                 if wanted.isEmpty || wanted.contains(folder.name) { found.append((path, true)) }
-                continue
             }
             let name = Path.split(path).name.normalFormC.lowercased()
             if wanted.contains(where: { $0.lowercased() == name })
@@ -61,15 +76,4 @@ package struct FolderSuggestions: Encodable {
         return found
     }
 
-    /// The directories in the settings of Syncthing and Nextcloud.
-    private static var syncedDirectories: [String] {
-        func paths(in file: String, _ pattern: Regex<(Substring, Substring)>) -> [String] {
-            let text = Files.text(of: Path.join(userHome, file), limit: FolderLimits.settingsBytes)
-            return (text ?? "").matches(of: pattern).map { String($0.1) }
-        }
-        let syncthing = [".local/state", ".config"].flatMap {
-            paths(in: $0 + "/syncthing/config.xml", /<folder [^>]*path="(\/[^"]+)"/)
-        }
-        return syncthing + paths(in: ".config/Nextcloud/nextcloud.cfg", /localPath=(\/.+)/)
-    }
 }

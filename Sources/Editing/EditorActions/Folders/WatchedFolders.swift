@@ -1,6 +1,7 @@
 package import BylineClient
 package import DocumentIO
 internal import Folders
+internal import Glibc
 
 /// How an action talks to an editor at a terminal. By default, there is none.
 package struct Dialogue {
@@ -35,12 +36,17 @@ package struct WatchedFolders {
         _ request: FolderRequest, among members: [Presence],
         configure: (inout FolderSettings.Entry, inout VersionStore.Limits?) -> Void = { _, _ in }
     ) throws -> (steps: [String], warnings: [String]) {
-        var settings = try FolderSettings.load(from: home)
-        let candidate = try FolderCandidate(request.path)
+        let setup = try FolderSetup(in: home, among: members)
+        let plan = try setup.plan(for: request.path)
+        if request.replaces != true { try confirm(plan) }
+        var settings = setup.settings
+        if let replaced = plan.replaced { settings.remove(replaced) }
+        let candidate = plan.candidate
         let old = settings.entry(of: candidate.root)
-        let mode =
-            try request.mode ?? old?.mode ?? candidate.recognizedMode ?? askForMode(of: candidate)
-        var entry = old ?? FolderSettings.Entry(path: candidate.root, mode: mode)
+        let knownMode = old?.mode ?? candidate.recognizedMode ?? plan.replaced?.mode
+        let mode = try request.mode ?? knownMode ?? askForMode(of: candidate)
+        var entry = old ?? plan.replaced ?? FolderSettings.Entry(path: candidate.root, mode: mode)
+        entry.path = candidate.root
         entry.mode = mode
         configure(&entry, &settings.versions)
         let naming = FolderNaming(candidate: candidate, members: members, settings: settings)
@@ -50,7 +56,8 @@ package struct WatchedFolders {
         try settings.checkRoom(for: candidate.root, named: name)
         var steps: [String] = []
         if candidate.existing == nil {
-            _ = try Folder.create(at: candidate.root, name: name)
+            let folder = try Folder.create(at: candidate.root, name: name)
+            DocumentNotes(in: home.state).registerNaming(of: folder)
             steps.append("Wrote \(candidate.root)/\(Folder.nameFile).")
         }
         entry.name = name
@@ -59,6 +66,10 @@ package struct WatchedFolders {
         ).run(for: &entry)
         settings.set(entry)
         try settings.save(in: home)
+        if let leftover = plan.leftover, unlink(leftover) == 0 {
+            steps.append("Deleted \(leftover).")
+        }
+        if let replaced = plan.replaced { steps.append("\(replaced.path) is no longer watched.") }
         steps.append("Added \(candidate.root) as the folder \(name), a \(mode.rawValue).")
         let warnings = [naming.nameWarning(about: name), modeWarning(about: mode, of: candidate)]
         return (steps, warnings.compactMap(\.self))
@@ -78,6 +89,16 @@ package struct WatchedFolders {
         settings.remove(entry)
         try settings.save(in: home)
         return entry.path
+    }
+
+    private func confirm(_ plan: FolderSetup.Plan) throws(Problem) {
+        let changes = [
+            plan.replaced.map { "stop watching \($0.path)" }, plan.leftover.map { "delete \($0)" },
+        ].compactMap(\.self).joined(separator: " and ")
+        guard !changes.isEmpty else { return }
+        let answer = dialogue.ask("Byline must first \(changes). Continue? [y/N]")
+        guard !["y", "yes"].contains(answer?.lowercased()) else { return }
+        throw Problem(.replacesFolder, plan.candidate.root, detail: changes)
     }
 
     private func askForMode(of candidate: FolderCandidate) throws(Problem) -> FolderMode {

@@ -10,9 +10,9 @@ package struct DocumentList: Encodable {
 
     package init(in home: HomeLocation) async throws {
         for folder in try await home.watchedFolders() {
-            let files = unlessHung(after: ActionLimits.documentListing) { folder.documents }
-            articles += (files ?? []).map(\.article)
-            if files.map({ $0.count >= ActionLimits.listedDocuments }) ?? true { isCut = true }
+            let listing = unlessHung(after: ActionLimits.documentListing) { folder.documents() }
+            articles += (listing?.files ?? []).map(\.article)
+            if listing?.isCut != false { isCut = true }
         }
     }
 }
@@ -31,9 +31,14 @@ extension HomeLocation {
 
 extension Folder {
     /// Its documents, the nearest first. Links and inner folders are left out.
-    var documents: [FolderFile] {
+    func documents(within time: Duration = ActionLimits.documentListing) -> (
+        files: [FolderFile], isCut: Bool
+    ) {
+        let end = ContinuousClock.now + time
         var (directories, index, files) = ([""], 0, [FolderFile]())
-        while index < directories.count, files.count < ActionLimits.listedDocuments {
+        while index < directories.count, files.count < ActionLimits.listedDocuments,
+            index == 0 || .now < end
+        {
             let directory = directories[index]
             index += 1
             let entries = (try? Files.list(absolute(directory)))?.entries ?? []
@@ -46,6 +51,6 @@ extension Folder {
                 }
             }
         }
-        return files
+        return (files, index < directories.count)
     }
 }

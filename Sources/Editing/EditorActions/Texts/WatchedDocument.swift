@@ -4,14 +4,6 @@ internal import Documents
 
 /// A file that the board may reach: a document inside a watched folder, after links are resolved.
 package struct WatchedDocument {
-    /// The kinds of file that a desktop opens in a program, and does not run.
-    private static let openedKinds = Set(
-        """
-        odt ott fodt ods ots fods odp otp fodp odg doc docx dotx rtf xls xlsx ppt pptx csv tsv \
-        txt text md markdown rst adoc asciidoc org tex sla icml idml pdf epub \
-        png jpg jpeg gif tif tiff webp
-        """.split(separator: " ").map(String.init))
-
     package let path: String
     private let article: String
     private let folder: Folder
@@ -27,7 +19,7 @@ package struct WatchedDocument {
         guard var path = folder.path(ofArticle: article) else { throw outside }
         // An id has one encoding of its accents, and may be shortened.
         if Files.isMissing(path),
-            let file = folder.documents.first(where: { $0.article == article })
+            let file = folder.documents().files.first(where: { $0.article == article })
         {
             path = Path.resolved(file.path)
         }
@@ -69,7 +61,7 @@ package struct WatchedDocument {
             throw Problem(.fileMissing, article)
         }
         // Some desktops choose the program by a file's content.
-        guard Self.openedKinds.contains(Path.split(path).name.fileExtension),
+        guard HelperRequest.openedKinds.contains(Path.split(path).name.fileExtension),
             !Self.isProgram(try Files.read(path, limit: FolderLimits.markerBytes))
         else {
             throw Problem(.notOpenable, article)

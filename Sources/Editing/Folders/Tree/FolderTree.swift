@@ -4,7 +4,7 @@ internal import Glibc
 
 /// The directories of a folder, kept current through inotify, by polling, or both.
 ///
-/// It stores no list of files, so its memory grows only with the directories. All paths are
+/// With inotify it lists no files, so its memory grows only with the directories. All paths are
 /// relative to the folder's root.
 final class FolderTree {
     /// What the kernel has reported about a file.
@@ -22,6 +22,8 @@ final class FolderTree {
         var markers: Set<String> = []
         var conflictFiles: [String] = []
         var fileCount = 0
+        /// The inode of each document, if the kernel reports no moves here.
+        var inodes: [String: UInt64] = [:]
         var problem: String?
         /// It has its own `.byline`. It is watched only for the removal of that file.
         var isOtherFolder = false
@@ -54,6 +56,7 @@ final class FolderTree {
     private var download: UInt32?
     private var lastMove: (cookie: UInt32, from: String)?
     private var moves: [(old: String, new: String)] = []
+    private var polledMoves = PolledMoves()
     private var nextPoll = ContinuousClock.now
     private var nextCount = ContinuousClock.now
 
@@ -64,6 +67,7 @@ final class FolderTree {
         inotify = pollsOnly ? nil : Inotify(wake: wake)
         if inotify == nil && !pollsOnly { inotifyProblem = "fs.inotify.max_user_instances" }
         scan("")
+        polledMoves = PolledMoves()
     }
 
     /// Whether other machines change it without the kernel's knowledge.
@@ -83,6 +87,10 @@ final class FolderTree {
         return [limit].compactMap(\.self)
             + troubled.sorted().compactMap { directories[$0]?.problem }
     }
+
+    /// Whether documents that the editor can open are not watched. She cannot open those in a
+    /// directory that she may not enter, such as `lost+found`.
+    var hasUnreadParts: Bool { troubled.contains { access(Path.join(root, $0), X_OK) == 0 } }
 
     /// The roots of the folders inside this one.
     var innerFolders: [String] { inner.sorted().map { Path.join(root, $0) } }
@@ -120,8 +128,8 @@ final class FolderTree {
         {
             recent.note(path, listings.stamp(of: Path.join(root, path)))
         }
-        if isPolled, nextPoll <= now { nextPoll = paced(poll) }
-        if !uncounted.isEmpty, nextCount <= now { nextCount = paced(recount) }
+        if isPolled, nextPoll <= now { nextPoll = now + paced(poll) }
+        if !uncounted.isEmpty, nextCount <= now { nextCount = now + paced(recount) }
         return (exchange(&changedMarkers, with: []), exchange(&activity, with: [:]))
     }
 
@@ -165,11 +173,11 @@ final class FolderTree {
         return nil
     }
 
-    /// Does periodic work, and gives the time for its next turn.
-    private func paced(_ work: () -> Void) -> ContinuousClock.Instant {
+    /// Does periodic work, and returns the time from its start to its next turn.
+    private func paced(_ work: () -> Void) -> Duration {
         let duration = ContinuousClock().measure(work)
         let least = DocumentLimits.pollPause - DocumentLimits.busyPause
-        return .now + max(least, duration * FolderLimits.pollFactor)
+        return duration + max(least, duration * FolderLimits.pollFactor)
     }
 
     private func poll() {
@@ -179,6 +187,7 @@ final class FolderTree {
             else { continue }
             scan(path)
         }
+        moves += polledMoves.take(in: root)
     }
 
     private func recount() {
@@ -265,9 +274,11 @@ final class FolderTree {
                 new.markers.insert(entry.name)
             } else if entry.isFile, FileName.isDocument(entry.name) {
                 documents.append(entry.name)
+                if new.watch == nil { new.inodes[Path.join(path, entry.name)] = entry.inode }
             }
         }
         new.fileCount = documents.count
+        polledMoves.compare(old.inodes, with: new.inodes)
         new.conflictFiles = documents.filter { FileName.original(ofConflict: $0) != nil }.map {
             Path.join(path, $0)
         }
@@ -341,6 +352,7 @@ final class FolderTree {
         inner.remove(path)
         conflictFiles.subtract(directory.conflictFiles)
         fileCount -= directory.fileCount
+        polledMoves.compare(directory.inodes, with: [:])
         recent.replace(directory: path, of: root, with: [])
         changedMarkers.formUnion(directory.markers.map { Path.join(path, $0) })
         for name in directory.subdirectories { drop(Path.join(path, name)) }

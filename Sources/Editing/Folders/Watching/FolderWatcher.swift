@@ -22,21 +22,26 @@ public final class FolderWatcher {
     /// By path: why a folder is unavailable.
     private var outages: [String: RootProbe.Outage] = [:]
     private var probes: [String: RootProbe] = [:]
-    /// By path: since when a folder lacks its name; nil once the editor knows.
-    private var lostNames: [String: ContinuousClock.Instant?] = [:]
+
     private let stalls = StallMonitor()
+    private var guestListing = GuestListing()
     private var conflictNews = ConflictNews()
     private var warnings: Set<String> = []
     private var sent: (request: FoldersRequest, connection: Int)?
-    private var nextReport = ContinuousClock.now
-    private var nextRecall = ContinuousClock.now
+    private var nextReport: ContinuousClock.Instant
+    private var nextRecall: ContinuousClock.Instant
     private var lastPrune: ContinuousClock.Instant?
     private var sparedContents: Set<String> = []
 
     /// Reads a home's folders.
     ///
-    /// - Parameter log: takes a line about each thing that happens.
-    public init(home: HomeLocation, log: @escaping @Sendable (String) -> Void) throws(FolderError) {
+    /// - Parameters:
+    ///   - clock: the time by which changes settle and reports are due.
+    ///   - log: takes a line about each thing that happens.
+    public init(
+        home: HomeLocation, clock: @escaping @Sendable () -> ContinuousClock.Instant = { .now },
+        log: @escaping @Sendable (String) -> Void
+    ) throws(FolderError) {
         self.home = home
         settingsStamp = FileStamp(home.folderSettings)
         settings = try FolderSettings.load(from: home)
@@ -44,22 +49,17 @@ public final class FolderWatcher {
         self.wakes = wakes
         context = WatchContext(
             home: home, versions: VersionStore(in: home.state, limits: settings.versions),
-            wake: { waker.yield() }, log: log)
+            clock: clock, wake: { waker.yield() }, log: log)
         endWakes = { waker.finish() }
+        nextReport = clock()
+        nextRecall = clock()
     }
 
     /// Watches until `stop` ends. The sessions of open documents stay behind, so a watcher that
     /// starts within ten seconds keeps their locks.
     public func run(until stop: AsyncStream<Void>) async {
         let (mirror, client, wake) = (NewsroomMirror(), context.client, context.services.wake)
-        async let _: Void = mirror.follow(
-            client,
-            keeping: {
-                [ChangeNotice.actionType, Resolution.actionType, AncestryReport.actionType]
-                    .contains($0.action?.type)
-                    || $0.saves != nil
-            },
-            wake: wake)
+        async let _: Void = mirror.follow(client, keeping: Self.needs, wake: wake)
         let (stalls, endWakes) = (stalls, endWakes)
         async let _: Void = stalls.run(reportingTo: client)
         async let _: Void = {
@@ -82,18 +82,29 @@ public final class FolderWatcher {
             try? await Task.sleep(for: .milliseconds(10))
         }
         timer?.cancel()
-        // The machine may be shutting down right after the editor has saved and quit.
-        let end = ContinuousClock.now + FolderLimits.lastPasses
+        await finish(mirror, session)
+    }
+
+    /// The machine may be shutting down right after the editor has saved and quit.
+    func finish(_ mirror: NewsroomMirror, _ session: SessionLink) async {
+        let end = context.now + FolderLimits.lastPasses
         repeat {
-            let isLast = ContinuousClock.now >= end
+            let isLast = context.now >= end
             await pass(mirror, session)
             guard !isLast, files.contains(where: \.document.isSettling) else { break }
         } while (try? await Task.sleep(for: DocumentLimits.busyPause)) != nil
         for folder in folders.values { folder.removeOwnMarkers(isFinal: false) }
     }
 
+    /// Whether a pass needs the event itself, and not only the state after it.
+    @Sendable static func needs(_ event: Event) -> Bool {
+        let actions = [ChangeNotice.actionType, Resolution.actionType, AncestryReport.actionType]
+        return actions.contains { $0 == event.action?.type } || event.saves != nil
+            || event.name == .claimed && event.lock?.isClaimedByHand == true
+    }
+
     private var entries: [FolderSettings.Entry] { settings.folders + innerEntries }
-    private var files: [WatchedFile] { folders.values.flatMap(\.files.values) }
+    var files: [WatchedFile] { folders.values.flatMap(\.files.values) }
 
     /// Removes the markers that a watcher has left in the folders.
     ///
@@ -107,9 +118,14 @@ public final class FolderWatcher {
         }
     }
 
-    private func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
-        let (newsroom, events) = mirror.take()
-        let reports = events.compactMap(\.action).compactMap(\.changeNotice)
+    func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
+        var (newsroom, events) = mirror.take()
+        if newsroom.restoreShortTenures(from: events) { context.services.wake() }
+        let notices = events.compactMap(\.action).compactMap(\.changeNotice)
+        for (notice, sender) in notices {
+            context.holderAlerts.add(notice, by: sender, in: newsroom)
+        }
+        let reports = notices.filter { !$0.by.isSelf }
         for event in events { context.services.conflicts.note(event) }
         context.beginPass(newsroom)
         await reloadSettings()
@@ -117,7 +133,6 @@ public final class FolderWatcher {
         for entry in entries {
             let isNew = folders[entry.path]?.isAvailable != true
             await locate(entry)
-            await reportLostName(of: entry)
             guard let folder = folders[entry.path], let probe = probes[entry.path] else { continue }
             stalls.begin(entry.path, probe, request: sent?.request)
             await folder.update(outage: outages[entry.path], reports: reports)
@@ -132,6 +147,8 @@ public final class FolderWatcher {
             }
         }
         recallSaves()
+        guestListing.update(folders, in: home)
+        await context.holderAlerts.send(through: context.client)
         await conflictNews.update(context, connection: session.connection)
         await report(in: session)
         prune()
@@ -139,8 +156,8 @@ public final class FolderWatcher {
 
     /// Takes over the saves that a stopped watcher or a language server could not report.
     private func recallSaves() {
-        guard nextRecall <= .now else { return }
-        nextRecall = .now + DocumentLimits.idlePause
+        guard nextRecall <= context.now else { return }
+        nextRecall = context.now + DocumentLimits.idlePause
         if !outages.values.contains(where: \.isHung) {
             context.services.notes.removeAbandonedFiles()
         }
@@ -158,7 +175,7 @@ public final class FolderWatcher {
             return context.log("warning: \(error)")
         }
         context.versions = VersionStore(in: home.state, limits: settings.versions)
-        (outages, nextReport) = ([:], .now)
+        (outages, nextReport) = ([:], context.now)
         for (path, folder) in folders {
             let entry = entries.first { $0.path == path }
             // With other options, the folder is read again and continues its sessions.
@@ -233,26 +250,6 @@ public final class FolderWatcher {
         }
     }
 
-    /// Notifies the editor once that documents which she can still open are not protected.
-    private func reportLostName(of entry: FolderSettings.Entry) async {
-        guard let outage = outages[entry.path], outage.hasLostName else {
-            return lostNames[entry.path] = .none
-        }
-        guard let since = lostNames[entry.path, default: .now] else { return }
-        lostNames[entry.path] = since
-        guard context.newsroom.absence == nil, since + FolderLimits.missingName < .now else {
-            return
-        }
-        lostNames.updateValue(nil, forKey: entry.path)
-        let article = [entry.name, Folder.nameFile].compactMap(\.self).joined(separator: "/")
-        context.log(outage.description)
-        var alert = FileAlert(.fileChanged, article: article, text: outage.description)
-        alert.editorText =
-            "\(entry.path) has lost its file .byline, so its articles are not protected. "
-            + "Open the board to add the folder again."
-        try? await context.client.alert(alert)
-    }
-
     private func stopWatching(_ folder: WatchedFolder) async {
         for file in folder.files.values {
             file.runner.observe(.unwatched)
@@ -265,10 +262,10 @@ public final class FolderWatcher {
     /// Logs new warnings, and tells the daemon if anything looks different.
     private func report(in session: SessionLink) async {
         let connection = session.connection
-        guard nextReport <= .now || connection ?? sent?.connection != sent?.connection else {
+        guard nextReport <= context.now || connection ?? sent?.connection != sent?.connection else {
             return context.scanAgain(within: DocumentLimits.flicker)
         }
-        nextReport = .now + DocumentLimits.pollPause
+        nextReport = context.now + DocumentLimits.pollPause
         var request = FoldersRequest(session: session.id, folders: entries.map(report))
         let current = Set(request.folders.flatMap(\.warnings))
         for warning in current.subtracting(warnings).sorted() { context.log("warning: \(warning)") }
@@ -285,15 +282,19 @@ public final class FolderWatcher {
 
     private func report(of entry: FolderSettings.Entry) -> FolderReport {
         let folder = folders[entry.path]
-        var report = folder?.report ?? FolderReport(name: "", path: entry.path, mode: entry.mode)
+        var report =
+            folder?.report
+            ?? FolderReport(name: entry.name ?? "", path: entry.path, mode: entry.mode)
         report.openOutside = folder?.openOutside ?? []
         report.warnings = outages[entry.path].map { [$0.description] } ?? folder?.warnings ?? []
         for root in folder?.tree?.innerFolders.prefix(FolderLimits.warnings) ?? []
         where !entries.contains(where: { $0.path == root }) {
+            report.state = .partial
             report.warnings.append(
                 "\(root) has its own .byline, but cannot be watched as a folder; to see why, add "
                     + "it with `byline folder add`, or delete that file")
         }
+        if folder?.isAvailable != true { report.state = .unavailable }
         return report
     }
 
@@ -318,9 +319,9 @@ extension FolderReport {
 }
 
 extension EmittedAction {
-    /// A colleague's message about a file; nil if it has a text that no watcher sends.
+    /// A watcher's message about a file; nil if it has a text that no watcher sends.
     fileprivate var changeNotice: (notice: ChangeNotice, by: Holder)? {
-        guard !emission.by.isSelf, let payload = content.payload,
+        guard let payload = content.payload,
             let notice = try? APICoding.decode(ChangeNotice.self, from: APICoding.encode(payload)),
             [notice.article, notice.revision, notice.to, notice.base].allSatisfy({
                 $0?.utf8.count ?? 0 <= Limits.articleBytes

@@ -12,35 +12,48 @@ struct ReaderSearch {
     private var readers: Set<LocalProcess> = []
     /// When to look at all processes.
     private var due: ContinuousClock.Instant?
+    /// A program that was started with the file after this time, since 1970, has not been found yet.
+    private var since: Duration?
 
     var isPending: Bool { due != nil }
 
     /// Returns whether a program has the file that did not have it before.
     ///
     /// - Parameter wasOpened: the kernel has reported that something opened it.
-    mutating func findsNewReader(of file: FolderFile, wasOpened: Bool, notes: DocumentNotes) -> Bool
-    {
+    mutating func findsNewReader(
+        of file: FolderFile, wasOpened: Bool, in context: WatchContext
+    ) -> Bool {
+        let notes = context.services.notes
+        // The kernel reports no opening from before the watcher saw the lock.
+        let isLate =
+            since == nil && context.gap > DocumentLimits.idlePause + DocumentLimits.pollPause
+        let start = since ?? .wallClock - context.gap - FolderLimits.newMarker
+        since = start
         readers = readers.filter { $0.isRunning && $0.hasOpen(file.relativePath, in: file.folder) }
         var candidates: [LocalProcess] = []
-        if wasOpened {
-            due = due ?? .now + DocumentLimits.pollPause
+        if wasOpened || isLate {
+            due = due ?? context.now + DocumentLimits.pollPause
             // A read-only LibreOffice closes the file as soon as it has loaded it.
             candidates = LocalProcess.all.filter { $0.executable.hasPrefix("soffice") }
         }
-        if due.map({ $0 <= .now }) == true { (due, candidates) = (nil, LocalProcess.all) }
+        if due.map({ $0 <= context.now }) == true { (due, candidates) = (nil, LocalProcess.all) }
         let found = candidates.filter { process in
             guard !Self.backgroundPrograms.contains(where: process.executable.contains),
                 !Self.reportsItself(process, notes)
             else {
                 return false
             }
-            let isYoung = .wallClock - process.started < FolderLimits.newMarker
             return process.hasOpen(file.relativePath, in: file.folder)
-                || isYoung && process.wasStarted(with: file.relativePath, in: file.folder)
+                || process.started > start
+                    && process.wasStarted(with: file.relativePath, in: file.folder)
         }
+        if !found.isEmpty { skipRunningPrograms() }
         defer { readers.formUnion(found) }
         return !readers.isSuperset(of: found)
     }
+
+    /// Leaves out the programs that are running now, because the editor has been warned.
+    mutating func skipRunningPrograms() { since = .wallClock }
 
     /// LibreOffice's launchers name the file too, and at a start it has not registered yet.
     private static func reportsItself(_ process: LocalProcess, _ notes: DocumentNotes) -> Bool {

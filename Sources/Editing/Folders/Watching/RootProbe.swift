@@ -14,8 +14,7 @@ final class RootProbe: Sendable {
         let description: String
         /// Whether calls on it would block.
         var isHung = false
-        /// Whether its documents are there, and only its name is not.
-        var hasLostName = false
+
     }
 
     private let root: String
@@ -75,7 +74,7 @@ final class RootProbe: Sendable {
                 return .success(folder)
             }
         } catch {
-            return .failure(Outage(description: error.description, hasLostName: true))
+            return .failure(Outage(description: error.description))
         }
         // An unmounted share leaves an empty directory.
         let hasFiles = !Files.names(in: root).isEmpty
@@ -85,6 +84,6 @@ final class RootProbe: Sendable {
                 + "or run `byline folder add \(root.quotedForShell)`"
             : "\(root) is unavailable or has lost its file .byline, so nothing is claimed there; "
                 + "mount it, or add it again"
-        return .failure(Outage(description: text, hasLostName: hasFiles))
+        return .failure(Outage(description: text))
     }
 }

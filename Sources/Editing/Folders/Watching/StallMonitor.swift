@@ -33,6 +33,7 @@ final class StallMonitor: Sendable {
                 case .failure(let outage) = await probe.read()
             else { continue }
             request.folders[index].warnings = [outage.description]
+            request.folders[index].state = .unavailable
             guard state.withLock({ $0.current?.since == since }) else { continue }
             state.withLock { $0.hasReported = true }
             _ = try? await client.report(request)

@@ -5,6 +5,9 @@ internal import Documents
 /// What all parts of the watcher share during a pass.
 final class WatchContext {
     let user = LocalUser.current
+    let holderAlerts = HolderAlerts()
+    /// Whether this is the always-on member, which has no editor.
+    let isUnattended: Bool
     private(set) var services: DocumentRunner.Services
     var versions: VersionStore { didSet { services.versions = versions } }
     var newsroom = NewsroomMirror.View()
@@ -12,19 +15,27 @@ final class WatchContext {
     var hasCopied = true
     /// How soon the next pass is needed.
     private(set) var pause = DocumentLimits.idlePause
+    /// The time since the pass before this one.
+    private(set) var gap = Duration.zero
+    private var lastPass: ContinuousClock.Instant?
     private var readConflicts = (stamp: FileStamp?.none, all: [ConflictStore.Entry]())
 
     init(
-        home: HomeLocation, versions: VersionStore, wake: @escaping @Sendable () -> Void,
+        home: HomeLocation, versions: VersionStore,
+        clock: @escaping @Sendable () -> ContinuousClock.Instant,
+        wake: @escaping @Sendable () -> Void,
         log: @escaping @Sendable (String) -> Void
     ) {
         self.versions = versions
         services = .init(
             home: home, client: DaemonClient(socketPath: home.socket), versions: versions)
         (services.wake, services.log) = (wake, log)
+        services.clock = clock
+        isUnattended = home.state == HomeLocation.alwaysOn
     }
 
     var client: DaemonClient { services.client }
+    var now: ContinuousClock.Instant { services.clock() }
 
     /// The open conflicts, the newest first. They are read again only after a change.
     var conflicts: [ConflictStore.Entry] {
@@ -45,6 +56,7 @@ final class WatchContext {
     }
 
     func beginPass(_ newsroom: NewsroomMirror.View) {
+        gap = exchange(&lastPass, with: now).map { now - $0 } ?? .zero
         (self.newsroom, pause) = (newsroom, DocumentLimits.idlePause)
         services.wording = newsroom.wording
     }

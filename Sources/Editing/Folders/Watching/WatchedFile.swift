@@ -15,6 +15,7 @@ final class WatchedFile {
     var wasOpened = false
     private unowned let folder: WatchedFolder
     private var readers = ReaderSearch()
+    private var outside: (tenure: Timestamp, openings: OutsideOpenings)?
     /// Where the kernel has seen it go, while it is missing. Its stamp does not find a file that
     /// was saved just before the move.
     private(set) var movedTo: String?
@@ -56,6 +57,7 @@ final class WatchedFile {
         runner.observe(.scan(scan()))
         await runner.flush()
         searchForReaders()
+        checkOutsideMarkers()
         await runner.flush()
         for probe in probes where !document.programs.contains(where: { $0.id == probe.id }) {
             probes.removeAll { $0 === probe }
@@ -96,13 +98,30 @@ final class WatchedFile {
         return scan
     }
 
+    private func checkOutsideMarkers() {
+        let context = folder.context
+        guard let lock = document.newsroom.lock,
+            lock.holder.isSelf || context.newsroom.isOwnGuest(lock.holder)
+        else { return outside = nil }
+        guard folder.isAvailable else { return }
+        if outside?.tenure != lock.since { outside = (lock.since, OutsideOpenings()) }
+        guard
+            let alert = outside?.openings.alert(
+                about: folder.outsideMarkers(of: path), isGuest: !lock.holder.isSelf)
+        else { return }
+        context.holderAlerts.add(for: lock, in: context.newsroom) {
+            alert.text(about: lock.article, $0)
+        }
+    }
+
     private func searchForReaders() {
         let wasOpened = exchange(&wasOpened, with: false) && probes.isEmpty
         guard folder.isAvailable, document.newsroom.obstacle?.holder.isSelf == false else {
             return readers = ReaderSearch()
         }
+        if !probes.isEmpty { readers.skipRunningPrograms() }
         if readers.findsNewReader(
-            of: runner.file, wasOpened: wasOpened, notes: runner.services.notes)
+            of: runner.file, wasOpened: wasOpened, in: folder.context)
         {
             runner.observe(.readerFound)
         }

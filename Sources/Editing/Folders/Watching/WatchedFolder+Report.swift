@@ -9,6 +9,7 @@ extension WatchedFolder {
         var report = FolderReport(name: folder.name, path: folder.root, mode: entry.mode)
         guard let tree else { return report }
         report.fileCount = tree.fileCount
+        report.state = tree.hasUnreadParts || isReadOnly ? .partial : .watched
         if listed?.version != tree.recent.version {
             let newest = tree.recent.newest.filter {
                 FileName.original(ofConflict: Path.split($0.path).name) == nil
@@ -37,15 +38,39 @@ extension WatchedFolder {
 
     /// The files on a share that have a marker of another user or machine, but no lock.
     var openOutside: [FolderReport.OpenOutside] {
-        foreignMarkers.compactMap { $0.openOutside(in: folder, user: context.user) }
+        foreignMarkers.flatMap(openings)
             .filter { context.newsroom.lock(of: $0.article) == nil }
             .sorted { ($0.article, $0.program) < ($1.article, $1.program) }
     }
 
     /// The marker of another user or machine that may be editing a file on a share.
     func outsideMarker(of path: String) -> FolderReport.OpenOutside? {
-        foreignMarkers.lazy.filter { $0.document == path && !$0.isOnlyViewed }
-            .compactMap { [self] in $0.openOutside(in: folder, user: context.user) }.first
+        outsideMarkers(of: path).first
+    }
+
+    func outsideMarkers(of path: String) -> [FolderReport.OpenOutside] {
+        foreignMarkers.filter { $0.documents.contains(path) && !$0.isOnlyViewed }.flatMap(openings)
+            .filter { $0.article == folder.article(of: path) }
+    }
+
+    /// The documents that a marker may show as open. If a guest holds one, it is taken for hers.
+    private func openings(of seen: SeenMarker) -> [FolderReport.OpenOutside] {
+        let all = seen.documents.compactMap { seen.openOutside($0, in: folder, user: context.user) }
+        let guests = all.filter {
+            context.newsroom.lock(of: $0.article).map { context.newsroom.isGuest($0.holder) }
+                == true
+        }
+        return guests.isEmpty ? all : guests
+    }
+
+    /// LibreOffice can be set to write Word's owner file together with its own marker.
+    private func isCompanion(_ seen: SeenMarker) -> Bool {
+        seen.name.kind == .microsoftOffice
+            && table.markers.values.contains {
+                $0.name.kind == .libreOffice
+                    && $0.documents.contains(where: seen.documents.contains)
+                    && abs(($0.stamp.modified - seen.stamp.modified) / DocumentLimits.settle) < 1
+            }
     }
 
     private var foreignMarkers: [SeenMarker] {
@@ -53,7 +78,10 @@ extension WatchedFolder {
         let own = Set(probes.map(\.markerPath))
         // A colleague's claim takes a moment.
         return table.markers.filter { !own.contains($0.key) }.values
-            .filter { $0.seen.duration(to: .now) > DocumentLimits.flicker && !isReaders($0) }
+            .filter {
+                $0.seen.duration(to: context.now) > DocumentLimits.flicker && !isReaders($0)
+                    && !isCompanion($0)
+            }
     }
 
     /// An unchanged window with the extension has a marker, and gives it up for a claim.
@@ -62,11 +90,14 @@ extension WatchedFolder {
         return !context.newsroom.snapshot.viewers(of: folder.article(of: path)).isEmpty
     }
 
+    /// The always-on member has no editor, whose programs would need to write markers.
+    private var isReadOnly: Bool { !context.isUnattended && access(folder.root, W_OK) != 0 }
+
     /// What does not work in an available folder, a sentence each.
     var warnings: [String] {
         guard let tree else { return [] }
         var all = tree.problems + planter.problems + markerProblems
-        if access(folder.root, W_OK) != 0 {
+        if isReadOnly {
             all.append(
                 "\(folder.root) is read-only, so editor programs leave no markers and nothing is "
                     + "claimed there; make it writable, or use `byline claim FILE`")
@@ -91,7 +122,9 @@ extension WatchedFolder {
                 let link = Path.join(Path.split(path).directory, seen.name.document)
                 return FolderFile.leavesFolder(folder.absolute(link)).description
             }
-            guard seen.marker == nil, seen.document != nil, !seen.isNew else { return nil }
+            guard seen.marker == nil, seen.document != nil, !seen.isNew(at: context.now) else {
+                return nil
+            }
             return "the marker \(folder.absolute(path)) is truncated or damaged, so it claims "
                 + "nothing; delete it if nobody has that document open"
         }

@@ -36,7 +36,7 @@ final class WatchedFolder {
     init(_ folder: Folder, _ entry: FolderSettings.Entry, context: WatchContext) {
         (self.folder, self.entry, self.context) = (folder, entry, context)
         planter = MarkerPlanter(folder: folder, isConfirmed: entry.markersExcluded == true)
-        table = MarkerTable(folder: folder)
+        table = MarkerTable(folder: folder, clock: context.services.clock)
     }
 
     /// Whether documents and markers may be opened at any time.
@@ -109,13 +109,15 @@ final class WatchedFolder {
                     root: folder.root, pollsOnly: entry.poll == true, wake: context.services.wake)
             }
             listings = tree?.listings ?? listings
-            (table, listed) = (MarkerTable(folder: folder, listings: listings), nil)
+            (table, listed) = (
+                MarkerTable(folder: folder, listings: listings, clock: context.services.clock), nil
+            )
             for file in files.values where file.document.shownLock != nil {
                 reportOpens(of: file.path)
             }
         }
         guard let tree else { return }
-        let (markers, reported) = tree.update()
+        let (markers, reported) = tree.update(at: context.now)
         if tree.isPolled { context.scanAgain(within: DocumentLimits.pollPause) }
         // Polling sees no write into an existing marker, and a server's directory times are cached.
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
@@ -156,15 +158,16 @@ final class WatchedFolder {
         let known = Set(files.values.flatMap(\.runningMarkers))
         // LibreOffice and Kate name no process. A search through all is made only for a new marker.
         lastSearch = lastSearch.filter { table.markers[$0.key] != nil }
-        lastOpening = lastOpening.filter { $0.value + FolderLimits.newMarker > .now }
+        lastOpening = lastOpening.filter { $0.value + FolderLimits.newMarker > context.now }
         for (path, seen) in table.markers where !known.contains(path) {
-            if mayBeReused(seen, opened: opened) { lastOpening[path] = .now }
-            let isNew = seen.isNew || lastOpening[path] != nil
+            if mayBeReused(seen, opened: opened) { lastOpening[path] = context.now }
+            let isNew = seen.isNew(at: context.now) || lastOpening[path] != nil
             let last = lastSearch[path].flatMap { $0 >= seen.seen ? $0 : nil }
             if isNew { context.scanAgain(within: DocumentLimits.pollPause) }
-            guard last.map({ isNew && $0.duration(to: .now) > DocumentLimits.settle }) ?? true
+            guard
+                last.map({ isNew && $0.duration(to: context.now) > DocumentLimits.settle }) ?? true
             else { continue }
-            (lastSearch[path], probeCount) = (.now, probeCount + 1)
+            (lastSearch[path], probeCount) = (context.now, probeCount + 1)
             guard let document = seen.document,
                 let probe = ProgramProbe(
                     seen, at: path, id: probeCount, in: folder, user: context.user),
@@ -206,13 +209,13 @@ final class WatchedFolder {
             let pause =
                 Folder.mayBeShortened(article) ? FolderLimits.newMarker : DocumentLimits.retry
             if let last = earlier[article],
-                last.generation == tree.generation || last.at.duration(to: .now) < pause
+                last.generation == tree.generation || last.at.duration(to: context.now) < pause
             {
                 unresolved[article] = last
             } else if let path = path(of: article, in: tree) {
                 watch(path, isNew: earlier[article] != nil)
             } else {
-                unresolved[article] = (tree.generation, .now)
+                unresolved[article] = (tree.generation, context.now)
             }
         }
     }

@@ -16,7 +16,7 @@ extension Office {
                     $0.machine == machine.index && $0.author != .agent && !isInnocent($0)
                 }
             case .savedUnderOldName: record.hasMoved
-            case .openOutside: isOpenInWord
+            case .openOutside, .openedElsewhere: isOpenInWord
             case .conflict(let conflict):
                 isAuthor(
                     conflict.displaced, of: Texts.text(of: conflict.file.revision), for: machine)

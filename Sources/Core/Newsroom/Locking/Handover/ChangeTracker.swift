@@ -51,7 +51,7 @@ struct ChangeTracker: Hashable, Sendable {
         unsaved.values.allSatisfy(\.cannotSave)
     }
 
-    func hasUnsavedChanges(in session: SessionID) -> Bool { unsaved[session] != nil }
+    func hasUnsavedChanges(in session: SessionID?) -> Bool { unsaved[session] != nil }
 
     /// Returns whether a later report of the same session has been applied.
     func isLate(_ report: ChangeReport) -> Bool {
@@ -133,9 +133,14 @@ extension LockLayer {
     {
         let (isYielding, now) = (handovers.yields[mine.article] != nil, now.wall)
         let sessions = sessionTable.sessions(with: mine.article)
+        let reports =
+            replacesAssumedChanges(report, of: mine.article)
+            ? [ChangeReport(.unchanged), report] : [report]
         return track(&mine) {
-            $0.apply(
-                report, revision: revision, isYielding: isYielding, sessions: sessions, at: now)
+            for report in reports {
+                $0.apply(
+                    report, revision: revision, isYielding: isYielding, sessions: sessions, at: now)
+            }
         }
     }
 

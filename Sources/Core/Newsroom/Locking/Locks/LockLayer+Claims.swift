@@ -130,6 +130,7 @@ extension LockLayer {
         claim.handover = last?.nextHandover(to: member)
         if details.takesBack == true, all.isTakeover { claim.takesBack = true }
         handovers.trackers[article] = nil
+        assumeGuestChanges(in: &claim, session: details.session)
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
         verification.beginTenure(of: article, at: moment)
         workingCopies[article] = nil

@@ -12,7 +12,7 @@ extension LockLayer {
 
     /// Returns a member's current activity; nil if it is unknown.
     public func activity(of other: MemberID) -> Activity? {
-        if other == member { return sessionTable.activity(at: moment) }
+        if other == member { return isGuestWorkingUnseen ? nil : sessionTable.activity(at: moment) }
         return peers.detector.currentBeacon(of: other)?.activity
     }
 

@@ -4,9 +4,9 @@ package import Replication
 package struct BeaconContent {
     let version: Version
     let digestHint: UInt64
-    let activity: Activity
+    let activity: Activity?
 
-    package init(version: Version, digestHint: UInt64, activity: Activity) {
+    package init(version: Version, digestHint: UInt64, activity: Activity?) {
         (self.version, self.digestHint, self.activity) = (version, digestHint, activity)
     }
 }

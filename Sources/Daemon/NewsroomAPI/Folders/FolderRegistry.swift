@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import Glibc
 internal import Newsroom
+internal import Replication
 internal import Synchronization
 
 /// The folder watcher's reports. The daemon itself never opens an editor's files.
@@ -22,8 +23,30 @@ final class FolderRegistry: Sendable {
 
     private let home: HomeLocation
     private let contents = Mutex(Contents())
+    private let declined: DeclinedFolders
+    let reminders = Mutex(Reminders())
 
-    init(home: HomeLocation) { self.home = home }
+    init(home: HomeLocation) {
+        self.home = home
+        declined = DeclinedFolders(of: home)
+    }
+
+    func set(_ name: String, isDeclined: Bool) throws(APIError) {
+        try declined.set(name, isDeclined: isDeclined)
+        contents.withLock { $0.version += 1 }
+    }
+
+    func evidence(with warnings: [DaemonWarning], in state: NewsroomState) -> ProtectionEvidence {
+        var evidence = ProtectionEvidence(
+            isConnectedOrAlone: !state.peers.isCutOff, warnings: warnings,
+            folders: folders(in: state) ?? [])
+        // A guest's folders are those of her host.
+        guard !state.roster.isSeat(state.member) else { return evidence }
+        let announced = state.roster.orderedIDs.filter { $0 != state.member }.flatMap(
+            state.locking.folders)
+        evidence.expectedFolders = Set(announced.map(\.description)).subtracting(declined.names)
+        return evidence
+    }
 
     func replace(with folders: [FolderReport], from session: SessionID) {
         contents.withLock {
@@ -34,7 +57,7 @@ final class FolderRegistry: Sendable {
     func add(_ alert: Event) {
         contents.withLock {
             $0.endAlerts { $0.isEnded(by: alert) }
-            guard alert.name != .fileResolved else { return }
+            guard alert.isPersonal else { return }
             $0.alerts = ($0.alerts + [(alert, false)]).suffix(NewsroomAPILimits.fileAlerts)
             $0.version += 1
         }
@@ -44,6 +67,8 @@ final class FolderRegistry: Sendable {
         let alerts = current(in: state).alerts
         var list = FolderList(folders: folders(in: state) ?? [], alerts: alerts.map(\.event))
         list.openAlerts = alerts.filter { !$0.isEnded }.map(\.event)
+        list.declined = declined.names.filter { name in !list.folders.contains { $0.name == name } }
+        list.openedKinds = HelperRequest.openedKinds.sorted()
         return list
     }
 

@@ -1,0 +1,32 @@
+internal import Replication
+
+/// A guest edits in programs that her seat cannot see, and her page may sleep at any time.
+extension LockLayer {
+    /// Whether this member is a guest who may be typing in such a program.
+    var isGuestWorkingUnseen: Bool {
+        // order-free: any of them
+        roster.isSeat(member)
+            && handovers.trackers.values.contains { $0.hasUnsavedChanges(in: nil) }
+    }
+
+    /// Marks a new claim as possibly unsaved if a guest has made it by hand, or was given it.
+    mutating func assumeGuestChanges(in claim: inout Claim, session: SessionID?) {
+        guard session == nil, roster.isSeat(member) else { return }
+        track(ChangeReport(.possiblyUnsaved), in: &claim)
+    }
+
+    /// Whether a report ends that assumption. A CMS page knows its text, but no page knows a file.
+    func replacesAssumedChanges(_ report: ChangeReport, of article: ArticleID) -> Bool {
+        report.session != nil && roster.isSeat(member)
+            && !roster.orderedIDs.contains { isFile(article, watchedBy: $0) }
+    }
+
+    /// Returns the latest claim in which a guest has reported a save that has no revision.
+    public func guestSave(of article: ArticleID) -> Claim? {
+        // order-free: a maximum
+        lockTable.contests[article]?.contenders.values.map(\.claim).filter {
+            roster.isSeat($0.member) && $0.changes?.state == .saved && $0.changes?.revision == nil
+                && lastRevision(of: article)?.position?.term ?? .zero < $0.term
+        }.max { $0.id < $1.id }
+    }
+}

@@ -1,0 +1,28 @@
+internal import BylineClient
+internal import NIOCore
+
+/// Why the guests' links may not open.
+extension GatewaySettings {
+    private var host: String { GatewayCertificate.host(of: url ?? "") }
+
+    /// - Parameter own: this machine's IP addresses.
+    func addressWarning(own: [String]) -> String? {
+        guard let address = (try? SocketAddress(ipAddress: host, port: 0))?.ipAddress,
+            !own.contains(address), !address.hasPrefix("127.")
+        else { return nil }
+        return """
+            the guests' links lead to \(host), which is not an address of this machine; give it \
+            that address again, or run `byline seats enable --url` with the new one, and then \
+            `byline seats link` for each guest
+            """
+    }
+
+    var certificateWarning: String? {
+        guard let certificate, (try? GatewayCertificate.covers(host, at: certificate)) == false
+        else { return nil }
+        return """
+            the certificate \(certificate) does not cover \(host), so browsers warn of it; run \
+            `byline seats enable` with another --certificate, or with a --url that it covers
+            """
+    }
+}

@@ -1,0 +1,41 @@
+package import BylineClient
+
+/// Decides when a marker on a share is news for the holder of its article, during one tenure.
+package struct OutsideOpenings: Sendable {
+    /// The programs and users of the markers at the last look; nil before the first.
+    private var known: Set<String>?
+    /// The first marker that has appeared under a guest's claim, which is taken for her own.
+    private var explained: FolderReport.OpenOutside?
+
+    package init() {}
+
+    /// - Parameter markers: those of other users and machines.
+    package mutating func alert(about markers: [FolderReport.OpenOutside], isGuest: Bool) -> Alert?
+    {
+        // The claim's answer has warned of the markers that were there before.
+        guard let before = exchange(&known, with: Set(markers.map(\.opener))) else { return nil }
+        let new = markers.filter { !before.contains($0.opener) }
+        guard isGuest else {
+            // Any other program may be her own, or that of a colleague whom Byline has warned.
+            return new.first { EditorProgram(rawValue: $0.program)?.rules.process == .some(.none) }
+                .map(Alert.openedElsewhere)
+        }
+        guard let marker = new.last else { return nil }
+        let own = explained ?? marker
+        explained = own
+        let isAnotherUser = marker.program == own.program && marker.user != own.user
+        return markers.count > 1 || isAnotherUser ? .openedElsewhere(marker) : nil
+    }
+}
+
+extension ChangeNotice {
+    /// What a guest is told of a change to her article. Her host cannot see her own copy.
+    package func textForGuest(sender: String, _ words: Wording) -> String {
+        let place = byEditor == true ? "by \(sender)" : "on the machine of \(sender)"
+        return words.join([
+            "\(words.article) \(passive) \(place) while you hold it",
+            "your changes may be missing from the file",
+            "save your text under another name, and talk to them",
+        ])
+    }
+}

@@ -1,0 +1,45 @@
+internal import CSpawn
+internal import DocumentIO
+internal import Documents
+internal import Glibc
+
+/// Infers moves from the names that have gone and come in one round of polling. A file's stamp is
+/// not enough, because the file may have been saved just before it was moved.
+struct PolledMoves {
+    /// Inodes by path.
+    private var gone: [String: UInt64] = [:]
+    private var new: [String: UInt64] = [:]
+    private let start = Duration.wallClock
+
+    mutating func compare(_ before: [String: UInt64], with after: [String: UInt64]) {
+        for (path, inode) in before where after[path] == nil { gone[path] = inode }
+        for (path, inode) in after where before[path] == nil {
+            if FileName.original(ofConflict: Path.split(path).name) == nil { new[path] = inode }
+        }
+    }
+
+    /// Ends the round.
+    mutating func take(in root: String) -> [(old: String, new: String)] {
+        defer { self = PolledMoves() }
+        let paths = Dictionary(new.map { ($1, $0) }) { first, _ in first }
+        let moves = gone.compactMap { old, inode in
+            // A new file may have got the inode of a deleted one.
+            paths[inode].flatMap { existedBefore(Path.join(root, $0)) ? (old: old, new: $0) : nil }
+        }
+        guard moves.isEmpty, gone.count == 1, new.count == 1, let old = gone.keys.first,
+            let path = new.keys.first,
+            let stamp = FileStamp(Path.join(root, path))
+        else { return moves }
+        // Many programs save into a new inode. A move then changes it later than the last write.
+        let wasSavedAndMoved =
+            stamp.modified >= start - DocumentLimits.flicker && stamp.changed > stamp.modified
+            && old.fileExtension == path.fileExtension
+        return wasSavedAndMoved || Path.split(old).name == Path.split(path).name
+            ? [(old, path)] : []
+    }
+
+    private func existedBefore(_ path: String) -> Bool {
+        var birth = timespec()
+        return birth_time(path, &birth) && Duration(birth) < start - DocumentLimits.fileClockLag
+    }
+}

@@ -1,0 +1,35 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+internal import FoundationEssentials
+
+/// Lists all articles for the gateway, which has no access to the folders. A folder's report names
+/// only its newest files.
+struct GuestListing {
+    private var generations: [String: Int]?
+    private var next = ContinuousClock.now
+
+    mutating func update(_ folders: [String: WatchedFolder], in home: HomeLocation) {
+        let current = folders.compactMapValues { $0.tree?.generation }
+        guard current != generations, next <= .now,
+            !Files.isMissing(Path.split(home.guestListing).directory)
+        else { return }
+        var articles: [String] = []
+        let duration = ContinuousClock().measure {
+            for watched in folders.values {
+                _ = watched.tree?.findDocument { path, _ in
+                    if FileName.original(ofConflict: Path.split(path).name) == nil {
+                        articles.append(watched.folder.article(of: path))
+                    }
+                    return articles.count >= FolderLimits.listedForGuests
+                }
+            }
+        }
+        next = .now + duration * FolderLimits.pollFactor
+        guard
+            (try? Files.replace(
+                home.guestListing, with: Array(APICoding.encode(articles)), mode: 0o600)) != nil
+        else { return }
+        generations = current
+    }
+}

@@ -1,0 +1,102 @@
+import BylineClient
+import Testing
+
+@testable import DocumentIO
+@testable import EditorActions
+
+/// Grace chooses her folder. Ada uses Articles.
+@Suite struct FolderChoiceTests {
+    private let scratch: Scratch
+    private let home: HomeLocation
+    private var ada = Presence(.ada, state: .here, editing: [], lastHeard: nil)
+
+    init() throws {
+        scratch = try Scratch()
+        home = try HomeLocation(home: scratch.root + "/.h")
+        ada.folders = ["Articles"]
+        try scratch.write("Documents/private.md")
+    }
+
+    private var setup: FolderSetup {
+        get throws { try FolderSetup(in: home, among: [ada], userHome: scratch.root) }
+    }
+    private var offers: [DirectoryReport] {
+        get throws { try FolderSuggestions(setup, declined: []).candidates }
+    }
+    private var watched: [String] { get throws { try setup.settings.folders.map(\.path) } }
+
+    private func path(_ name: String) -> String { Path.join(scratch.root, name) }
+
+    private func add(_ directory: String, as name: String? = nil, replaces: Bool = false) throws {
+        var request = FolderRequest(
+            path: path(directory), name: name, mode: .copy, writesIgnores: false)
+        request.replaces = replaces
+        try WatchedFolders(in: home).add(request, among: [ada])
+    }
+
+    @Test(arguments: ["~", "~/.", "~/..", "/", "Documents/.."])
+    func `the board offers neither the home directory nor one above it`(typed: String) throws {
+        #expect(try DirectoryReport(typed, setup).problem?.contains("private files") == true)
+    }
+
+    @Test(arguments: [
+        "~/My texts", " My texts/ ", "'ROOT/My texts'", #"$HOME/My\ texts"#,
+        "file://ROOT/My%20texts",
+    ])
+    func `a path is understood as people type it`(typed: String) throws {
+        try scratch.write("My texts/sport/match.md")
+        let report = try DirectoryReport(typed.replacing("ROOT", with: scratch.root), setup)
+        #expect(report.path == path("My texts") && report.problem == nil && report.articles == 1)
+    }
+
+    @Test func `the folder in Syncthing's settings comes before a backup of it`() throws {
+        try scratch.sh("mkdir -p 'R&D/Articles/.stfolder' Desktop; cp -r 'R&D/Articles' Desktop")
+        try scratch.write("Desktop/Articles/.byline", "Articles")
+        try scratch.write(
+            ".config/syncthing/config.xml",
+            #"<folder id="a" path="~/R&amp;D/Articles"> <folder id="" path="~">"#)
+        #expect(try offers.map(\.path) == [path("R&D/Articles"), path("Desktop/Articles")])
+        #expect(try offers.map(\.tool) == ["Syncthing", nil])
+    }
+
+    @Test func `a moved folder is offered, and replaces its old place only by consent`() throws {
+        try add("Documents", as: "Articles")
+        try scratch.sh("cp -r Documents Moved")
+        #expect(try offers.isEmpty)
+        #expect(throws: FolderError.self) { try add("Moved", replaces: true) }
+        try scratch.sh("rm -r Documents")
+        #expect(try offers.map(\.replaces) == [path("Documents")])
+        #expect(throws: Problem.self) { try add("Moved") }
+        try add("Moved", replaces: true)
+        #expect(try watched == [path("Moved")])
+    }
+
+    @Test func `a folder that arrives in a parent with its name is offered in its place`() throws {
+        try add("Documents", as: "Articles")
+        try scratch.write("Documents/Articles/.byline", "Articles")
+        #expect(try offers.map(\.leftover) == [path("Documents/.byline")])
+        try add("Documents/Articles", replaces: true)
+        #expect(try watched == [path("Documents/Articles")])
+        #expect(Files.isMissing(path("Documents/.byline")))
+    }
+
+    @Test(arguments: [
+        ("Documents", false, true), ("Documents", true, true), ("Articles", false, true),
+        ("Articles", true, false),
+    ])
+    func `her name file in a removed parent is deleted unless a colleague may use it`(
+        name: String, isSynced: Bool, isDeleted: Bool
+    ) throws {
+        try scratch.sh("mkdir Documents/Articles" + (isSynced ? " Documents/.stfolder" : ""))
+        try add("Documents", as: name)
+        try WatchedFolders(in: home).remove(path("Documents"))
+        try? add("Documents/Articles", replaces: true)
+        #expect(Files.isMissing(path("Documents/.byline")) == isDeleted)
+        #expect(try watched == (isDeleted ? [path("Documents/Articles")] : []))
+    }
+
+    @Test func `a synced name file that she has not made is never deleted`() throws {
+        try scratch.sh("mkdir Documents/Articles Documents/.stfolder; echo Old > Documents/.byline")
+        #expect(throws: FolderError.self) { try add("Documents/Articles", replaces: true) }
+    }
+}

@@ -27,7 +27,7 @@ import Testing
         return error.message
     }
 
-    @Test func `an action's error names the action's limit`() throws {
+    @Test func `the error for an oversized action states the size limit`() throws {
         let emit = Newsroom.Command.emit(try Text("chat/said", limit: 64), [])
         #expect(
             try message(for: emit, limit: NewsroomLimits.actionPayloadBytes)

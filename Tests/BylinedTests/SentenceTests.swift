@@ -340,7 +340,7 @@ import Testing
         }
     }
 
-    @Test func `no answer names a command, because pages and programs also show it`() {
+    @Test func `API answers mention no shell command, because web pages show them too`() {
         let details = ClaimDetails()
         let commands: [Newsroom.Command] = [
             .claim(article, details, offline: false), .take(article, details, offline: false),

@@ -25,7 +25,7 @@ import Testing
         #expect(text == "READY=1\nSTATUS=well")
     }
 
-    @Test func `a manager needs a socket, and another process's watchdog is ignored`() {
+    @Test func `systemd is used only with NOTIFY_SOCKET, and another pid's watchdog is ignored`() {
         #expect(ServiceManager(environment: [:]) == nil)
         let other = ServiceManager(
             environment: ["NOTIFY_SOCKET": "/s", "WATCHDOG_USEC": "1", "WATCHDOG_PID": "1"])

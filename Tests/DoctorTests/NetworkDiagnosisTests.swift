@@ -5,7 +5,8 @@ import Testing
 @testable import Transport
 
 @Suite struct NetworkDiagnosisTests {
-    @Test func `colleagues who work, are off, are arriving or are at home are no findings`() throws
+    @Test func `the doctor reports no fault for working, absent, arriving or remote colleagues`()
+        throws
     {
         let atHome = Machine.colleague("Linus") {
             $0.switchOff()
@@ -37,7 +38,7 @@ import Testing
         (Machine.Neighbour.answers, "firewall-colleague", false),
         (.unanswered, "client-isolation", false), (.answeredEarlier, "client-isolation", true),
     ])
-    func `ARP tells a firewall from isolation, and an old answer names both`(
+    func `ARP distinguishes a firewall from client isolation, unless its entry is old`(
         neighbour: Machine.Neighbour, code: String, namesBoth: Bool
     ) throws {
         let report = try diagnose(
@@ -103,7 +104,7 @@ import Testing
     }
 
     @Test(arguments: [(9, "mdns-blocked"), (10, "(multicast-lost)"), (20, "multicast-lost")])
-    func `loss is a note and then a problem, and explains missing mDNS answers`(
+    func `low multicast loss is a note, high loss a problem, and neither blames mDNS`(
         loss: Int, code: String
     ) throws {
         let report = try diagnose(

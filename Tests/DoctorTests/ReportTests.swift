@@ -5,7 +5,7 @@ import Testing
 @testable import Doctor
 
 @Suite struct ReportTests {
-    @Test func `the manual has an entry for exactly the codes, and a lab test produces each`()
+    @Test func `each finding code has an entry in the manual and a lab test`()
         throws
     {
         let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test func `the deadlines add up to less than ten seconds`() {
+    @Test func `the doctor's timeouts add up to less than ten seconds`() {
         #expect(DoctorLimits.listening + DoctorLimits.connecting <= DoctorLimits.probing)
         #expect(DoctorLimits.probing + DoctorLimits.secondAnswer < .seconds(9))
     }
@@ -43,7 +43,9 @@ import Testing
         for await _ in stream {}
     }
 
-    @Test func `the majority decides whose clock is wrong, and two members cannot`() throws {
+    @Test func `the clock that differs from the majority is blamed, which needs three members`()
+        throws
+    {
         func cause(_ leads: Int64...) throws -> [String] {
             var view = DaemonView.daemon()
             for (name, lead) in zip(["Grace", "Linus"], leads) { view.add(name, clockLead: lead) }
@@ -55,7 +57,7 @@ import Testing
         #expect(try cause(.min)[0].contains("No third clock"))
     }
 
-    @Test func `a member that is too old is a problem`() throws {
+    @Test func `a member whose version is too old is reported as a problem`() throws {
         var view = DaemonView.daemon(warning: .outdatedMember)
         let grace = Holder(member: "Grace", editor: "Grace", device: "laptop", isSelf: false)
         view.status.peerVersions = [PeerVersion(grace, version: nil, tooOld: true)]

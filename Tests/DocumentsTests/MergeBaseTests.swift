@@ -31,7 +31,7 @@ import Testing
         #expect(merges(result) == [[[2, 1]], [[2, 1]]])
     }
 
-    @Test func `Grace's return to the first text is the last save, and the base`() {
+    @Test func `a save that restores the original text is the base of a later merge`() {
         let result = play(
             .syncthing, [.vim, .vim], saves(1, on: 0), grace(.open, .revert, .save, .close),
             ada(.home), saves(1, on: 0), saves(1, on: 1), ada(.home))
@@ -99,7 +99,7 @@ import Testing
         #expect(resolution.merge == Merge(result: result, file: "a2", other: "g1"))
     }
 
-    @Test func `a missed save of an older daemon is not taken for an earlier one with its hash`() {
+    @Test func `the merge base is unknown if a missed save has the same hash as an earlier text`() {
         let steps: [(String, UInt64, String, UInt64?)] = [
             ("a1", 1, "b", nil), ("g1", 2, "a1", 1), ("a3", 3, "b", 2),
         ]

@@ -36,7 +36,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a fork and its conflict file are one conflict, which ends with that file`(
+    func `competing saves and their conflict file are one conflict, until it is deleted`(
         isForkFirst: Bool
     ) {
         let fork = [text("a1", at: 1), text("g1", at: 2)]

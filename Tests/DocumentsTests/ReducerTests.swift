@@ -121,7 +121,7 @@ import Testing
             document.reduce(.checked(.current), at: time) == [.permit(.unconfirmed(.unverified))])
     }
 
-    @Test func `a watcher that stops waits for a LibreOffice whose marker has just gone`() {
+    @Test func `a stopping watcher waits while LibreOffice is closing the document`() {
         var document = Document("a.md", .init(.watcher, access: .never))
         var scan = Scan(view, signs)
         scan.programs = [ProgramSigns(id: 1, .libreOffice)]

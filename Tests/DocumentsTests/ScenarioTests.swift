@@ -123,7 +123,7 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Program.vim, .neovim], [0, 1])
-    func `a daily piece from a template is neither stale nor a fork`(
+    func `copying a template over an article causes no warning and no conflict`(
         program: Scenario.Program, copier: Int
     ) {
         let result = play(

@@ -71,7 +71,8 @@ import Testing
         #expect(try watched == [path("Moved")])
     }
 
-    @Test func `a folder that arrives in a parent with its name is offered in its place`() throws {
+    @Test func `a folder that arrives later replaces the parent that was added by mistake`() throws
+    {
         try add("Documents", as: "Articles")
         try scratch.write("Documents/Articles/.byline", "Articles")
         #expect(try offers.map(\.leftover) == [path("Documents/.byline")])
@@ -84,7 +85,7 @@ import Testing
         ("Documents", false, true), ("Documents", true, true), ("Articles", false, true),
         ("Articles", true, false),
     ])
-    func `her name file in a removed parent is deleted unless a colleague may use it`(
+    func `adding a subfolder deletes the old .byline above it, unless others may use it`(
         name: String, isSynced: Bool, isDeleted: Bool
     ) throws {
         try scratch.sh("mkdir Documents/Articles" + (isSynced ? " Documents/.stfolder" : ""))
@@ -95,7 +96,7 @@ import Testing
         #expect(try watched == (isDeleted ? [path("Documents/Articles")] : []))
     }
 
-    @Test func `a synced name file that she has not made is never deleted`() throws {
+    @Test func `a synced .byline that this editor did not create is never deleted`() throws {
         try scratch.sh("mkdir Documents/Articles Documents/.stfolder; echo Old > Documents/.byline")
         #expect(throws: FolderError.self) { try add("Documents/Articles", replaces: true) }
     }

@@ -35,7 +35,9 @@ import Testing
         ("apply_patch", #""input": "*** Begin Patch\n*** Update File: sports/match.md""#),
         ("multi_replace_string_in_file", #""replacements": [{"filePath": "sports/match.md"}]"#),
     ])
-    func `each form of an edit names its article`(tool: String, input: String) throws {
+    func `the article is found in the input of each supported editing tool`(
+        tool: String, input: String
+    ) throws {
         #expect(try articles(tool, input) == ["Articles/sports/match.md"])
     }
 
@@ -57,7 +59,9 @@ import Testing
         #expect(throws: Obstacle.self) { try paths(#""/one", "/two""#) }
     }
 
-    @Test func `replacements that are no edits name no file`() throws {
+    @Test func `a tool call whose replacements field is not a list of edits names no article`()
+        throws
+    {
         #expect(try articles("fill_template", #""replacements": {"name": "Ada"}"#) == [])
     }
 

@@ -40,7 +40,9 @@ import Testing
         #expect(MarkerName("~$ Editorial.docx")?.documents(among: numbered) == numbered)
     }
 
-    @Test func `planted markers name any holder, and every truncation is refused`() throws {
+    @Test func `a planted marker keeps special characters, and is not recognized if truncated`()
+        throws
+    {
         let holder = Holder(member: "aa", editor: #"Zoë, "Z"; a\b@c"#, device: "d.1", isSelf: false)
         let planted = PlantedMarker.all(for: lock(holder), at: "/a/b.md")
         #expect(planted.map(\.name.fileName) == [".~lock.b.md#", ".b.md.swp", ".#b.md"])
@@ -74,7 +76,7 @@ import Testing
         #expect(isPlanted(after: .seconds(6)))
     }
 
-    @Test func `a replacement carries the original marker`() {
+    @Test func `a marker that blocks LibreOffice's save contains the marker that it replaced`() {
         let original = Array(#"A\, B,ada,host-1,01.02.2026 10:00,file:///profile;"#.utf8)
         #expect(Marker(.libreOffice, bytes: original)?.user == "A, B")
         let bytes = PlantedMarker.replacement(

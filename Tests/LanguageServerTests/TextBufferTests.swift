@@ -51,8 +51,9 @@ import Testing
     }
 
     @Test(arguments: [(true, "a\rXb\nc"), (false, "a\rb\nXc")])
-    func `a lone carriage return ends a line, unless the editor differs`(ends: Bool, result: String)
-    {
+    func `a lone carriage return ends a line only if the buffer is configured so`(
+        ends: Bool, result: String
+    ) {
         var buffer = TextBuffer("a\rb\nc", endsLinesAtCR: ends)
         let start = Position(line: 1, character: 0)
         buffer.replace(TextRange(start: start, end: start), with: "X")
@@ -76,7 +77,7 @@ import Testing
         #expect(buffer.utf8(withCRLF: false) == Array("😀".utf8))
     }
 
-    @Test func `only some editors count a lone carriage return`() {
+    @Test func `a lone carriage return ends a line in VS Code and in unknown editors`() {
         let editors = ["Neovim", "Eglot", "emacs-nox", "helix", "Visual Studio Code", nil]
         #expect(editors.filter(TextBuffer.endsLinesAtCR) == ["Visual Studio Code", nil])
     }

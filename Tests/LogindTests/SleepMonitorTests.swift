@@ -79,7 +79,8 @@ import Testing
     }
 
     @Test(.timed)
-    func `an addressed signal is ignored, since its sender is unchecked`() async throws {
+    func `a sleep signal that is not a broadcast is ignored, as anyone could send it`() async throws
+    {
         try #require(await bus.start())
         let logind = try await LoginService(at: bus.address)
         defer { logind.stop() }

@@ -65,7 +65,7 @@ import Wire
     }
 
     @Test(.slow)
-    func `a member that sends the highest stamp moves the clock one budget a minute`() throws {
+    func `a member that sends huge stamps advances the clock only at a limited rate`() throws {
         let article = try ArticleID("a")
         let start = clock
         for second in 0..<600 as Range<Int64> {

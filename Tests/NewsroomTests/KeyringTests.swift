@@ -43,7 +43,7 @@ import Testing
         #expect(order(at: retry) == 5)
     }
 
-    @Test("At the highest generation, a new key follows the valid keys if it can")
+    @Test("A new key is numbered after the last valid rotation, unless that would overflow")
     func generationsEnd() {
         for (counting, next) in [(UInt32(7), UInt32(8)), (.max, nil)] {
             var keyring = Keyring(newsroomKey: key(.max))

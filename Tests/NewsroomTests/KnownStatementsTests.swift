@@ -77,7 +77,7 @@ import Wire
         #expect(isNewsOnce(.fact(facts[9].id), in: .facts(facts)))
     }
 
-    @Test func `a beacon is known once it has arrived by multicast, and an older one always`() {
+    @Test func `a beacon is a duplicate if it already came by multicast, or a newer one did`() {
         let beacons = (1...2).map { (counter: UInt64) in
             signer(1).signBeacon(
                 instance: instance, counter: counter, lamport: LamportStamp(clamping: 9),

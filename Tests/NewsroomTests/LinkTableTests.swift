@@ -77,7 +77,7 @@ import Wire
         #expect(table.direct(to: member(1)) == LinkID(2))
     }
 
-    @Test("A dialled link over the limit is closed, or another if it is needed for a sync")
+    @Test("A new link over the limit is closed, but replaces another if a sync needs it")
     func fewDialledLinksStay() {
         var table = LinkTable()
         var random = SplitMix64(seed: 1)
@@ -129,7 +129,7 @@ import Wire
     }
 
     @Test(
-        "A refusal has the peer's clock lead, unless the difference overflows",
+        "A refused join records how far the peer's clock is ahead, unless that overflows",
         arguments: [(Int64(3_000), Span?.some(.seconds(2))), (.min, nil)])
     func aRefusalHasTheClockLead(wall: Int64, lead: Span?) {
         var table = LinkTable()

@@ -44,7 +44,7 @@ import Testing
         #expect(table.promises.isEmpty && table.forgotten == LamportStamp(clamping: 2))
     }
 
-    @Test("A lock counts as vanished until its holder rewrites or releases it")
+    @Test("A lock whose entry disappears is remembered until its holder resends or releases it")
     func vanishedLock() {
         var table = LockTable()
         let (rules, start) = (LockPolicy.advisory.rules, Moment.distantPast)

@@ -43,7 +43,7 @@ import Testing
         #expect(runs == PastRuns())
     }
 
-    @Test("A claim is recalled once, and never after it was dropped")
+    @Test("A reminder of a claim lost in a crash is accepted once, unless the claim was dropped")
     func aClaimIsRecalledOnce() throws {
         let (first, second) = (try claim("a", at: 1), try claim("b", at: 2))
         var runs = PastRuns()
@@ -53,7 +53,7 @@ import Testing
         #expect(runs.recall(second.id) == false)
     }
 
-    @Test("A claim whose loss was noted is not recalled in a later run")
+    @Test("A reminder of a claim is ignored if an earlier run already recorded its loss")
     func aNotedLossIsNoNews() throws {
         let (noted, other) = (try claim("a", at: 1), try claim("b", at: 2))
         var runs = PastRuns(notedLosses: [noted.id])

@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test("A change that affects a scan makes all scans due, but a sign of life does not")
+    @Test("Peers are scanned again after a change of state, but not after an ordinary beacon")
     func changesEndTheRest() {
         let changes: [(inout Peer) -> Void] = [
             { $0.status = .quiet }, { $0.goneSince = Moment(milliseconds: 1) },

@@ -188,7 +188,7 @@ struct FactBook {
     }
 
     @Test
-    func `a rival that brings its own admission displaces nobody, and forces a new key`() throws {
+    func `a second admitted user of a single-use invite is excluded, and the key rotated`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         book.invite(20, by: 1, at: 3)

@@ -231,7 +231,7 @@ import Testing
         Event(.asked, "Grace asks", of: article) { $0.by = grace }
     }
 
-    @Test func `alarms and requests outlast the default expiry, and a dismissed one returns`()
+    @Test func `alarms and requests do not expire, and a repeated alarm is shown again`()
         async throws
     {
         try await withDesktop { notifier, service in
@@ -246,7 +246,7 @@ import Testing
         }
     }
 
-    @Test func `a refusal affects one notification, and a request is among the first of many`()
+    @Test func `a rejected notification blocks no others, and a request skips the backlog`()
         async throws
     {
         try await withDesktop { notifier, service in

@@ -60,7 +60,8 @@ import Testing
         #expect(works == [true, true, false])
     }
 
-    @Test mutating func `a guest's further links do not displace the host's`() {
+    @Test mutating func `the host's sign-in link stays valid however many links the guest creates`()
+    {
         let first = registry.issueCode(for: "mia", until: now + 86_400)
         for _ in 0..<100 { _ = registry.issueCode(for: "mia", until: now + 300) }
         #expect(registry.seats[0].links.count == SeatLimits.secrets)

@@ -29,7 +29,8 @@ import Wire
         }
     }
 
-    @Test func `a false report changes no status, and repeating it causes no more dials`() throws {
+    @Test func `a false crash report changes no status, and is checked with only one dial`() throws
+    {
         cluster.run(.seconds(20))
         let accused = try unlinked()
         let report = Message.downReport(accused.member, accused.state.node.instance)

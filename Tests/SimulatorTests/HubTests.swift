@@ -74,7 +74,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `a relayed ack ends after its last hop`() throws {
+    @Test func `a relayed ack is not forwarded once its hop limit is reached`() throws {
         let (cluster, article) = (started(.star), try ArticleID("front-page"))
         let link = try #require(cluster[0].links.first)
         let claim = StampID(lamport: LamportStamp(clamping: 1), member: cluster[5].member)

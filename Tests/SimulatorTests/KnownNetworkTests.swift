@@ -74,7 +74,7 @@ import Testing
         #expect(stored >= .seconds(600) && stored <= .seconds(730))
     }
 
-    @Test func `a forgotten network is not known again at once, even if it was the only one`()
+    @Test func `a forgotten network is not trusted again at once, even if it was the only one`()
         throws
     {
         let office = try #require(cluster[0].state.peers.knownNetworks.first)

@@ -61,7 +61,7 @@ import Testing
             path(from: 1, to: 0)?.multicastLoss == 0 && path(from: 0, to: 1)?.multicastLoss == 0)
     }
 
-    @Test func `an absence does not count as loss`() {
+    @Test func `beacons missed during a partition do not count as multicast loss`() {
         start(for: .seconds(10))
         cluster.partition([0, 2], [1])
         cluster.run(.seconds(20))
@@ -82,7 +82,7 @@ import Testing
         #expect(path(from: 1, to: 0)?.multicastLoss == 0)
     }
 
-    @Test func `links and relays are distinguished`() {
+    @Test func `a member's path shows whether it is heard over a direct link or a relay`() {
         cluster.connect(sites: [[0], [1], [2]], tunnels: [(0, 1), (1, 2)])
         start(for: .seconds(15))
         #expect(path(from: 1, to: 0)?.kind == .link && path(from: 1, to: 0)?.multicastLoss == 100)

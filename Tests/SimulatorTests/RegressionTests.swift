@@ -15,7 +15,9 @@ import Testing
     @Test func `the folder of regression scripts is not empty`() { #expect(!Self.names.isEmpty) }
 
     @Test(.slow, arguments: names)
-    func `a script passes, and still reaches its fault`(name: String) throws {
+    func `each regression script passes, and still exercises the case it was written for`(
+        name: String
+    ) throws {
         let text = try String(contentsOf: Self.directory.appending(path: name), encoding: .utf8)
         let scripts = try Self.variants(of: Script(text))
         var reached: Set<RareBranch> = []

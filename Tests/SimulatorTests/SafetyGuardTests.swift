@@ -67,7 +67,7 @@ import Wire
         #expect(promised == (forgotten == 0 ? claim.id : nil))
     }
 
-    @Test func `a reminder of a lost claim counts over a link, but not in a datagram`() throws {
+    @Test func `a peer's report of a claim lost in a crash is accepted only over a link`() throws {
         let cluster = Cluster(2)
         cluster.run(.seconds(3))
         cluster.setDiskDelay(.seconds(2))
@@ -116,7 +116,9 @@ import Wire
         }
     }
 
-    @Test func `a claim is announced after a sleep that ended the last one and its rival`() throws {
+    @Test func `a new claim is announced after the previous one expired during a long sleep`()
+        throws
+    {
         let cluster = Cluster(2)
         cluster.run(.seconds(3))
         cluster[1].claim(article)

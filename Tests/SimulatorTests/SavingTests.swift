@@ -65,7 +65,7 @@ extension Node {
         #expect(cluster[2].lastRevision(article) == "r2")
     }
 
-    @Test func `a repeated or overtaken report changes nothing, and a revert counts`() throws {
+    @Test func `a repeated or late report of a save is ignored, but a revert is recorded`() throws {
         let (cluster, _) = try cluster()
         try cluster[0].saved("r2", of: article, from: "r1")
         let digest = cluster[0].digest

@@ -121,7 +121,9 @@ extension Cluster {
         #expect(cluster[2].handover(article).map { $0.changes == nil } == true)
     }
 
-    @Test func `the save of an idle holder does not call for a confirmation`() throws {
+    @Test func `a take-over needs no confirmation if an idle holder saves in response to it`()
+        throws
+    {
         let cluster = Cluster.typing(in: article)
         cluster.run(.seconds(130))
         cluster[1].ask(.take(article, ClaimDetails(), offline: false))
@@ -197,7 +199,9 @@ extension Cluster {
         #expect(cluster[2].holds(article))
     }
 
-    @Test func `a program that reports nothing makes the state unknown`() throws {
+    @Test func `a hand-over's save state is unknown if one open program never reported its own`()
+        throws
+    {
         let (cluster, tab) = (Cluster.typing(in: article), SessionID(high: 1, low: 1))
         try cluster[0].saved("r1", of: article)
         cluster[0].ask(.openSession(tab))
@@ -233,7 +237,9 @@ extension Cluster {
     }
 
     @Test(arguments: policies)
-    func `a loss can be undone for ten minutes, with a yield`(policy: LockPolicy) throws {
+    func `a take-over can be undone for ten minutes, and the taker is asked to save first`(
+        policy: LockPolicy
+    ) throws {
         let cluster = Cluster.typing(in: article, under: policy)
         var details = ClaimDetails()
         details.takesBack = true

@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test(arguments: ["NULL", "7"])
-    func `an invalid member is reported as damage`(member: String) {
+    func `an invalid member id in the journal is reported as damage`(member: String) {
         #expect(throws: damage(to: "member", of: "changes")) {
             try prune(changes: StorageLimits.journalChangesPerMember + 1, member: member, date: "0")
         }

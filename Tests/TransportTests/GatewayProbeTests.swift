@@ -111,7 +111,7 @@ struct GatewayProbeTests {
             ], "10.77.0.0/24"
         ),
     ])
-    func `the router is found behind routes and addresses of other shapes`(
+    func `the router is found with unusual routes and address configurations`(
         commands: [String], subnet: String
     ) async throws {
         try await routed { machine, _ in

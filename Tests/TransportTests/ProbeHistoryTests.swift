@@ -16,7 +16,8 @@ import Testing
         ).map { Int(($0 - start).components.seconds) }
     }
 
-    @Test mutating func `a silent gateway's proof is its last confirmation`() {
+    @Test mutating func `a gateway that ignores probes counts as seen when ARP last confirmed it`()
+    {
         for time in 10...20 { #expect(probe(at: time, confirmed: 3) == 3) }
         #expect(probe(at: 21, confirmed: nil) == nil)
     }
@@ -34,7 +35,7 @@ import Testing
         #expect([18, 20, 22, 24].map { probe(at: $0, confirmed: 17) } == [17, 17, 17, 17])
     }
 
-    @Test mutating func `no proof from before a sleep counts`() {
+    @Test mutating func `a gateway's answers from before the machine slept are ignored`() {
         history.recordSleep(slept: .seconds(5), at: start)
         #expect(probe(at: 10, answered: true, confirmed: 9) == 10)
         history.recordSleep(slept: .seconds(3_600), at: start + .seconds(12))

@@ -119,8 +119,7 @@ struct StrangersTests {
         }
     }
 
-    @Test func `the host with the most links is evicted, unless that only reverses the imbalance`()
-    {
+    @Test func `a new link evicts one of the busiest host, if that has at least two more`() {
         #expect(FairShare.displaced(by: "b", among: ["a", "a", "a"]) == 0)
         #expect(FairShare.displaced(by: "b", among: ["b", "a", "a", "a"]) == 1)
         #expect(FairShare.displaced(by: "a", among: ["a", "a", "a"]) == nil)

@@ -32,7 +32,7 @@ import Vocabulary
         #expect(throws: CodeError.recovery) { try CodeText.find(in: recovery, as: .join) }
     }
 
-    @Test func `a mistake is located inside a sentence`() {
+    @Test func `a typo is located in a code that is pasted inside a sentence`() {
         let wrong = (Self.code.first == "Z" ? "Y" : "Z") + Self.code.dropFirst()
         #expect(throws: CodeError.typo(in: ["\(wrong.prefix(7)) (group 1)"])) {
             try CodeText.find(in: "The code is \(wrong).", as: .join)

@@ -70,7 +70,7 @@ struct RefusalTests {
         #expect(MessageCodec.frames(for: .ackRefusal(whole)).count == 1)
     }
 
-    @Test("A past claim is older than the claim that replaced it")
+    @Test("A claim is rejected unless the earlier claim that it names is older")
     func past() throws {
         let claim = try house.claim()
         for (term, lamport) in [

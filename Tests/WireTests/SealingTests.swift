@@ -159,7 +159,7 @@ struct SealingTests {
         }
     }
 
-    @Test("Tags are parsed only from their own digit format")
+    @Test("A tag is parsed only from exactly 16 hexadecimal digits")
     func tags() {
         let tag = MemberTag(house.members[0].member, in: house.newsroom)
         #expect(MemberTag(hex: tag.description) == tag)

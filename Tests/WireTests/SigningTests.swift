@@ -74,7 +74,7 @@ struct SigningTests {
         #expect(throws: RecordedKey.Divergence.self) { try key.replay(read) {} }
     }
 
-    @Test("Readers accept a signed invite")
+    @Test("An invite is accepted from its author, and rejected if another member signs a copy")
     func facts() throws {
         let invite = house.joinCode().invite(
             by: house.members[0].member, as: .admin, until: WallTime(millisecondsSinceEpoch: 9),

@@ -26,7 +26,7 @@ struct Bylined: AsyncParsableCommand {
         version: "bylined \(Version.current)",
         subcommands: [
             InitCommand.self, JoinCommand.self, ReplayCommand.self, SettingsCommand.self,
-            DoctorCommand.self, SetupCommand.self, StandingCommand.self, SetAsideCommand.self,
+            DoctorCommand.self, SetupCommand.self, MembershipCommand.self, SetAsideCommand.self,
             NeighboursCommand.self, GatewayCommand.self, SeatCommand.self,
         ])
 

@@ -2,7 +2,7 @@ internal import Glibc
 
 /// Why something cannot be done with a folder or file.
 public struct FolderError: Error, Hashable, CustomStringConvertible {
-    /// The thing, the cause and any next step that needs no command.
+    /// What failed and why, with any remedy that needs no command.
     package let cause: String
     /// The next step at a terminal.
     package private(set) var command: String?

@@ -1,20 +1,20 @@
-/// The caps and times of folders, each with its reason.
+/// The size limits and timeouts for folders, each with its reason.
 package enum FolderLimits {
     /// The directories in which `byline folder add` looks for a folder inside the new one.
     package static let searchedDirectories = 2_000
-    /// Folders on one machine: what a member may announce.
+    /// The maximum number of folders on one machine, which is as many as a member may announce.
     package static let folders = 16
-    /// A folder's name, which leaves most of an article's id to the path.
+    /// The maximum bytes in a folder's name. Most of an article's id is left for the path.
     package static let nameBytes = 64
-    /// What is read of a marker or of `.byline`: Vim's header is the longest.
+    /// The maximum bytes read from a marker or `.byline`: enough for Vim's header, the longest.
     package static let markerBytes = 4_096
-    /// What is read of a settings file or an ignore list.
+    /// The maximum bytes read from a settings file or an ignore list.
     package static let settingsBytes = 1_024 * 1_024
     /// The newest files of a folder that the board lists.
     package static let listedFiles = 200
     /// Conflict files of one folder that are followed.
     package static let conflictFiles = 32
-    /// For how long an editor's resolution of a conflict is repeated.
+    /// For how long a resolved conflict is announced again, for machines that were off.
     static let resolutions = Duration.seconds(30 * 86_400)
     package static let resolutionPause = Duration.seconds(3_600)
     /// Warnings of one folder that are shown.
@@ -26,11 +26,11 @@ package enum FolderLimits {
     /// Events of the kernel that wait for the watcher. Beyond that, it reads the folder again.
     package static let queuedEvents = 32_768
 
-    /// A new marker gets this long to be complete, and to show its process.
+    /// How long to wait for a new marker to be fully written, and for its process to be found.
     package static let newMarker = Duration.seconds(5)
-    /// A planted marker that keeps vanishing is planted this often in one tenure.
+    /// How many times in one tenure the watcher writes a marker that something keeps deleting.
     package static let plantings = 8
-    /// How long the verdict on a sync tool's ignore rules is used.
+    /// How long the result of checking a sync tool's ignore rules is cached.
     package static let ignoreRules = Duration.seconds(10)
     /// A file server that takes longer to answer counts as gone.
     package static let serverAnswer = Duration.seconds(3)

@@ -37,7 +37,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         /// The folder under its stored name.
         package var storedFolder: Folder? { name.map { Folder(root: path, name: $0) } }
 
-        /// The folder under its stored name, or else as its server shows it in time.
+        /// The folder with its stored name, or else that in `.byline`; nil if reading it times out.
         public var folder: Folder? {
             storedFolder ?? unlessHung { [path] in try? Folder.at(path) } ?? nil
         }
@@ -82,7 +82,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
 
     /// The entry of a directory as it was typed.
     public func entry(of directory: String) -> Entry? {
-        // The first needs no server.
+        // Try the path as typed first, because resolving links can hang on a file server.
         folders.first { $0.path == Path.lexical(directory) }
             ?? folders.first { [root = Path.resolved(directory)] in $0.path == root }
     }

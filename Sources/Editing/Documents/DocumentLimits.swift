@@ -8,7 +8,7 @@ package enum DocumentLimits {
     static let lineage = 64
     /// The merges of an article that are remembered, for the ancestry of later conflicts.
     static let merges = 16
-    /// The texts whose records a conflict keeps although they are not listed, or not yet.
+    /// How many recent texts keep their ancestry records while they are not part of the conflict.
     static let recentTexts = 8
 
     /// A file must be unchanged for this long before it is read: a save takes several steps.
@@ -26,9 +26,9 @@ package enum DocumentLimits {
     static let quickSave = Duration.seconds(5)
     /// The kernel's clock for file times is up to one of its ticks behind.
     package static let fileClockLag = Duration.milliseconds(10)
-    /// A formatter that runs after a save has finished in this time.
+    /// A write this soon after a save is attributed to the editor's formatter.
     static let formatting = Duration.seconds(3)
-    /// Editors may send the last change after they have written the file.
+    /// How long after writing the file a code editor may still report its last edit.
     static let lateChange = Duration.seconds(2)
     /// A closed buffer waits this long for the daemon to record its last save.
     package static let lastSave = Duration.seconds(3)
@@ -64,10 +64,11 @@ package enum DocumentLimits {
     static let arrival = Duration.seconds(3_600)
     /// A save that has not arrived after this time no longer makes a copy stale.
     package static let staleness = Duration.seconds(7 * 86_400)
-    /// The same for a guest's save, which may have arrived before she claimed: a long weekend.
+    /// How long a guest's save makes an older copy stale: a long weekend. It is shorter than
+    /// ``staleness``, because the warning is false if she wrote the file before she claimed it.
     static let guestSave = Duration.seconds(3 * 86_400)
-    /// An old version that was written after the last save is a late sync for this long, and
-    /// then a revert.
+    /// If an old text reappears after the last save, it counts as a delayed sync for this long, and
+    /// afterwards as a deliberate revert.
     static let lateSync = Duration.seconds(600)
     /// An SMB server may set a file's time this long after its save.
     static let lateTime = Duration.seconds(15)

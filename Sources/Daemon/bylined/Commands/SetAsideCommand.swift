@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import BylineClient
 
 /// `bylined standing`: prints this machine's place in its newsroom, while a daemon may be running.
-struct StandingCommand: AsyncParsableCommand {
+struct MembershipCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "standing", abstract: "Tell whether this is the only member.",
         shouldDisplay: false)

@@ -25,7 +25,7 @@ public struct Folder: Hashable, Sendable {
     /// - Throws: if that file cannot be read or holds no valid name.
     public static func at(_ root: String) throws(FolderError) -> Folder? {
         let path = Path.join(root, nameFile)
-        // A home of Byline may be called so too.
+        // Ignore a directory named `.byline`, which may be a daemon's home.
         guard FileStamp(path, followingLinks: true)?.isFile == true else { return nil }
         let bytes = try Files.read(path, limit: FolderLimits.markerBytes)
         do {
@@ -81,7 +81,7 @@ public struct Folder: Hashable, Sendable {
             .flatMap { Path.relative($0, to: root) == nil ? nil : $0 }
     }
 
-    /// A path in the folder as its directories spell it, so that one file has one id.
+    /// A path with the letter case that it has on disk, so that one file has one id.
     package func spelling(of relativePath: String) -> String {
         guard ignoresCase, !relativePath.isEmpty else { return relativePath }
         let (typed, name) = Path.split(relativePath)

@@ -5,7 +5,7 @@ internal import Documents
 public struct FolderCandidate: Sendable {
     /// The directory: absolute, without symbolic links.
     public let root: String
-    /// The folder that it is already.
+    /// The folder that the directory's `.byline` names, if it has that file.
     public let existing: Folder?
 
     /// - Parameter outerRoot: a folder around it that is about to lose its name.
@@ -27,7 +27,7 @@ public struct FolderCandidate: Sendable {
         }
     }
 
-    /// Searches the nearest directories first, and only so many.
+    /// Finds a folder below `root`, by a breadth-first search of a limited number of directories.
     private static func folder(below root: String) -> Folder? {
         var (directories, index) = ([root], 0)
         while index < min(directories.count, FolderLimits.searchedDirectories) {

@@ -78,7 +78,8 @@ package struct MarkerTable {
             return ([], Marker(unread: kind, size: stamp.size))
         }
         guard let bytes = Marker.bytes(at: folder.absolute(path)) else {
-            // Another user's swap file is as private as her document.
+            // Another user's swap file may be unreadable, but still shows that Vim has the file
+            // open.
             return ([], kind == .swap ? Marker(program: .vim) : nil)
         }
         return (bytes, Marker(kind, bytes: bytes))

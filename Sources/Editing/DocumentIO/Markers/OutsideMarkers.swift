@@ -3,7 +3,7 @@ internal import Documents
 internal import Glibc
 
 extension SeenMarker {
-    /// One of its documents as open outside Byline; nil unless another user or machine has made it.
+    /// Reports a document as open outside Byline, if another user or machine wrote this marker.
     package func openOutside(_ document: String, in folder: Folder, user: LocalUser) -> FolderReport
         .OpenOutside?
     {
@@ -45,7 +45,7 @@ extension FolderFile {
         }.compactMap { $0.openOutside(relativePath, in: folder, user: .current) }.first
     }
 
-    /// Whether it has a marker that this user's LibreOffice may not take for its own.
+    /// Whether the file has a LibreOffice marker that this user's LibreOffice did not write.
     package var hasForeignOfficeMarker: Bool {
         let (directory, name) = Path.split(relativePath)
         let path = Path.join(directory, MarkerName(.libreOffice, of: name).fileName)

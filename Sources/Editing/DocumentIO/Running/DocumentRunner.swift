@@ -14,7 +14,7 @@ package final class DocumentRunner {
         package let conflicts: ConflictStore
         /// Nil to keep no versions.
         package var versions: VersionStore?
-        /// Asks for a flush, because a session has news.
+        /// Called when a session has received an event, so that the owner calls `flush()`.
         package var wake: @Sendable () -> Void = {}
         package var clock: @Sendable () -> ContinuousClock.Instant = { .now }
         package var log: (String) -> Void = { _ in }
@@ -40,9 +40,9 @@ package final class DocumentRunner {
     package var sessionID: String?
     /// The name under which the base of this process's writer is stored.
     package var writer = ""
-    /// Performs an effect in the shell's own way, and returns its answer, if it has one.
+    /// Performs an effect that is specific to the calling program, and returns any result.
     package var shell: (Effect) -> Observation? = { _ in nil }
-    /// Reads the file in the shell's own way.
+    /// If set, replaces the default way of reading the file.
     package var reader: (() -> FileContent?)?
     /// Why the file cannot be read or copied.
     package private(set) var problem: String?
@@ -71,7 +71,7 @@ package final class DocumentRunner {
         }
     }
 
-    /// Passes on what has happened to the session.
+    /// Passes the session's queued events to the model.
     package func receiveEvents() {
         for event in mailbox.state.withLock({ exchange(&$0.events, with: []) }) {
             observe(.session(event))
@@ -109,7 +109,7 @@ package final class DocumentRunner {
         return nil
     }
 
-    /// Only the watcher copies what it reads, because it may need a text that the file has lost.
+    /// Reads the file. The watcher also copies it, to keep the text if it is overwritten later.
     private func read(isIdle: Bool) -> FileContent? {
         wasIdle = isIdle
         guard document.setup.role == .watcher else {
@@ -207,7 +207,7 @@ package final class DocumentRunner {
         }
     }
 
-    /// The session's connection ends once the caller drops it.
+    /// Hands the session's connection to the caller. It closes when the caller releases it.
     package func takeLink() -> SessionLink? {
         mailbox = Mailbox()
         return link.take()

@@ -20,8 +20,8 @@ package final class NewsroomMirror: Sendable {
 
         package func lock(of article: String) -> Lock? { snapshot.lock(of: article) }
 
-        /// Shows the claims by hand that have begun and ended since the last view, so that their
-        /// saves are seen. Returns whether there are any.
+        /// Adds the manual claims that began and ended since the last view, so that the watcher
+        /// still records their saves. Returns whether there are any.
         package mutating func restoreShortTenures(from events: [Event]) -> Bool {
             let ended = events.filter { $0.name == .claimed }.compactMap(\.lock).filter {
                 $0.isClaimedByHand && lock(of: $0.article) == nil

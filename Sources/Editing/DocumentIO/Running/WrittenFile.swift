@@ -4,7 +4,7 @@ package import Documents
 /// The file of an agent, or of the command of `byline edit`, while its shell holds the lock.
 package final class WrittenFile {
     private let runner: DocumentRunner
-    /// A marker of another machine means nothing in a copy.
+    /// Whether the folder is a synced copy, in which other machines' markers are ignored.
     private let isCopy: Bool
     private var isBusy = false
     private var permission: Permission?

@@ -52,7 +52,7 @@ package enum Files {
         access(path, F_OK) != 0 && serverErrors.contains(errno)
     }
 
-    /// Whether a path's server answers a call that no cache does.
+    /// Whether a path's server responds. It asks for the free space, which is never cached.
     @Sendable package static func askForFreeSpace(_ path: String) -> Bool {
         var status = statvfs()
         return statvfs(path, &status) == 0 || !serverErrors.contains(errno)

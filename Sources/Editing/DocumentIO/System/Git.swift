@@ -7,7 +7,7 @@ internal import Glibc
 struct Git {
     let directory: String
 
-    /// Git at a file's place; nil unless it is the only tool that carries the file.
+    /// Git for a file's directory; nil unless git is the only tool that syncs the file.
     static func carrying(_ path: String) -> Git? {
         let directory = Path.split(path).directory
         let existing = Path.ancestors(from: directory).first { FileStamp($0) != nil } ?? directory

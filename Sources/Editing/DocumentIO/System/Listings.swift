@@ -44,7 +44,7 @@ package final class Listings {
         let expiry =
             ContinuousClock.now + min(max(pause, DocumentLimits.settle), FolderLimits.listing)
         guard entries != nil || Files.isMissing(directory) else {
-            // A server's failure says nothing about the files.
+            // Keep the old listing: a server's error does not mean that the files are gone.
             directories[directory]?.expiry = expiry
             return
         }

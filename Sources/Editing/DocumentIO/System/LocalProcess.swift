@@ -19,7 +19,7 @@ public struct LocalProcess: Hashable, Sendable {
         (self.pid, startTicks) = (pid, ticks)
     }
 
-    /// All of them but this one.
+    /// This user's processes, except the current one.
     package static var all: [LocalProcess] {
         Files.names(in: "/proc").compactMap(Int32.init).filter { $0 != getpid() }
             .compactMap(LocalProcess.init)
@@ -143,7 +143,7 @@ public struct LocalProcess: Hashable, Sendable {
         }
     }
 
-    /// Whether it has reached a directory of a folder in another letter case.
+    /// Whether the process uses a path to this directory that differs in letter case.
     package func misspells(_ directory: String, in folder: Folder) -> Bool {
         let own = folder.absolute(directory)
         return folder.ignoresCase

@@ -28,7 +28,8 @@ package struct Mount: Hashable, Sendable {
     package var isOnNetwork: Bool { kind != .local }
     /// Whether a document or a marker can be opened at any time.
     package var isSafeToRead: Bool { kind <= .safeNetwork }
-    /// Only on cifs is a file that was read known to be closed on the server in time.
+    /// When documents may be read. Of the unsafe kinds, only cifs allows an idle read, because only
+    /// there can Byline make sure that the server closes the file promptly.
     package var access: Document.Access {
         isSafeToRead ? .always : kind == .cifs ? .whenIdle : .never
     }

@@ -16,9 +16,9 @@ public struct SyncTool: Hashable, Sendable {
 
     /// Which tool it is.
     public let kind: Kind
-    /// The top of what it carries.
+    /// The root of the directory tree that the tool syncs.
     let root: String
-    /// The directory that is asked about.
+    /// The directory whose ignore rules are checked, at or below ``root``.
     private let directory: String
 
     /// The rules that ignore all markers.
@@ -40,7 +40,8 @@ public struct SyncTool: Hashable, Sendable {
     public var rulesFile: String? {
         switch kind {
         case .syncthing: Path.join(root, ".stignore")
-        // A new list would be synced, and replace those of a colleague who syncs from higher up.
+        // Use only an existing list. A new one would be synced, and would override the lists of a
+        // colleague who syncs a parent directory.
         case .nextcloud: nextcloudLists.first { !$0.hasPrefix("/etc/") }
         case .dropbox: nil
         // Unlike .gitignore, it is no part of the work tree, where it could stop a pull.
@@ -52,7 +53,7 @@ public struct SyncTool: Hashable, Sendable {
     /// Whether markers can be planted in this directory.
     public var ignoresMarkers: Bool { !safeMarkers.isEmpty }
 
-    /// The markers that it is known to leave alone in this directory.
+    /// The kinds of marker that the tool is known not to sync from this directory.
     package var safeMarkers: Set<MarkerName.Kind> {
         let samples = Self.plantedKinds.flatMap(Self.samples)
         switch kind {
@@ -83,14 +84,15 @@ public struct SyncTool: Hashable, Sendable {
         }
     }
 
-    /// Keeps Byline's own files from harming the tool's work.
+    /// Makes git ignore `.byline`, and corrects Syncthing rules that older versions wrote.
     ///
     /// - Returns: what was changed, without capital and period; nil if nothing was.
     public func repair() throws(FolderError) -> String? {
         guard [.syncthing, .git].contains(kind), let file = rulesFile else { return nil }
         let lines = Self.lines(of: file) ?? []
         if kind == .git {
-            // Untracked, it would stop a pull that brings it, and `git stash -u` would remove it.
+            // Unless ignored, an untracked `.byline` blocks a pull that adds that file, and `git
+            // stash -u` removes it.
             guard !lines.contains(Folder.nameFile) else { return nil }
             try editRules { $0 += Self.bytes(["# The name of a Byline folder", Folder.nameFile]) }
             return "added \(Folder.nameFile) to \(file), so that git leaves it alone"
@@ -150,7 +152,7 @@ public struct SyncTool: Hashable, Sendable {
             .split(whereSeparator: \.isNewline).map { String($0).trimmed }
     }
 
-    /// The rules for every directory that come before the first exception.
+    /// Syncthing's ignore patterns that apply in every directory, up to the first `!` exception.
     private var syncthingPatterns: [String] {
         func rules(in file: String, depth: Int) -> [String] {
             (Self.lines(of: file) ?? []).flatMap { line -> [String] in
@@ -182,7 +184,7 @@ public struct SyncTool: Hashable, Sendable {
 }
 
 extension SyncTool.Kind {
-    /// Whether a directory with this entry is the top of what the tool carries.
+    /// Whether a file of this name marks the root of a tree that the tool syncs.
     fileprivate func marksRoot(_ name: String) -> Bool {
         switch self {
         case .syncthing: name == ".stfolder"

@@ -5,7 +5,7 @@ private final class Slot<Value: Sendable>: Sendable {
     let value = Mutex<Value?>(nil)
 }
 
-/// Runs calls that block for as long as a file server is away.
+/// Runs file operations with a timeout, because they block while a file server is unreachable.
 ///
 /// - Returns: nil if they take too long. They then continue on their own thread.
 package func unlessHung<Value: Sendable>(

@@ -9,7 +9,7 @@ package struct ConflictStore: Sendable {
         package var conflict: OpenConflict
         /// The article's file, if a process has named it.
         package var path: String?
-        /// The article that has taken over its texts.
+        /// After a rename: the new article id, under which the conflict is now stored.
         var movedTo: String?
         /// This editor's resolutions, for the colleagues who are away.
         var announced: [Resolution]?
@@ -63,7 +63,7 @@ package struct ConflictStore: Sendable {
         }
     }
 
-    /// Lets an open conflict follow its article.
+    /// Moves an open conflict to its article's new name.
     package func move(_ old: FolderFile, to new: FolderFile) throws(FolderError) {
         guard old.article != new.article, conflict(of: old.article)?.isOpen == true else { return }
         try edit([new.article, old.article]) {

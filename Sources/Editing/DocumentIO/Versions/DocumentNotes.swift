@@ -53,7 +53,8 @@ package struct DocumentNotes: Sendable {
         Path.join(namedFolders, "\(folder.name)\n\(folder.root)".shortHash)
     }
 
-    /// Records that a program reports on its documents itself, so that its markers mean nothing.
+    /// Records that a program reports its documents itself, so that the watcher ignores its
+    /// markers.
     package func register(_ process: LocalProcess) {
         for key in Files.names(in: reporters) where !LocalProcess.isRunning(key: key) {
             unlink(Path.join(reporters, key))

@@ -127,7 +127,8 @@ public struct VersionStore: Sendable {
         let directory = directory(of: article)
         try Files.makeDirectory(directory)
         let order = max(Timestamp.now.milliseconds, (last?.at.milliseconds ?? 0) + 1)
-        // It has no object, which a watcher in another process could prune before it is linked.
+        // Write the version directly. A file in `objects` could be pruned by the watcher's process
+        // before it is linked.
         try Files.create(Path.join(directory, "\(order)-\(reason)-\(digest)"), mode: 0o400) {
             file in bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
         }

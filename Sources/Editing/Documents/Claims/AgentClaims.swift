@@ -79,7 +79,8 @@ extension Lock {
 }
 
 extension Permission {
-    /// Whether the agent's new claim ends at once. Over MCP, it may wait for a missing version.
+    /// Whether this refusal releases the claim that the agent has just made. An agent that uses MCP
+    /// keeps the claim while it waits for a colleague's save to arrive.
     package func endsClaim(of program: AgentClaims.Program) -> Bool {
         switch self {
         case .openOutside: true

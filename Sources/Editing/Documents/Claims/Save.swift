@@ -1,7 +1,7 @@
 internal import BylineClient
 
-/// A save by this editor that the daemon has not recorded. One without the lock is stored, and may
-/// wait for days.
+/// A save by this editor that the daemon has not recorded yet. A save made without the lock is
+/// stored on disk, because it may be days before it can be reported.
 package struct Save: Codable, Hashable, Sendable {
     /// Nil where the file cannot be read.
     package let revision: String?
@@ -15,7 +15,7 @@ package struct Save: Codable, Hashable, Sendable {
     let time: Int64
     /// Whether the save came from the editor's program, rather than an unknown local process.
     var isByProgram = true
-    /// Whether it only withdraws the last save, and so competes with nothing.
+    /// Whether git has undone this editor's last save. Such a change causes no conflict.
     var isRevert: Bool?
     var isKept = false
     /// Whether the editor has been warned of this save without the lock.
@@ -49,7 +49,7 @@ extension Document {
         storeSave()
     }
 
-    /// Deals with a save that the document's session cannot record now.
+    /// Stores, reports or drops the queued save while the session holds no confirmed lock.
     mutating func placeSave() -> Progress {
         guard let save = claim.save, !claim.isHeld || claim.isPending || !newsroom.isLive else {
             return .done
@@ -75,7 +75,8 @@ extension Document {
     private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Progress {
         guard save.isRevert != true else { return forgetSave() }
         if lock.holder.isSelf {
-            // The watcher may yet join a claim that is not exclusive.
+            // A local agent holds the lock. Unless its claim is exclusive, the watcher can still
+            // share it and record the save.
             guard claim.isExcluded || buffer != nil else { return .done }
             // Drop the save: recording it later would supersede the agent's saves.
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))

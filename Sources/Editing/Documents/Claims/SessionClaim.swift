@@ -13,7 +13,7 @@ package struct SessionClaim: Sendable {
         case held(Lock)
     }
 
-    /// How the last tenure has ended against the editor's wish.
+    /// Why the editor stopped holding the lock, if she did not release it.
     enum Interruption: Sendable {
         case none
         /// The session expired while the daemon was away.
@@ -49,9 +49,9 @@ package struct SessionClaim: Sendable {
     /// The start time of the last ended tenure, used to ignore late events that still show it.
     var endedTenure: Timestamp?
     fileprivate(set) var intent = Intent.none
-    /// Whether a local agent keeps the session out.
+    /// Whether the last claim was refused because a local agent holds the article exclusively.
     var isExcluded = false
-    /// The state of the text that the daemon knows.
+    /// The state of unsaved changes that was last reported to the daemon.
     var reported: ChangeState?
     var owesYieldAnswer = false
     var save: Save?
@@ -89,12 +89,13 @@ package struct SessionClaim: Sendable {
         intent = !isNeeded ? .none : intent == .explicit ? .explicit : .automatic
     }
 
-    /// An explicit request counts for one claim.
+    /// Downgrades an explicit request, so that later claims count as automatic.
     fileprivate mutating func spendRequest() { if intent == .explicit { intent = .automatic } }
 
     fileprivate mutating func leaveLine() { if isWaiting { hold = .none } }
 
-    /// Whether to take a lock over without its holder: the editor has chosen that twice.
+    /// Whether to take the lock although its holder is unreachable. That is allowed at the editor's
+    /// second attempt to take over the same claim.
     package func mayTakeOffline(_ claim: String?) -> Bool {
         claim != nil && claim == unreachableClaim
     }
@@ -140,13 +141,14 @@ extension Document {
 
     private func needsClaim(_ demand: SessionClaim.Demand) -> Bool {
         if claim.isHeld {
-            // The watcher may have claimed at the same moment, and must learn of this program.
+            // If the watcher claimed at the same moment, the lock has the watcher's context. Claim
+            // again, so that the context says that this program reports its own saves.
             let isUnknown =
                 buffer != nil && lock?.claim == claim.held?.claim && lock?.isInferred == true
             return claim.isPending || isUnknown
                 || claim.intent == .explicit && lock?.state == .unverified
         }
-        // A save that names its claim needs no new one.
+        // A save made under an earlier claim can be recorded without claiming again.
         let isWanted =
             claim.isRequested && demand.mayClaim || claim.save.map { $0.claim == nil } == true
         if let lock, lock.holder.isSelf, demand.joins, isWanted || lock.since != claim.endedTenure {
@@ -155,7 +157,8 @@ extension Document {
         return isWanted && newsroom.obstacle == nil
     }
 
-    /// Reports a save, a change of the unsaved flag, or that a yield cannot be met.
+    /// Reports a save, a change of the unsaved flag, or that the program cannot save before a
+    /// hand-over.
     mutating func report(_ changes: ChangeState) -> Progress {
         guard claim.isHeld, claim.session == .open, newsroom.isLive,
             claim.nextReport <= now.monotonic
@@ -198,7 +201,7 @@ extension Document {
         case .connected(let hasArticle):
             (claim.session, claim.reported) = (.open, nil)
             guard !hasArticle else { return }
-            // The session has expired, which was not the editor's wish.
+            // The session expired while disconnected. Claim the article again if it was held.
             if claim.isHeld {
                 claim.setNeeded(true)
                 claim.interruption = .lapsed
@@ -214,7 +217,8 @@ extension Document {
             claim.owesYieldAnswer = true
             if keepUnsavedText() { alert(.yielding(to: heir)) }
         case .lost(let token, let cause):
-            // A new connection repeats the loss of an earlier claim.
+            // The daemon repeats old loss events after a reconnect, so ignore those of earlier
+            // claims.
             if token >= claim.held?.token ?? 0 { lose(because: cause) }
         case .released:
             endTenure()

@@ -11,7 +11,7 @@ package struct AncestryReport: Codable, Hashable, Sendable {
     package let texts: [ConflictText]
     let ancestry: Ancestry
 
-    /// False if it has more or longer names than Byline sends.
+    /// Whether a received report is within the size limits that Byline's own reports obey.
     package var isPlausible: Bool {
         let saves = ancestry.records.flatMap { [$0.save, $0.base, $0.origin] }
         let names = [article] + texts.map(\.revision) + saves.flatMap { [$0?.revision, $0?.run] }

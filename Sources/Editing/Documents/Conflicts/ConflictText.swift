@@ -116,7 +116,7 @@ extension Document {
         return text
     }
 
-    /// Records two texts that compete, right before their alert.
+    /// Stores two different texts as a conflict. Call it before alerting the editor to them.
     mutating func storeConflict(_ one: ConflictText, _ other: ConflictText) {
         guard one.revision != nil, other.revision != nil, one.revision != other.revision else {
             return

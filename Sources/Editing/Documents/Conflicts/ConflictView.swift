@@ -34,8 +34,8 @@ package struct ConflictView: Sendable {
         self.current = current
         others = texts.filter { $0.key != revision && !conflict.endedTexts.contains($0.key) }
         let open = others.filter(isRival)
-        // A script overwrites Ada's text. The records take its text for a successor of hers, which
-        // leaves no rival. She must still decide on her text.
+        // If a script overwrites Ada's text, the records show the new text as based on hers, and no
+        // rival remains. List her text anyway, because she must still merge or discard it.
         let all = open.isEmpty ? others.suffix(1) : open
         rivals = all.filter(\.isOwn) + all.filter { !$0.isOwn }
     }
@@ -78,8 +78,8 @@ package struct ConflictView: Sendable {
     /// compete, so the records are wrong, and such a merge would drop all the rival's changes.
     package func base(of rival: ConflictText) -> String? {
         let base = graph.commonBase(of: current.key, and: rival.key)
-        // A sync tool makes a conflict file only if both sides have changed. If the file has the
-        // base's text all the same, an unrecorded save may have cut what the rival adds.
+        // A conflict file proves that both sides changed the article. So if the file equals the
+        // base, an unrecorded save has undone something, and a merge could bring that back.
         if base == current.key, others.contains(where: { $0.file != nil }) { return nil }
         return base == rival.key ? nil : base
     }

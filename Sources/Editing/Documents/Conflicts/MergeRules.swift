@@ -21,7 +21,8 @@ package enum ReplacementRefusal: Error, Hashable, Sendable {
 /// Why no merge can be tried.
 package enum MissingBase: Error, Sendable { case unknown, notKept }
 
-/// Decides when an article is overwritten. `kept` is the revisions of this machine's versions.
+/// The conditions under which a merge may replace the article. In these functions, `kept` contains
+/// the revisions of the versions that this machine has stored.
 extension ConflictView {
     package func place(of text: ConflictText, kept: Set<String>) -> TextPlace {
         if text.file != nil { return .conflictFile }

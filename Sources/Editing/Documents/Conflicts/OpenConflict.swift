@@ -8,7 +8,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     private var resolved: [String] = []
     /// The resolved texts that were merged or discarded. Nil in data stored before 0.10.0.
     private var ended: [String]? = []
-    // These outlast the conflict, because a later one may descend from it. Nil before 0.11.0.
+    // Ancestry and merges are kept after the conflict closes, because a later conflict may need
+    // them to find its base. Both are nil in data stored before 0.11.0.
     private var storedAncestry: Ancestry?
     private var storedMerges: [Merge]?
     /// The revision and author of each text that is or was part of the conflict.
@@ -178,7 +179,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         return own.isEmpty ? nil : AncestryReport(article: article, texts: own, ancestry: ancestry)
     }
 
-    /// Learns a colleague's ancestry, and that her texts are hers. This opens no conflict.
+    /// Stores the ancestry in a colleague's report, and names her as the author of its texts. This
+    /// opens no conflict.
     package mutating func apply(_ report: AncestryReport, by sender: String) {
         remember(
             report.texts.map { text in

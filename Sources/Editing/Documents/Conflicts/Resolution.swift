@@ -19,7 +19,7 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// Nil if the text was discarded.
     package var merge: Merge? {
         guard let result, let file = continued.first else { return nil }
-        // An older version's merge shows only in the changed file.
+        // Versions before 0.11.0 do not send `merged`. Assume a merge if the file has changed.
         let other = merged ?? (result == file ? nil : ended.first)
         return other.map { Merge(result: result, file: file, other: $0) }
     }

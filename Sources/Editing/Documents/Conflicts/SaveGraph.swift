@@ -71,7 +71,8 @@ struct SaveGraph {
         let common = possible[0].intersection(possible[1])
         let nearest = reach(from: sides[0] + sides[1]) { child, _ in !common.contains(child) }
             .intersection(common).sorted()
-        // After a merge, one path ends at the merged text, and the other at that merge's own base.
+        // An earlier merge yields two candidates: the text that it merged, and its base. Drop a
+        // candidate that is an ancestor of another save from which both texts certainly descend.
         let certain = sides.map { $0.count == 1 ? certainAncestors(of: $0[0]) : [] }
         let superseded = nearest.filter { save in certain.allSatisfy { $0.contains(save) } }
             .flatMap { certainAncestors(of: $0).subtracting([$0]) }
@@ -146,7 +147,7 @@ struct SaveGraph {
     private mutating func link(_ named: [NamedParent], except unexplained: Set<Int>) {
         let exact = parents
         var links: [Link] = []
-        // The texts that existed before their first record.
+        // Placeholder saves, by revision, for bases that no recorded save has produced.
         var originals: [String: Int] = [:]
         for (child, revision) in named.reversed() {
             let link = indexes(of: revision).filter {
@@ -156,7 +157,7 @@ struct SaveGraph {
             parents[child].append(link)
             links.append(link)
         }
-        // An original is also a candidate for the links that were made before it was found.
+        // Rebuild the links, so that those made before a placeholder was added include it too.
         parents.replaceSubrange(exact.indices, with: exact)
         for ((child, revision), link) in zip(named, links.reversed()) {
             parents[child].append(Set(link + [originals[revision]].compactMap(\.self)).sorted())

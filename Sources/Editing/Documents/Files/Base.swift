@@ -20,7 +20,7 @@ struct ListedCopy: Codable, Hashable, Sendable {
         (size, modified, taken) = (stamp?.size, stamp?.modified, time.wall)
     }
 
-    /// Accepts the time that the server sets a while after a save.
+    /// Updates the stored time if only that has changed: an SMB server sets it late after a save.
     mutating func follow(_ new: FileStamp?, at time: ClockReading) {
         if new?.size == size, time.wall < taken + DocumentLimits.lateTime {
             modified = new?.modified
@@ -59,7 +59,7 @@ extension Document {
     ///   - save: nil where the file cannot be read.
     ///   - base: what the saved text was made from.
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
-        // A save without the lock has a message of its own.
+        // A save under somebody else's lock is reported as `savedWithoutLock` instead.
         guard newsroom.obstacle == nil else { return }
         storeConflict(text(revision, by: ConflictText.you, from: base), text(save?.revision))
         alert(.savedOverNewer(save))

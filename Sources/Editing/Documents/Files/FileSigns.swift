@@ -93,8 +93,8 @@ package struct FileContent: Hashable, Sendable {
     package var problem: String?
     /// The hash of the text, if needed for comparison with a buffer.
     package var text: TextID?
-    /// Whether a buffer must have this text after a save. Editors disagree about other encodings
-    /// than UTF-8, and about a lone carriage return.
+    /// Whether the file's text can be compared with a buffer's. It cannot if it is not UTF-8 or has
+    /// a lone carriage return, because editors read those differently.
     package var isComparable = false
 
     package init(digest: String) { self.digest = digest }

@@ -1,4 +1,4 @@
-/// The file as the model last accepted it.
+/// The state of the file after the last change that the model has processed.
 struct KnownFile: Sendable {
     /// The last observation; nil while the folder is unavailable.
     var signs: FileSigns?

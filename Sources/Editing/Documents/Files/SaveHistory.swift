@@ -66,7 +66,7 @@ extension Document {
             history.arrived = last.revision
             emit(.storeArrival(revision: last.revision))
         }
-        // A writer that still has the earlier text is stale now.
+        // The file has the last save again, so a save from the restored text would be stale.
         if revision == last.revision { history.restart = nil }
         // Detect an earlier text restored on purpose. The stamp must be current, because the last
         // save may have replaced the file since it was read.
@@ -97,7 +97,8 @@ extension RevisionList {
         let saved = last.at.since1970 - DocumentLimits.settle
         guard stamp.changed >= saved else { return last }
         guard known.contains(revision) else { return nil }
-        // Sync tools keep the time of an earlier text that arrives late. Git and cp do not.
+        // An old modification time suggests a delayed sync, because sync tools preserve that time.
+        // Git and cp set the current time.
         let hasOldTime = stamp.modified < saved
         guard isCheckout || saves?.contains(where: { $0.revision == revision }) != false else {
             // Nobody has saved this text, so it may be a template.
@@ -111,7 +112,7 @@ extension Revision {
     /// Whether it stands for a guest's save, whose text is unknown.
     var isUnnamed: Bool { revision.isEmpty }
 
-    /// What a message can say of a save that a copy lacks.
+    /// The phrase for a save that this copy lacks. It says "may" for a guest's save.
     package var absence: String { "\(isUnnamed ? "may not have" : "has not") reached this machine" }
 
     /// Whether it is named like a file's hash. A name from a CMS cannot be compared with a file.

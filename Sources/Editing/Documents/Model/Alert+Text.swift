@@ -80,7 +80,8 @@ extension Alert {
 }
 
 extension Wording {
-    /// A window is stale after its own editor's save only if that was a merge.
+    /// Returns "Grace saved" or "you merged". The editor's own save makes her window stale only if
+    /// it was a merge.
     fileprivate func saver(of save: Revision) -> String {
         save.by.isSelf && save.by.agent == nil ? "you merged" : "\(name(save.by)) saved"
     }

@@ -9,7 +9,7 @@ package enum Alert: Hashable, Sendable {
         case outside(String)
         /// The colleague's watcher has confirmed that the colleague made the change.
         case colleague(Holder)
-        /// A colleague's file has changed, by whatever program.
+        /// A colleague's copy has changed, but a sync tool or a script may have changed it.
         case copy(Holder)
     }
 

@@ -12,7 +12,7 @@ package struct Document: Sendable {
         case watcher
         /// The program reports its text.
         case buffer
-        /// An agent or a command says when it writes. Its shell holds the lock.
+        /// An agent or a command reports its writes. The calling code manages the lock.
         case writer
     }
 

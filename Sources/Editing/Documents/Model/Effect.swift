@@ -27,7 +27,7 @@ package enum Effect: Hashable, Sendable {
     /// Notifies the colleagues' watchers of a change that ignored the lock.
     case broadcast(ChangeNotice)
     case reportActivity
-    /// Claims another article by hand, and then releases this one.
+    /// After a rename, moves a manual claim: claims the new article, and releases this one.
     case moveClaim(Lock, to: String)
     case alert(Alert)
     /// Grants or refuses an agent's request to write.
@@ -43,7 +43,7 @@ package enum Request: Hashable, Sendable {
     case lookUp
     case check(claim: String, revision: String?)
     case claim(context: JSONValue?, isExplicit: Bool)
-    /// Records a save in the session or, if it names a claim, without one.
+    /// Records a save: under the claim that it names, or else under the session's lock.
     case save(Save, remaining: ChangeState?)
     case changes(ChangeState, cannotSave: Bool)
     /// - Parameter releases: also end a claim that would outlast the session.

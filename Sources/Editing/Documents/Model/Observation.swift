@@ -73,7 +73,8 @@ package struct ArticleView: Sendable {
         lock.flatMap { !$0.isEditorsOwn && $0.keepsOthersOut ? $0 : nil }
     }
 
-    /// A colleague's lock that keeps this editor out; nil for one that is only last known.
+    /// A colleague's lock that keeps this editor out. It is nil while the daemon is unreachable or
+    /// hears no colleague, because the lock may have ended since.
     var colleaguesLock: Lock? {
         guard isLive, isConnected || isHolderHere, obstacle?.holder.isSelf == false else {
             return nil

@@ -13,7 +13,8 @@ package struct TextID: Codable, Hashable, Sendable {
 package struct BufferText: Sendable {
     /// Nil if a message was missed.
     package var id: TextID?
-    /// Where the file must not be opened: the text's revision, if it has the file's size.
+    /// The text's revision, if the text and the file have the same size. It stands in for the
+    /// file's revision where the file must not be opened, as on SMB.
     package var revision: String?
     /// At the opening: the base that an earlier process has stored for this program.
     package var storedBase: Base?
@@ -31,7 +32,7 @@ package struct Buffer: Sendable {
         case changed
         /// The program reports a save. It may have written another file, so this needs verifying.
         case saved
-        /// The reported text is about to be replaced, or to become unknown, by a faulty message.
+        /// A faulty message from the program is about to replace or invalidate the known text.
         case interrupted
         case closed
         /// The program has exited, or has died with its changes neither saved nor discarded.
@@ -48,23 +49,24 @@ package struct Buffer: Sendable {
     /// Whether the buffer was opened with unsaved changes and without a stored base.
     package internal(set) var isBaseGuessed = false
     var storedBase: Base?
-    /// The last revision of the file that was kept, because a save of this text would replace it.
+    /// The revision of somebody else's save that saving this buffer would overwrite. It has already
+    /// been kept as a version.
     var endangered: String?
-    /// The base before the text last came to match the file, and when that was.
+    /// The buffer's base before its last apparent reload, and the time of that reload.
     var formerBase: (revision: String?, at: Duration)?
     /// When the program last reported a save that the file does not confirm.
     var unconfirmedSave: Duration?
-    /// Where the file cannot be read: its size does not fit the text that was reported as saved.
-    /// That may be an encoding or a formatter, or the program has written another file.
+    /// Whether the program reported a save, but the unreadable file has another size than its text.
+    /// The cause may be an encoding or a formatter, or a save to a different file.
     var isSaveInDoubt = false
     var closed: (at: Duration, isDiscarded: Bool)?
 
-    /// Whether the program has left. It may only be restarting its server.
+    /// Whether the program has disconnected. It may only be restarting its language server.
     var hasEnded = false
 
     mutating func end(at moment: Duration) {
         hasEnded = true
-        // No reload will follow.
+        // Backdate the close: the program has disconnected, so there is no reload to wait for.
         closed?.at = moment - DocumentLimits.reload
     }
 
@@ -201,7 +203,8 @@ extension Document {
         claim.end(.lost)
     }
 
-    /// Stores the base, and keeps a text that the next save would replace without a trace.
+    /// Stores the buffer's base. If saving the buffer would overwrite somebody else's save, also
+    /// keeps that save as a version.
     private mutating func secureBase() {
         guard let known = buffer else { return }
         // A window needs a stored base only for crash recovery, which restores unsaved changes.
@@ -268,7 +271,8 @@ extension Document {
             buffer?.unconfirmedSave = now.monotonic
             return
         }
-        // A change that arrives after its own write looks like a reload.
+        // If the program reported its last edit after writing the file, that edit was mistaken for
+        // a reload. Use the base from before it.
         let base =
             isRecent(before.formerBase?.at) ? before.formerBase?.revision : before.base.revision
         adoptFile()

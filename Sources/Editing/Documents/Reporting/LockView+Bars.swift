@@ -35,7 +35,7 @@ extension LockView {
         return bar
     }
 
-    /// Why the changes cannot go into the file.
+    /// The error bar for unsaved changes that must not be saved to the file.
     private var dangerBar: Message? {
         let advice = "Save a copy to keep your changes."
         var bar: Message
@@ -99,7 +99,7 @@ extension LockView {
         return bar
     }
 
-    /// Why not to edit a document that no colleague holds.
+    /// The bar for a reason to wait other than a lock: another window, or a save on its way.
     private var waitingBar: Message? {
         let reason = document.readOnlyReason
         var bar: Message

@@ -9,9 +9,9 @@ package enum WriterEvent: Sendable {
     case asksToWrite(claim: String, revision: String?)
     /// An agent's hook asks for permission to write. The agent itself checks that it read the file.
     case hookAsks(claim: String)
-    /// The agent has the base that its hook has stored.
+    /// The agent continues a claim of its guard hook, with the base that the hook stored.
     case inherits(Base)
-    /// An agent has written the file, and waits.
+    /// An agent reports that it has written the file, and is waiting for the reply.
     case saved(isIdle: Bool)
     case commandStarts(isIdle: Bool)
     case commandEnded(isIdle: Bool)

@@ -4,7 +4,7 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
     package enum Kind: String, Codable, Sendable { case written, renamed, deleted }
 
     package static let actionType = "byline-folder/changed"
-    /// The outcome of a rename or a deletion.
+    /// The value of ``outcome`` for a rename or a deletion, which has no new content.
     static let nothing = ""
 
     package let article: String

@@ -2,7 +2,7 @@ internal import BylineClient
 
 /// What has happened to the file on the disk.
 struct FileWrites: Sendable {
-    /// The file's stamp before any program was found; nil if that text turned out to be a save.
+    /// The file's stamp when watching began; nil once that content is known to come from Save As.
     private(set) var firstStamp: FileStamp?
     private(set) var change: PendingChange?
     /// What the kernel has reported since the last verdict.
@@ -31,7 +31,7 @@ struct FileWrites: Sendable {
         if report.wasChanged { lastTouched = now }
     }
 
-    /// The kernel has reported a save while nothing watched this name.
+    /// Accounts for a local save under the file's old name, which was not being watched then.
     mutating func addMissedReport(canRead: Bool) {
         if canRead { activity.hasGap = true } else { activity.add(.written) }
     }
@@ -67,7 +67,7 @@ struct FileWrites: Sendable {
 
     mutating func updateChange(newName: NewName?) { change?.newName = .some(newName) }
 
-    /// Accepts a change without a verdict.
+    /// Drops the pending change without classifying it as a save or an overwrite.
     mutating func skipChange(at now: Duration) { (change, lastTouched) = (nil, now) }
 
     /// Clears the pending change and the kernel's reports once they have been judged.

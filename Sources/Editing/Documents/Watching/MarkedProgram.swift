@@ -52,7 +52,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// The revision that its text was made from; nil until the file has been read.
     private(set) var base: String?
     private var storedBase: String?
-    /// Whether it was opened after a change of the file that has not been judged yet.
+    /// Whether the program loaded the file after the pending change, and so has the new text.
     private var hasLoadedChange = false
     /// Where the file cannot be read: whether another machine has written it since it was loaded.
     private(set) var hasMissedWrite = false
@@ -72,15 +72,15 @@ package struct MarkedProgram: Hashable, Sendable {
     private var hasSaved = false
     /// Whether the file's next change is the Save As that gave the document this name.
     private var isSavingAs: Bool
-    /// When it last lost its unsaved changes, since 1970.
+    /// When the marker last stopped showing unsaved changes, since 1970.
     private var becameClean: Duration?
     /// When the marker last changed, unless that has been taken as the sign of a save.
     private var markerChanged: Duration?
-    /// The time of the document that Vim has read or written since its last known base.
+    /// The file's modification time in Vim's swap file, if a reload or a save has just changed it.
     private var newDocumentTime: UInt32?
     private var lastSeenOpen: Duration
     private var lastSeenWriting: Duration?
-    /// The process's output at the last two scans that found the file unchanged.
+    /// The bytes that the process had written at the last two scans that found the file unchanged.
     private var olderOutput: Int64?
     private var newerOutput: Int64?
 
@@ -166,7 +166,8 @@ package struct MarkedProgram: Hashable, Sendable {
                 : signs.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
             return now - lastSeenOpen < patience
         case (_, .presence):
-            // The marker goes at each save, and nothing shows that the document is closed.
+            // Emacs and Kate delete their marker at each save, and give no sign of closing. Assume
+            // that the document stays open for `quietTime`.
             if hasOwnMarker { lastSeenOpen = now }
             return hasOwnMarker || now - lastSeenOpen < quietTime
         case (.opensMarker, _): return hasOwnMarker && signs.readsMarker || signs.hasFileOpen
@@ -229,7 +230,8 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     private func hasReloaded(_ file: FileStamp, at now: Duration) -> Bool {
-        // Emacs and Kate reload without a sign, and ask before they change an outdated text.
+        // A reload in Emacs or Kate cannot be detected. Assume one while there are no unsaved
+        // changes, because both programs warn before an outdated text is edited.
         if rules.changes == .presence, signs.marker == nil { return true }
         if newDocumentTime == file.vimTime {
             return true
@@ -239,7 +241,8 @@ package struct MarkedProgram: Hashable, Sendable {
         return rules.saves == .documentTime || now - markerChanged > DocumentLimits.reopening
     }
 
-    /// Whether its marker was written after the file, and not because of typing.
+    /// Whether the program seems to have loaded this state of the file: it wrote its marker later,
+    /// and has no unsaved changes that would explain that.
     func seemsToHaveRead(_ file: FileStamp) -> Bool {
         if case .own(_, let time?) = signs.marker, rules.saves == .documentTime,
             time != file.vimTime
@@ -281,8 +284,8 @@ package struct MarkedProgram: Hashable, Sendable {
         }
     }
 
-    /// Whether its process may have written as many bytes as a changed file has. LibreOffice
-    /// writes them long before the file changes.
+    /// Whether the process has recently written enough bytes to have produced this file. Always
+    /// true for LibreOffice, which writes them long before the file changes.
     func hasWrittenEnough(for file: FileStamp) -> Bool {
         guard rules.saves != .renewedMarker, let olderOutput, let output = signs.bytesWritten else {
             return true
@@ -290,7 +293,8 @@ package struct MarkedProgram: Hashable, Sendable {
         return output - olderOutput >= file.size
     }
 
-    /// Whether a write has followed its save as closely as that of a formatter does.
+    /// Whether the file changed so soon after this program's save that a formatter is the likely
+    /// cause.
     func hasJustSaved(before file: FileStamp) -> Bool {
         !isDirty && becameClean.map { file.changed - $0 < DocumentLimits.formatting } == true
     }

@@ -8,7 +8,7 @@ struct Notices: Sendable {
         case loss
         case failingClaim, blockedSave
         case conflictFile(String)
-        /// A change during this tenure, by its outcome. Any watcher may have reported it.
+        /// A change of the file under the current lock, identified by ``ChangeNotice/outcome``.
         case change(String)
     }
 

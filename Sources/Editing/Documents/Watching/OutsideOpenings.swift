@@ -1,6 +1,7 @@
 package import BylineClient
 
-/// Decides when a marker on a share is news for the holder of its article, during one tenure.
+/// Decides when to warn an article's holder that somebody else may have opened it on a share. Each
+/// value covers one tenure.
 package struct OutsideOpenings: Sendable {
     /// The programs and users of the markers at the last look; nil before the first.
     private var known: Set<String>?
@@ -16,7 +17,8 @@ package struct OutsideOpenings: Sendable {
         guard let before = exchange(&known, with: Set(markers.map(\.opener))) else { return nil }
         let new = markers.filter { !before.contains($0.opener) }
         guard isGuest else {
-            // Any other program may be her own, or that of a colleague whom Byline has warned.
+            // Warn only of programs that never run beside Byline, such as Word. Any other marker
+            // may be the holder's own, or that of a colleague whom Byline has already warned.
             return new.first { EditorProgram(rawValue: $0.program)?.rules.process == .some(.none) }
                 .map(Alert.openedElsewhere)
         }

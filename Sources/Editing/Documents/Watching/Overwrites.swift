@@ -32,7 +32,7 @@ extension Document {
     mutating func handleChangeNotice(_ notice: ChangeNotice, by sender: Holder) {
         guard notice.replaced == nil else { return watch.notices.addStaleSave(notice, by: sender) }
         let isNew = watch.notices.markReported(.change(notice.outcome))
-        // A fast sync may have brought the change first.
+        // Do not alert twice if the sync tool delivered the change before this notice arrived.
         guard let lock, lock.holder.isSelf, watch.notices.takeUnattributed() != notice.outcome,
             isNew || notice.kind != .written
         else { return }

@@ -21,7 +21,8 @@ struct OwnDocument: Sendable {
     private(set) var wasReportedOn = false
     /// Whether a blocked save may be allowed again, once the editor holds the article.
     private(set) var mayResume = false
-    /// The article whose lock this one mirrors, because another program holds the old name.
+    /// The article's id before a rename, while another local program still holds that id. The
+    /// watcher holds the new id for as long.
     private(set) var formerArticle: String?
 
     subscript(index: Int) -> MarkedProgram {

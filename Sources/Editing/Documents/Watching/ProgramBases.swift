@@ -23,7 +23,7 @@ extension Document {
         }
     }
 
-    /// Tells the editor who has the lock that a program has an older text than the file.
+    /// While the editor holds the lock, warns her if her program has an older text than the file.
     mutating func warnOfOutdatedText() -> Progress {
         guard lock?.isEditorsOwn == true, watch.writes.change == nil, !watch.own.wasReportedOn
         else {

@@ -16,7 +16,7 @@ package struct NewName: Hashable, Sendable {
 package struct Transfer: Hashable, Sendable {
     package let name: NewName
     package var programs: [MarkedProgram] = []
-    /// The article that keeps the old text, if a program has saved under the old name again.
+    /// If a program has saved under the old name again: the renamed article, which lacks that save.
     package var leftBehind: String?
     var isOwnText = false
     var formerArticle: String?
@@ -108,7 +108,7 @@ extension Document {
         claim.request()
     }
 
-    /// Tells the editor if the file that is back under this name is a later save on this machine.
+    /// Warns the editor if her save has recreated a renamed file under its old name.
     mutating func warnOfSaveUnderOldName(isOwnSave: Bool) {
         guard let moved = watch.writes.takeMove(), isOwnSave,
             file.stamp?.hasSizeAndTime(of: moved.stamp) == false

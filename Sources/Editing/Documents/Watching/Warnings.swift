@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// Keeps the editor from working on a file that is held, stale or lost.
+/// Warns of a colleague's lock or a stale copy, and blocks saves after the lock was lost.
 extension Document {
     /// Warns the editor that a colleague holds the file that was just opened.
     mutating func warnOfHolder() {
@@ -8,7 +8,7 @@ extension Document {
         guard let lock = newsroom.obstacle, !lock.holder.isSelf else {
             // Keep the check due while the claim is undecided, because a colleague may still win.
             if isMine || watch.own.programs.isEmpty { watch.notices.finish(.holder) }
-            // After a take-over, the marker is the last holder's.
+            // Do not warn of a foreign marker after a take-over: it is the previous holder's.
             if let outside = openOutside, isMine, !watch.lock.isFromColleague {
                 alert(.openOutside(outside))
             }
@@ -58,7 +58,8 @@ extension Document {
         watch.lock.show(.ended(shown, since: ended))
         scanAgain(within: DocumentLimits.pollPause)
         guard lookUp() == .done else { return .waiting }
-        // A lock that is still there is now this editor's, orphaned or only last known.
+        // Remove the markers unless the article is free and its last save is still on its way. Any
+        // lock here is this editor's, orphaned, or impossible to confirm.
         if lock != nil || missingSave == nil
             || age(of: ended) > DocumentLimits.linger
         {
@@ -67,7 +68,7 @@ extension Document {
         return .done
     }
 
-    /// Stops the saves of LibreOffice documents that their editor has lost, and allows them again.
+    /// Blocks LibreOffice's saves after the editor has lost the lock, and unblocks them when safe.
     mutating func guardSaves() -> Progress {
         guard setup.isCopy else { return .done }
         for program in watch.own.programs

@@ -5,7 +5,7 @@ struct Watch: Sendable {
     enum Phase { case awaitingFile, watching, abandoned }
 
     private(set) var phase = Phase.awaitingFile
-    /// Whether the last scan has not been compared with the one before.
+    /// Whether the latest scan still needs to be processed.
     private var isScanNew = false
     var own = OwnDocument()
     var lock = WatchedLock()
@@ -137,7 +137,8 @@ extension Document {
         if watch.writes.change == nil { watch.notices.forgetChanges() }
         watch.notices.forgetHolder()
         if earlier.member != nil { watch.writes.takeMove() }
-        // After a release by hand, the open text is as much at risk as after a loss.
+        // Warn an editor who released the lock with unsaved changes that a colleague now holds it.
+        // After a loss, the daemon has already notified her.
         if lock != nil, !isMine, !claim.isHeld, !watch.notices.forget(.loss),
             watch.own.hasUnsavedChanges(at: now.monotonic)
         {
@@ -150,7 +151,7 @@ extension Document {
         watch.notices.schedule(.staleCopy)
     }
 
-    /// Ada's script claims the article and writes it, before the watcher has first seen the file.
+    /// Records a write that followed a manual claim so quickly that the watcher did not see it.
     private mutating func recoverQuickSave() {
         guard let lock, lock.isClaimedByHand, watch.own.programs.isEmpty, let stamp = file.stamp,
             let revision, revision != lock.lastRevision?.revision

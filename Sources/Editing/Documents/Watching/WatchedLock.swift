@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// The article's lock as the watcher has seen it move, and this editor's wait for it.
+/// The watcher's record of who holds the article, and of this editor's wait for it.
 struct WatchedLock: Sendable {
     /// Who held the article at the last scan while the daemon answered.
     enum Tenure: Equatable {

@@ -1,6 +1,6 @@
 /// Where a change of a file came from.
 enum ChangeOrigin: Hashable, Sendable {
-    /// This machine: on a network file system, inotify reports nothing else.
+    /// This machine. On a network file system, inotify reports only local changes.
     case local
     /// Another machine: a sync tool downloaded it, or only polling found it on a network share.
     case remote

@@ -113,7 +113,7 @@ extension Document {
     mutating func queueOwnSave(
         from base: String?, _ change: PendingChange, isByProgram: Bool, isKept: Bool
     ) {
-        // The editor's program has no part in an agent's claim.
+        // A save by the editor's program while her agent holds the lock is a save without the lock.
         let ownClaim = isByProgram && isHeldByAgent ? nil : isMine ? lock?.claim : change.ownClaim
         if ownClaim != nil {
             watch.notices.forgetChanges()
@@ -131,7 +131,8 @@ extension Document {
             keep(old, because: .replaced)
         }
         if facts.predatesHandover { keep(file.content, because: .opened) }
-        // Under a lock that is only last known, a program without a marker may have saved it.
+        // A colleague held the article at the last contact. Keep this unknown text, because the
+        // editor may have saved it in a program that leaves no marker.
         if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote,
             revisions?.known.contains(revision ?? "") != true
         {
@@ -159,7 +160,7 @@ extension Document {
         var facts = WriteFacts(
             holder: wasMine ? .me : newsroom.colleaguesLock == nil ? .nobody : .colleague)
         (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
-        // An agent writes without a marker.
+        // An agent leaves no marker, so a write that no marker explains may be the agent's save.
         if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
         // An editor can return to a text that was reported earlier. That is a new save.
         let isSavedHere =
@@ -175,9 +176,11 @@ extension Document {
                 !wasMine && newsroom.obstacle != nil && setup.recognizesArrivals && !isKnown
                 && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
                 && change?.isCheckout != true
-            // Over a saved buffer, another local program destroys nothing: it may be a formatter.
+            // Another local program's write counts as an overwrite only while the buffer has
+            // unsaved changes. Otherwise nothing is lost, and it may be a formatter.
             facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
-            // Without the daemon, a program's record of its save cannot be seen.
+            // While the daemon is unreachable, raise no alarm: the program may have recorded this
+            // save.
             facts.isLateArrival =
                 isKnown && watch.notices.awaitedSave != nil || mayBeGuestSave(stamp)
                 || facts.hasReporter && revisions == nil
@@ -197,13 +200,14 @@ extension Document {
             || file.content == nil && lock.openedRevision == nil
         facts.holderRecordsSaves =
             newsroom.isHolderWatching && (setup.isCopy || !lock.savesWithoutRevision)
-            // A guest's saves reach this copy only as downloads.
+            // A guest's saves arrive as downloads, so a local write cannot be hers.
             || newsroom.isHolderHostedElsewhere && setup.recognizesArrivals
                 && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
         return facts
     }
 
-    /// Sync tools keep the time at which the guest wrote the file.
+    /// Whether a new text may be a guest's save that has just been synced. This is judged by its
+    /// modification time, which sync tools preserve.
     private func mayBeGuestSave(_ stamp: FileStamp) -> Bool {
         guard let save = revisions?.guestSave, setup.isCopy else { return false }
         return stamp.modified < save.at.since1970 + DocumentLimits.fileClockLag

@@ -389,7 +389,7 @@ paths:
       summary: Examines this machine and its network, like `byline doctor --json`.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { type: object, required: [healthy, checks, findings], properties: { findings: { type: array, items: { type: object, properties: { editorText: { $ref: '#/components/schemas/EditorText' } } } } } } } } }
+        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { $ref: '#/components/schemas/DoctorReport' } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/machine/suggestions:
     get:
@@ -1082,6 +1082,26 @@ components:
         path: { type: string, description: 'That folder''s directory on this machine; never sent to a guest' }
         text: { type: string, description: The reason and its remedy }
         editorText: { $ref: '#/components/schemas/EditorText' }
+    DoctorReport:
+      type: object
+      required: [healthy, checks, findings]
+      properties:
+        healthy: { type: boolean, description: False if any finding is a problem }
+        checks: { type: array, description: One for each area, items: { type: object, properties: { name: { type: string }, result: { type: string, examples: [ok, skipped, note, problem] }, detail: { type: string } } } }
+        findings:
+          type: array
+          description: Problems come first
+          items:
+            type: object
+            properties:
+              code: { type: string, description: A code of reference/Doctor.md }
+              severity: { type: string, examples: [problem, note] }
+              machines: { type: array, items: { type: string }, description: 'The other machines concerned, such as `Grace on host-2`; empty for this machine' }
+              cause: { type: string }
+              fix: { type: string }
+              commands: { type: array, items: { type: string }, description: The shell commands that `fix` refers to }
+              editorText: { $ref: '#/components/schemas/EditorText' }
+              lossPercent: { type: integer, description: 'multicast-lost: the highest loss rate' }
     TextTime:
       type: object
       description: Where a text names a time of day, which is in the daemon's time zone

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as sources from "../../../Sources/Web/redux/byline-redux.js";
-import { originalApp, startEditing, stopEditing } from "../../LocalAPITests/redux/original-app.mjs";
-import { endAll, openStore } from "../../LocalAPITests/redux/support.mjs";
+import { originalApp, startEditing, stopEditing } from "../../WebTests/redux/original-app.mjs";
+import { endAll, openStore } from "../../WebTests/redux/support.mjs";
 import { ada, daemonURL, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";
 
 const { startEditingArticle, stopEditingArticle } = sources;

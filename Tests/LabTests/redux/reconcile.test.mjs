@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createByline, startEditingArticle, stopEditingArticle }
   from "../../../Sources/Web/redux/byline-redux.js";
-import { FakeLockManager } from "../../LocalAPITests/redux/fake-locks.mjs";
-import { redux } from "../../LocalAPITests/redux/support.mjs";
+import { FakeLockManager } from "../../WebTests/redux/fake-locks.mjs";
+import { redux } from "../../WebTests/redux/support.mjs";
 import { ada, daemonURL, eventually, grace } from "./newsroom.mjs";
 
 const [firstSeed, seeds] = [Number(process.env.FIRST_SEED ?? 1), Number(process.env.SEEDS ?? 24)];

@@ -18,6 +18,8 @@ newsroom: Any = importlib.import_module("newsroom")
 SEATS = 32
 ADDRESS, PORT = "10.77.0.1", 7958
 GUEST_HOST = 3
+# New daemons still build their links and sync.
+SETTLE_SECONDS = 20
 SAMPLE_SECONDS = 10
 
 
@@ -102,6 +104,7 @@ def measure(host: Any, colleague: Any) -> None:
     print(f"{SEATS} seats that wake one after another; seconds, first / median / slowest")
     print(f"{'live':30}{times[0]:.2f} / {newsroom.percentile(times, 0.5):.2f} / {max(times):.2f}")
     newsroom.wait("a colleague sees all guests", lambda: colleague.present() == SEATS + 2)
+    time.sleep(SETTLE_SECONDS)
     pids = [gateway, *children_of(gateway)]
     before = processor_seconds(pids)
     time.sleep(SAMPLE_SECONDS)

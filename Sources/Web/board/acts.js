@@ -82,7 +82,7 @@ export class Acts {
     const release = (...fields) =>
       new Sheet(`Release ${name}`).fill(
         [mustAsk && changesField(), ...fields],
-        [{ label: "Release", run: (all) => withChanges(article, all, (values) => send(article, "release", values)) }],
+        [{ label: "Release", run: (all) => withChanges(lock, all, (values) => send(article, "release", values)) }],
       );
     attempt(async () => {
       switch (verb) {
@@ -112,7 +112,7 @@ export class Acts {
             [{ label: "It is the latest", run: () => send(article, "claim") }],
           );
         case "release":
-          return mustAsk ? release() : send(article, "release");
+          return mustAsk ? release() : withChanges(lock, {}, () => send(article, "release"));
         case "leaveNote":
           return release(
             field("Note for whoever has it next", "note"),
@@ -188,7 +188,7 @@ export class Acts {
           label: "Give",
           run: (all) => {
             const { article } = lock;
-            attempt(() => withChanges(article, all, (values) => send(article, "give", values)));
+            attempt(() => withChanges(lock, all, (values) => send(article, "give", values)));
           },
         },
       ],

@@ -48,12 +48,9 @@ function requestCard(question, board) {
   const [who, name] = [words.capital(words.holder(by)), words.articleName(article)];
   const lock = board.locks.find((one) => one.article === article);
   const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
-  const give = () => answer({ answer: "give" });
+  const give = (values = {}) => withChanges(lock, values, () => answer({ answer: "give" }));
   const giveFile = () =>
-    new Sheet(`Give ${name} to ${words.holder(by)}`).fill(
-      [changesField()],
-      [{ label: "Give", run: (values) => withChanges(article, values, give) }],
-    );
+    new Sheet(`Give ${name} to ${words.holder(by)}`).fill([changesField()], [{ label: "Give", run: give }]);
   const reply = () =>
     new Sheet(`Answer ${who}`).fill(
       [field("Message", "message")],
@@ -164,11 +161,7 @@ function alertCard(alert, dispatch) {
   const seen = { label: "OK", verb: "seen", run: () => dispatch("board/dismissed", key) };
   if (alert.event !== "fileUnreported") return eventCard(alert, key, [seen]);
   const claim = { label: "Claim", verb: "claim", style: "primary", run: () => send(alert.article ?? "", "claim") };
-  return {
-    ...eventCard(alert, key, [claim, { ...seen, label: "I am only reading" }]),
-    kind: "warning",
-    advice: "If you claim it, release it here when you have finished.",
-  };
+  return { ...eventCard(alert, key, [claim, { ...seen, label: "I am only reading" }]), kind: "warning" };
 }
 
 /**
@@ -246,7 +239,9 @@ export class Strip {
       const choices = [{ label: "Reload", verb: "reload", run: () => location.reload() }];
       advice.push({ key: "upgrade", kind: "note", headline: "Byline has been updated.", choices });
     }
-    if (board.isTouring) advice.push(tourCard(board, this.#dispatch));
+    // The tour promises that an opened article becomes hers.
+    if (board.isTouring && board.folders?.some(({ state }) => state === "watched"))
+      advice.push(tourCard(board, this.#dispatch));
     if (isSeat) advice.push(...guestCards(board, this.#dispatch));
     const groups = [requests, [...offerCards(board, this.#dispatch), ...notices], advice];
     const before = this.#cards;

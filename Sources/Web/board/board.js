@@ -121,12 +121,13 @@ class Page {
     if (event.event === "snapshot") words.learn(this.#board().members);
     for (const news of this.#news.of(event, this.#store.getState().byline)) {
       log(eventText(news));
-      if (isSeat) (news.event === "fileChanged" ? notifyOnce : notify)(news);
+      if (isSeat && news.event !== "fileChanged") notify(news);
     }
-    // Her alerts are in the list of folders, and one may have come during a break.
+    // Her alerts are shown from the list of folders, which also has those that came during a break.
     if (isSeat && ["snapshot", "fileChanged"].includes(event.event)) this.#dispatch("board/foldersOutdated");
     if (event.event === "lost") unsay();
-    if (!event.editorText) return;
+    // The status announces a loss of protection itself.
+    if (!event.editorText || event.event === "unprotected") return;
     const text = eventText(event);
     if (["given", "joined", "yield"].includes(event.event)) say(text);
     else setText(element(["lost", "fileChanged", "fileUnreported"].includes(event.event) ? "alarm" : "news"), text);

@@ -110,7 +110,7 @@ export class FolderBrowser {
         here ? step("↑ Up", parentOf(here)) : "",
         ...(place.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
       ),
-      place.problem ? paragraph("Open the folder that has only the articles.", "faint") : form,
+      place.problem ? paragraph("Choose another folder, or type its path.", "faint") : form,
     );
   }
 

@@ -63,12 +63,10 @@ export class FolderChooser {
 
   /** @param {Suggestions} suggestions */
   #show({ wanted, candidates, lacksExtension }) {
-    const { daemon, dismissed } = this.#board;
+    const { dismissed } = this.#board;
     const folders = this.#board.folders ?? [];
     const lost = folders.filter(({ state }) => state === "unavailable");
-    const { protection } = daemon;
-    const lostNames = lost.map(({ name, path }) => (path === protection?.path ? protection.folder : name));
-    const missing = wanted.filter((name) => !lostNames.includes(name));
+    const missing = wanted.filter((name) => !lost.some((folder) => folder.name === name));
     const isAwaited = wanted.length > 0 && candidates.length === 0;
     const lead = [
       ...lost.map(({ path }) => `Your folder is no longer at ${path}.`),
@@ -95,7 +93,7 @@ export class FolderChooser {
       [
         paragraph(words.clean(lead.filter(Boolean).join(" "))),
         ...offers.map((place, index) => this.#offer(completed(place, wanted, folders), wanted, index === 0)),
-        lacksExtension && paragraph(extensionAdvice, "faint"),
+        lacksExtension && !isAwaited && folders.length === 0 && paragraph(extensionAdvice, "faint"),
         exits.length > 0 && make("div", { class: "exits" }, ...exits),
       ],
       wanted.length ? [browse, wait] : [browse],

@@ -32,13 +32,16 @@ export function changesField() {
 }
 
 /**
- * Reports her answer to that question, if it was asked, and then lets go of the article.
- * @param {string} article
+ * Reports her answer to that question, and then lets go of the article. She is not asked about a reservation,
+ * which her seat marks like a file, but which has nothing to save.
+ * @param {ListedLock | undefined} lock
  * @param {Record<string, string>} values the dialog's
  * @param {(values: Record<string, string>) => Promise<unknown>} letGo gets the other values
  */
-export async function withChanges(article, { changes, ...values }, letGo) {
-  if (!changes) return letGo(values);
+export async function withChanges(lock, { changes: answer, ...values }, letGo) {
+  const isMarked = isSeat && lock?.lasting && lock.changes?.state === "possiblyUnsaved";
+  if (!lock || !(answer || isMarked)) return letGo(values);
+  const [article, changes] = [lock.article, answer ?? "unchanged"];
   try {
     await onLock(article, changes === "saved" ? "saved" : "changes", { changes });
     return await letGo(values);

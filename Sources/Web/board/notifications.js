@@ -29,7 +29,7 @@ export async function askToNotify() {
 const knownAlerts = new Set();
 
 /**
- * Shows an alert once, whether it comes in the stream or was stored while the page slept.
+ * Shows a stored alert, unless this page has done so before.
  * @param {NewsroomEvent} alert
  */
 export function notifyOnce(alert) {

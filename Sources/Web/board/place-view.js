@@ -21,7 +21,7 @@ function sharing({ mode, tool }) {
 }
 
 /** @param {Place} place */
-function rulesConsent({ rulesFiles, tool }) {
+function rulesConsent({ rulesFiles, tool = "your sync tool" }) {
   const text =
     `Add rules to ${words.list(rulesFiles.map(words.shortName))}, so that ${tool} leaves Byline's markers alone. ` +
     "Your programs can then warn you of an article that is in use.";

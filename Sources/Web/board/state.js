@@ -12,7 +12,7 @@ import { Newsroom } from "./newsroom.js";
 /** @typedef {{article: string, authors: string[], text: string}} Conflict */
 /**
  * @typedef {object} Folder
- * @property {string} name empty while it is unavailable
+ * @property {string} name may be empty while it is unavailable
  * @property {string} path
  * @property {string} mode
  * @property {"watched" | "partial" | "unavailable"} [state]

@@ -1,7 +1,6 @@
 """Ada's folder moves, arrives late or is chosen wrongly. Her board is green only while she is protected."""
 
 import shutil
-import subprocess
 
 from harness import STORY, eventually, main
 from page import Page, row
@@ -26,7 +25,6 @@ def without_folder(machine):
     machine.folder = machine.scratch
     (machine.scratch / "Documents").mkdir()
     use_own_home(machine)
-    machine.start("folder", "watch", stdout=subprocess.DEVNULL)
 
 
 def sync(source, target):
@@ -40,9 +38,10 @@ def paths_of(machine):
     return [folder["path"] for folder in machine.byline("folder", "list")["folders"]]
 
 
-def is_protected_in(directory, page, grace):
+def sees_watched(directory, page, grace):
     page.sees(GREEN)
-    page.sees(row(STORY))
+    (directory / "new.md").write_text("Words.\n")
+    page.sees(row("Articles/new.md"))
     page.fill("#find", str(directory / "story.md"))
     page.choose(STORY, "claim")
     grace.sees("Ada")
@@ -61,7 +60,7 @@ def moved(ada, grace):
     hidden = ada.folder.rename(ada.scratch / ".hidden")
     ada.folder = ada.scratch
     page.sees(AMBER, "Articles")
-    page.sees("#none", "when your folder is back")
+    page.sees_no(row(STORY))
     page.click("#status-action")
     page.sees("dialog", "no longer at")
     assert not page.texts("dialog [data-verb=decline]")
@@ -72,7 +71,7 @@ def moved(ada, grace):
     page.sees(".card", "Has Articles moved here?", str(new), "1 article")
     page.check("folder-moved")
     page.click(".card [data-verb=adopt]")
-    is_protected_in(new, page, grace)
+    sees_watched(new, page, grace)
     assert paths_of(ada) == [str(new)]
 
 
@@ -114,7 +113,7 @@ def late(ada, grace):
     assert len(page.texts(".place")) == 2 and len(page.texts("dialog .primary")) == 1
     page.check("folder-offers")
     page.click("dialog .primary")
-    is_protected_in(real, page, grace)
+    sees_watched(real, page, grace)
 
 
 def parent(ada, grace):
@@ -139,7 +138,7 @@ def parent(ada, grace):
     page.sees(".place", str(real), "instead of")
     page.check("folder-replacing")
     page.click("dialog .primary")
-    is_protected_in(real, page, grace)
+    sees_watched(real, page, grace)
     assert paths_of(ada) == [str(real)]
 
 
@@ -184,7 +183,7 @@ def typed(ada, grace):
     page.check("folder-leftover")
     page.select("[name=mode]", "copy")
     page.click("dialog [data-verb=use]")
-    is_protected_in(real, page, grace)
+    sees_watched(real, page, grace)
     assert not (real.parent / ".byline").exists()
 
 

@@ -7,7 +7,7 @@ const { selectRows } = await load("rows.js");
 const documents = ["Articles/ferry.md", "Articles/city/ferry.md", "Articles/Café 5%.md"];
 const [ferry, city, cafe] = documents;
 
-function find(query, path = "/home/ada/Sync") {
+function find(query, path = "/people/ada/Sync") {
   const locks = [lock("/news/budget", grace)];
   const { rows, mayReserve } = selectRows(board({ query, documents, locks, folders: [folder([], { path })] }));
   return [...rows.map(({ article }) => article), ...(mayReserve ? ["reserve"] : [])];
@@ -15,14 +15,14 @@ function find(query, path = "/home/ada/Sync") {
 
 test("a file's path finds its article, however it is written", () => {
   for (const [query, article] of [
-    ["/home/ada/Sync/ferry.md", ferry],
-    [" '/home/ada/Sync/city/ferry.md' ", city],
+    ["/people/ada/Sync/ferry.md", ferry],
+    [" '/people/ada/Sync/city/ferry.md' ", city],
     ["~/Sync/city/../ferry.md", ferry],
     ["Sync/ferry.md", ferry],
     ["ada/Sync/ferry.md", ferry],
-    ["file:///home/ada/Sync/Caf%C3%A9%205%25.md", cafe],
-    ["file:///home/ada/Sync/Café 5%.md", cafe],
-    ["/home/ada/Sync/Café\\ 5%.md", cafe],
+    ["file:///people/ada/Sync/Caf%C3%A9%205%25.md", cafe],
+    ["file:///people/ada/Sync/Café 5%.md", cafe],
+    ["/people/ada/Sync/Café\\ 5%.md", cafe],
   ]) assert.deepEqual(find(query), [article], query);
 });
 
@@ -37,7 +37,7 @@ test("a guest's path from a Mac or Windows finds the article that agrees best", 
 });
 
 test("a path of no article finds nothing, and cannot be reserved", () => {
-  for (const query of ["/home/ada/Desktop/ferry.md", "~/Sync/new.md", "Z:\\new.docx", "Documents/Articles/new.md"])
+  for (const query of ["/people/ada/Desktop/ferry.md", "~/Sync/new.md", "Z:\\new.docx", "Documents/Articles/new.md"])
     assert.deepEqual(find(query), [], query);
 });
 

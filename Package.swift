@@ -212,11 +212,17 @@ let support: [Target] = [
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Support/EmbedFiles"),
 ]
 
+let apiSupport: [Target.Dependency] = ["APITestSupport", "BylineClient", "TestSupport"]
+
 let testTargets: [Target] = [
     .target(name: "CSerialTests", path: "Tests/CSerialTests", publicHeadersPath: "."),
     .target(
         name: "TestSupport", dependencies: subprocess + ["CDBus", "CSerialTests"],
         path: "Tests/TestSupport", swiftSettings: strict),
+    .target(
+        name: "APITestSupport",
+        dependencies: nio + ["BylineClient", "LocalAPI", "TestSupport", logging, lifecycle],
+        path: "Tests/APITestSupport", swiftSettings: strict),
     tests("ReduxTests", on: ["Redux"]),
     tests("VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
     tests("ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
@@ -227,12 +233,10 @@ let testTargets: [Target] = [
         "TransportTests",
         on: nio + ["Newsroom", "Replication", "TestSupport", "Transport", logging, crypto, tls]),
     tests("StorageTests", on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
-    tests(
-        "LocalAPITests",
-        on: nio + [
-            "BylineClient", "LocalAPI", "Newsroom", "TestSupport", "Web", logging, lifecycle,
-        ],
-        exclude: ["redux"]),
+    tests("LocalAPITests", on: nio + apiSupport + ["LocalAPI", "Web", logging]),
+    tests("ClientTests", on: apiSupport + ["Newsroom"]),
+    tests("ManualTests", on: apiSupport),
+    tests("WebTests", on: ["TestSupport"], exclude: ["redux"]),
     tests("SeatsTests", on: ["BylineClient", "Seats", logging]),
     tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
@@ -263,8 +267,7 @@ let testTargets: [Target] = [
             "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
             "Hooks", "JSONRPC", "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node",
             "Replication", "Storage", "TestSupport", "Transport", "TypedNames", "Vocabulary",
-            "Wire", "bylined",
-            logging, lifecycle,
+            "Wire", "bylined", "APITestSupport", crypto, logging, lifecycle,
         ]),
     tests(
         "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],

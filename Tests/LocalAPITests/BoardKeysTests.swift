@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import Foundation
 import Synchronization

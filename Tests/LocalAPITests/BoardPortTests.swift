@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import NIOCore
 import NIOPosix
@@ -38,7 +39,7 @@ import Testing
         let taken = try await listen(on: host, port: port)
         let board = Board(ports: [UInt16(port)])
         try await TestServer.run(board: board) { server async throws in
-            #expect(try await server.client.locks() == server.newsroom.locks())
+            #expect(try await server.client.status() == Sample.status)
             #expect(board.status.url == nil)
             let message = try #require(board.warnings.first)
             #expect(message.contains("\(printed):\(port)") && message.contains("--board-port"))

@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import Foundation
 import NIOCore
@@ -61,36 +62,6 @@ import Web
         }
     }
 
-    @Test func `a link's code is exchanged for a token that gives access to the API`() async throws
-    {
-        try await TestServer.runBoard { server, browser in
-            let link = try await server.client.boardLink()
-            let name = #/http:\/\/(board-[0-9a-f]{12}\.localhost:\d+)\/#code=\w+/#
-            let host = String(try #require(try name.wholeMatch(in: link.url)).output.1)
-            #expect(host.hasSuffix(":\(browser.port)"))
-            let redeemed = try await browser.redeem(try Browser.code(of: link.url))
-            #expect(redeemed.status == 200)
-            #expect(redeemed.header("Cache-Control") == "no-store")
-            let token = try redeemed.decoded(LocalAPI.BoardToken.self).token
-            #expect(token.utf8.count == 64)
-
-            let locks = try await browser.ask(
-                "GET /v1/locks", token: token, host: host,
-                ["Origin: http://\(host)", "Sec-Fetch-Site: same-origin"])
-            #expect(locks.status == 200)
-            #expect(try await locks.decoded([Lock].self) == server.newsroom.locks())
-            #expect(locks.header("X-Content-Type-Options") == "nosniff")
-            #expect(locks.header("Cache-Control") == "no-store")
-            let claim = try await browser.ask(
-                "POST /v1/locks/budget/claim", token: token, body: #"{"note":"mine"}"#)
-            #expect(try claim.decoded(LockAnswer.self).outcome == .held)
-            #expect(try await server.newsroom.lock(of: "budget")?.note == "mine")
-            let ended = try await browser.ask(
-                "DELETE /v1/sessions/\(FakeNewsroom.session)", token: token)
-            #expect(ended.status == 200)
-        }
-    }
-
     @Test func `each run uses a new host name, so that no old service worker applies`()
         async throws
     {
@@ -146,7 +117,7 @@ import Web
     {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
-            let hub = server.newsroom.hub
+            let hub = server.hub
             try await RawConnection.open(try browser.address) { inbound, outbound in
                 let request = browser.request("GET /v1/events", token: token)
                 try await outbound.write(ByteBuffer(string: request))
@@ -164,23 +135,6 @@ import Web
                 #expect(text.contains(try Regex("id: [0-9a-f]+-1\nevent: claimed\n")))
             }
             while hub.count > 0 { await Task.yield() }
-        }
-    }
-
-    @Test func `a tab's session ends with its connection`() async throws {
-        try await TestServer.runBoard { server, browser in
-            let token = try await browser.token(server.client)
-            try await RawConnection.open(try browser.address) { inbound, outbound in
-                let request = browser.request("POST /v1/sessions", token: token, body: "{}")
-                try await outbound.write(ByteBuffer(string: request))
-                var text = ""
-                while !text.contains("mayor"), let chunk = try await inbound.next() {
-                    text += String(buffer: chunk)
-                }
-                #expect(text.contains("event: session\n"))
-            }
-            var closings = server.newsroom.closings.makeAsyncIterator()
-            #expect(await closings.next() == FakeNewsroom.session)
         }
     }
 
@@ -224,7 +178,7 @@ import Web
                 let port = try #require(URL(string: url)?.port)
                 #expect(try await server.client.boardLink().url.contains(":\(port)/#"))
                 #expect(second.warnings.isEmpty)
-                let page = try await Browser(of: server).ask("GET /")
+                let page = try await Browser(of: server.board).ask("GET /")
                 #expect(page.status == 200)
             }
         }

@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import Foundation
 import NIOCore
@@ -97,7 +98,8 @@ import Testing
 
     @Test func `a body that is announced as too large is refused before it is sent`() async throws {
         let request =
-            "POST /v1/actions HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2000000\r\n\r\n"
+            "POST /v1/locks/a/claim HTTP/1.1\r\n"
+            + "Expect: 100-continue\r\nContent-Length: 2000000\r\n\r\n"
         try await TestServer.run { server async throws in
             let answer = try await RawConnection.exchange(server.socket, request)
             #expect(Self.statuses(answer) == ["413"] && answer.contains("Connection: close"))
@@ -160,6 +162,16 @@ import Testing
                 await server.stop()
                 while try await inbound.next() != nil {}
             }
+        }
+    }
+
+    @Test func `a service error reaches the client with its status and message`()
+        async throws
+    {
+        let error = APIError(.internal, "the disk is full; make room")
+        let route = Route(.claim) { _, _ -> LockAnswer in throw error }
+        await #expect(throws: ClientError.api(status: 500, error)) {
+            try await TestServer.run(routes: [route]) { try await $0.client.perform(.claim, "a") }
         }
     }
 }

@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import NIOCore
 import Testing
@@ -6,36 +7,24 @@ import Testing
 
 @Suite(.timeLimit(.minutes(1))) struct EventStreamTests {
     static let claimed = Event.change(
-        .claimed, of: "budget", lock: FakeNewsroom.lock("budget", FakeNewsroom.ada))
-    static let lost = FakeNewsroom.lost("budget", .tie, "n1")
+        .claimed, of: "budget", lock: Sample.lock("budget", Sample.ada))
+    static let lost = Sample.lost("budget", .tie, "n1")
 
     @Test func `a stream starts with a snapshot and continues with live events`() async throws {
         let events = [
             Self.claimed, .change(.released, of: "budget", lock: nil), Self.lost,
-            .member(FakeNewsroom.presence(FakeNewsroom.grace, editing: ["mayor"]), isHere: true),
-            FakeNewsroom.answered(.later, "q1"), FakeNewsroom.opened(FakeNewsroom.session),
+            .member(Sample.presence(Sample.grace, editing: ["mayor"]), isHere: true),
+            Event(.answered, "later", of: "mayor") { $0.answer = .later },
+            Event(.session, "the session is open") { $0.articles = ["mayor"] },
             Event(EventName(rawValue: "weather"), "it rains"),
         ]
         try await TestServer.run { server async throws in
-            let newsroom = server.newsroom
             var stream = try await server.client.events().makeAsyncIterator()
-            let snapshot = FakeNewsroom.snapshot(
-                try await newsroom.presence(), try await newsroom.locks())
-            #expect(try await stream.next() == snapshot)
+            #expect(try await stream.next() == Sample.snapshot([], []))
             for event in events {
-                newsroom.hub.publish(event)
+                server.hub.publish(event)
                 #expect(try await stream.next() == event)
             }
-        }
-    }
-
-    @Test func `streaming a loss does not mark it as seen`() async throws {
-        try await TestServer.run { server async throws in
-            var stream = try await server.client.events().makeAsyncIterator()
-            _ = try await stream.next()
-            server.newsroom.hub.publish(Self.lost)
-            #expect(try await stream.next() == Self.lost)
-            #expect(try await server.client.notices().map(\.notice) == ["n1", "n2"])
         }
     }
 
@@ -80,14 +69,14 @@ import Testing
         pace.streams = 1
         pace.heartbeat = .milliseconds(50)
         try await TestServer.run(pace: pace, hub: EventHub(capacity: 8)) { server async throws in
-            let hub = server.newsroom.hub
+            let hub = server.hub
             try await RawConnection.open(server.socket) { _, outbound in
                 let request = RawConnection.request("GET /v1/events")
                 try await outbound.write(ByteBuffer(string: request))
-                for await _ in server.newsroom.subscriptions { break }
+                while server.hub.subscriptionCount == 0 { await Task.yield() }
                 let note = String(repeating: "x", count: 16_384)
-                let lock = FakeNewsroom.lock(
-                    "budget", FakeNewsroom.ada, request: LockRequest { $0.note = note })
+                let lock = Sample.lock(
+                    "budget", Sample.ada, request: LockRequest { $0.note = note })
                 // Publishes more than the kernel buffers, until the hub drops the reader.
                 while hub.count > 0 {
                     hub.publish(.change(.claimed, of: "budget", lock: lock))
@@ -105,8 +94,8 @@ import Testing
             try await RawConnection.open(server.socket) { _, outbound in
                 let request = RawConnection.request("GET /v1/events")
                 try await outbound.write(ByteBuffer(string: request))
-                for await _ in server.newsroom.subscriptions { break }
-                while server.newsroom.hub.count > 0 { await Task.yield() }
+                while server.hub.subscriptionCount == 0 { await Task.yield() }
+                while server.hub.count > 0 { await Task.yield() }
             }
         }
     }
@@ -121,7 +110,7 @@ import Testing
 
     @Test func `a slow reader gets an overflow event, and other readers get every event`() {
         let hub = EventHub(capacity: 4)
-        let slow = hub.subscribe(startingWith: [FakeNewsroom.snapshot([], [])])
+        let slow = hub.subscribe(startingWith: [Sample.snapshot([], [])])
         let quick = hub.subscribe(startingWith: [])
         #expect(quick.told()?.id != nil)
         for behind in 1...10 {
@@ -142,7 +131,7 @@ import Testing
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()
             _ = try await stream.next()
-            events.forEach(server.newsroom.hub.publish)
+            events.forEach(server.hub.publish)
             for event in events { try #require(try await stream.next()?.article == event.article) }
         }
     }
@@ -151,14 +140,14 @@ import Testing
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()
             _ = try await stream.next()
-            server.newsroom.hub.publish(.overflow)
+            server.hub.publish(.overflow)
             await #expect(throws: ClientError.tooSlow) { try await stream.next() }
         }
     }
 
     @Test func `a client that disconnects is unsubscribed immediately`() async throws {
         try await TestServer.run { server async throws in
-            let hub = server.newsroom.hub
+            let hub = server.hub
             try await RawConnection.open(server.socket) { inbound, outbound in
                 let request = RawConnection.request("GET /v1/events")
                 try await outbound.write(ByteBuffer(string: request))

@@ -1,3 +1,4 @@
+import APITestSupport
 import Foundation
 import NIOCore
 import NIOPosix

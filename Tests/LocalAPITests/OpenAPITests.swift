@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import Foundation
 import Testing
@@ -6,6 +7,8 @@ import Testing
 
 /// Compares the schemas in `openapi.yaml` with the API's types.
 @Suite struct OpenAPITests {
+    private static let invite = OpenInvite(
+        invite: "3f9a12bc04de", by: Sample.ada, role: "editor", usesLeft: 2, expires: Sample.noon)
     private let lines: [String]
 
     init() throws {
@@ -29,17 +32,17 @@ import Testing
 
     @Test(
         arguments: [
-            ("Event", Event.overflow), ("Lock", FakeNewsroom.lock("a", FakeNewsroom.ada)),
-            ("LockAnswer", FakeNewsroom.pending("a")),
+            ("Event", Event.overflow), ("Lock", Sample.lock("a", Sample.ada)),
+            ("LockAnswer", LockAnswer(.held, "yes", lock: Sample.lock("a", Sample.ada))),
             ("CheckAnswer", CheckAnswer(.free, "nobody holds it", lock: nil)),
-            ("Holder", FakeNewsroom.ada), ("Status", FakeNewsroom.status),
+            ("Holder", Sample.ada), ("Status", Sample.status),
             ("LockRequest", LockRequest()), ("MemberRequest", MemberRequest()),
-            ("MemberAnswer", MemberAnswer(.done, "so it is", member: FakeNewsroom.grace)),
-            ("Presence", FakeNewsroom.presence(FakeNewsroom.ada, editing: [])),
+            ("MemberAnswer", MemberAnswer(.done, "so it is", member: Sample.grace)),
+            ("Presence", Sample.presence(Sample.ada, editing: [])),
             ("History", History(tenures: [], isCut: false, begins: nil)),
-            ("PastTenure", FakeNewsroom.tenures[0]), ("OpenInvite", FakeNewsroom.openInvite),
+            ("PastTenure", Sample.tenure()), ("OpenInvite", invite),
             ("ConfiguredPeer", ConfiguredPeer(address: "hub:7947", state: .own, holder: nil)),
-            ("MemberLinks", LinksTests.member(1)), ("MemberPath", LinksTests.path(1, .relay)),
+            ("MemberLinks", Sample.member(1)), ("MemberPath", Sample.path(1, .relay)),
         ] as [(String, any Encodable & Sendable)])
     func `each schema lists every field and marks the required ones`(
         name: String, value: any Encodable & Sendable

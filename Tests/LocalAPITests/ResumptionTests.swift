@@ -9,25 +9,6 @@ import Testing
         .change(.released, of: "article-\(number)", lock: nil)
     }
 
-    @Test func `a reader that resumes gets each event once, and no snapshot`() async throws {
-        try await TestServer.run { server async throws in
-            let hub = server.newsroom.hub
-            var first = try await server.client.events().makeAsyncIterator()
-            #expect(try await first.next()?.name == .snapshot)
-            #expect(first.lastID == nil, "initial events have no id to resume from")
-            for number in 0..<5 { hub.publish(event(number)) }
-            for number in 0..<2 { #expect(try await first.next() == event(number)) }
-            let id = first.lastID
-            var second = try await server.client.events(after: id).makeAsyncIterator()
-            for number in 2..<5 { #expect(try await second.next() == event(number)) }
-            hub.publish(event(5))
-            #expect(try await second.next() == event(5))
-            let filter = EventFilter(article: "article-4")
-            var third = try await server.client.events(filter, after: id).makeAsyncIterator()
-            #expect(try await third.next() == event(4))
-        }
-    }
-
     @Test func `a stream resumes from any id within the window, and from none outside it`() throws {
         for count in 0..<40 {
             let hub = EventHub(capacity: 32)

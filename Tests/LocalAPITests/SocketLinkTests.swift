@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import Foundation
 import LocalAPI
@@ -28,7 +29,7 @@ import Testing
         let home = try home("first")
         let link = try #require(SocketLink(for: home, logger: logger))
         try await TestServer.run(socket: home.socket) { _ async throws in
-            #expect(try await DaemonClient(socketPath: path).status() == FakeNewsroom.status)
+            #expect(try await DaemonClient(socketPath: path).status() == Sample.status)
             #expect(SocketLink(for: try self.home("second"), logger: logger) == nil)
             #expect(target == home.socket)
         }

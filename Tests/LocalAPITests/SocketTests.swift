@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import Foundation
 import TestSupport
@@ -36,7 +37,7 @@ import Testing
             try await DaemonClient(socketPath: path).status()
         }
         try await TestServer.run(socket: path) { server async throws in
-            #expect(try await server.client.status() == FakeNewsroom.status)
+            #expect(try await server.client.status() == Sample.status)
         }
     }
 

@@ -4,9 +4,9 @@
 
 # The default tier. Add a suite only if load cannot fail it, apart from its tests with the trait `.timed`.
 allow_list=(
-    BylinedTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
-    LocalAPITests LogindTests NewsroomTests NotificationsTests OfficeTests ReduxTests ReleaseTests ReplicationTests
-    SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WireTests
+    BylinedTests ClientTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
+    LocalAPITests LogindTests ManualTests NewsroomTests NotificationsTests OfficeTests ReduxTests ReleaseTests
+    ReplicationTests SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WebTests WireTests
     LabTests.LabSuite/Upgrades LabTests.LabSuite/UpgradedGuestsAndConflicts
 )
 
@@ -34,7 +34,8 @@ runs_alone() {
 }
 
 mostly_waits() {
-    is_among "${1%%.*}" LabTests LocalAPITests HooksTests NotificationsTests LogindTests || has_timed_tests "$1"
+    is_among "${1%%.*}" LabTests LocalAPITests HooksTests NotificationsTests LogindTests WebTests \
+        || has_timed_tests "$1"
 }
 
 has_timed_tests() {

@@ -26,6 +26,19 @@ extension LabSuite {
             }
         }
 
+        @Test func `a missing folder is a note for an editor, and a problem for a host`()
+            async throws
+        {
+            try await Lab.withFolder("--share") { ada, _ in
+                try ada.sh("byline folder remove .")
+                try await ada.host.awaitFinding("(unprotected)")
+                try ada.sh("byline seats enable")
+                #expect(try await ada.host.awaitFinding("guest-problem").fix.contains("Articles"))
+                #expect(try ada.sh("byline folder decline Articles").contains("You have declined"))
+                try await ada.host.awaitFindings()
+            }
+        }
+
         @Test func `another Python is a problem once the extension is installed`() async throws {
             try await Lab.withFolder("--share") { ada, _ in
                 try ada.sh(#"ln -s /usr/bin/python3 "$HOME""#)

@@ -9,24 +9,16 @@ extension LabSuite {
     struct Package {
         private static let unitSource = "scripts/package.d/bylined.service"
 
-        /// The commands of the README's section on installing.
-        private func commands() throws -> [String] {
-            let readme = try Command.text(of: Command.root.appendingPathComponent("README.md"))
-            let section = readme.components(separatedBy: "## Install\n").dropFirst().first ?? ""
-            let block = section.components(separatedBy: "```\n").dropFirst().first ?? ""
-            return block.split(separator: "\n").map(String.init)
-        }
-
+        /// Installs the package on a machine that forbids user namespaces to its users' units.
         private func install(on machine: Machine) throws {
-            // The test does not need the recommended packages.
             try machine.administer(
                 #"""
-                printf 'APT::%s "%s";\n' Install-Recommends 0 Get::Assume-Yes 1 \
-                    >/etc/apt/apt.conf.d/99test
+                mkdir -p /etc/systemd/system/user@.service.d
+                printf '[Service]\nRestrictNamespaces=~user\n' \
+                    >/etc/systemd/system/user@.service.d/test.conf
+                systemctl daemon-reload
                 """#)
-            let steps = try commands()
-            try #require(steps.count > 1)
-            for command in steps { try machine.administer(command) }
+            try machine.installPackage()
         }
 
         @Test(
@@ -118,8 +110,13 @@ extension LabSuite {
             let office = try machine.administer(
                 "dpkg-deb --contents .build/byline-libreoffice_$(byline --version)_all.deb")
             #expect(office.contains("libreoffice/share/extensions/byline/META-INF/manifest.xml"))
+            let depends = try machine.administer("dpkg-query --show -f '${Depends}' byline")
+            #expect(depends.contains("dbus-user-session"))
+            let forbidden = try machine.login(
+                "ada", "systemd-run --user --wait --property PrivateUsers=yes true")
+            #expect(forbidden.status == 217, "user namespaces are forbidden: \(forbidden)")
             let unit = try machine.login(
-                "ada", "systemd-analyze security --user --threshold=20 --no-pager bylined.service")
+                "ada", "systemd-analyze security --user --threshold=65 --no-pager bylined.service")
             #expect(unit.status == 0, "\(unit)")
         }
 

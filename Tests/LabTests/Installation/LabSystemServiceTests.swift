@@ -3,13 +3,12 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// `byline daemon install` with the real systemd, after `scripts/install`. The suite `Package`
-    /// tests it with the Debian package.
+    /// `byline daemon install` with the real systemd, after `scripts/install` or from the package.
     @Suite(
         .enabled(if: Machine.isAvailable, "needs systemd-container, and overlays"),
         .enabled(if: Programs.chosenDirectory != nil, "needs the shipped programs in BYLINE_BIN"))
     struct SystemService {
-        private static let install = "byline daemon install --name spare --peer 127.0.0.1"
+        static let install = "byline daemon install --name spare --peer 127.0.0.1"
 
         @Test("an administrator installs, uses, upgrades and removes an always-on member")
         func life() async throws {

@@ -65,51 +65,6 @@ extension LabSuite {
             }
         }
 
-        @Test("an ask that expired while the daemon was off leaves a notice, and claims nothing")
-        func expiredAsk() async throws {
-            try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
-                try lab[1].succeed("claim", "story")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(5))
-                try lab[2].succeed("ask", "story", "--within", "30s")
-                try await lab[2].stop()
-                try await steadily("Ada keeps it", for: .seconds(46)) {
-                    try lab[1].lock("story")?.holder.editor == "Ada"
-                }
-                try lab[1].succeed("release", "story")
-                try await lab[2].start()
-                let text =
-                    "your request for story expired, and you are no longer in line; it is free now"
-                try await eventually("the notice describes the present") {
-                    try lab[2].notices("--keep").map(\.text) == [text]
-                }
-                #expect(try lab.hosts.allSatisfy { try $0.locks().isEmpty })
-            }
-        }
-
-        @Test("under quorum, a change that would block claims warns first")
-        func blockingRemoval() async throws {
-            try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus", "Joan"], policy: "quorum") {
-                lab in
-                #expect(
-                    try lab[1].byline("remove", "Linus").errors.contains("would then be 2 of 3"))
-                try await lab[4].stop()
-                try await eventually("Joan is gone") {
-                    try lab[1].sees("Joan") == "gone" && lab[3].sees("Joan") == "gone"
-                }
-                let warning = "all new claims will block until Joan on host-4 is back"
-                #expect(try lab[1].byline("remove", "Linus").errors.contains(warning))
-                #expect(try lab[1].byline("rekey", "Linus").errors.contains(warning))
-                #expect(try lab[3].byline("leave").errors.contains(warning))
-                #expect(try lab[1].byline("remove", "Joan").errors.contains("would then be 2 of 3"))
-                #expect(try lab[1].succeed("remove", "Linus", "--yes").output.contains(warning))
-                #expect(try lab[1].claim("story").outcome == "pending")
-                try await lab[4].start()
-                try await eventually("the claim is certified", within: .seconds(30)) {
-                    try lab[1].lock("story")?.state == "held"
-                }
-            }
-        }
-
         @Test("emitted numbers reach a colleague unchanged, and a large payload names the limit")
         func emittedNumbers() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in

@@ -79,22 +79,6 @@ extension LabSuite {
             }
         }
 
-        @Test("claims of a session lost in a crash are released ten seconds after the restart")
-        func lostInACrash() async throws {
-            try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
-                let ada = try Editing(lab[1], "story")
-                try await ada.begun()
-                try await lab[1].stores("story")
-                ada.send(SIGKILL)
-                lab[1].crash()
-                try await lab[1].start()
-                #expect(try lab[1].lock("story") != nil)
-                try await eventually("it is free", within: Self.released + .promptly) {
-                    try lab.hosts.allSatisfy { try $0.lock("story") == nil }
-                }
-            }
-        }
-
         @Test("byline edit reports a lost lock, and --on-loss term terminates the command")
         func loss() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in

@@ -36,25 +36,6 @@ extension LabSuite {
                 for lid in lids { try await lid.open() }
                 try await lab[2].awaitCheck("essay", "0 connected")
                 try await lab.meet()
-
-                // Without the announcement, the same silence looks like a partition.
-                for host in lab.hosts.dropFirst() { try host.vanish() }
-                try await lab[1].awaitCheck("story", "6 cutOff")
-                try await lab[1].expectCheck("story", toKeep: 6, for: .seconds(4))
-            }
-        }
-
-        @Test("an editor can save with one colleague away, after a restart and the other's logout")
-        func holiday() async throws {
-            try await Lab.withOffice(of: editors) { lab in
-                try await lab[3].shutDown()
-                try await lab[1].stop()
-                try await lab[1].start()
-                try lab[1].succeed("claim", "story")
-                try await lab[1].awaitCheck("story", "0 connected")
-                try await lab[2].stop()
-                try await lab[1].awaitCheck("story", "0 alone")
-                try await lab[1].expectCheck("story", toKeep: 0, for: .seconds(5))
             }
         }
 

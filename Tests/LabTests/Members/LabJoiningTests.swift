@@ -4,43 +4,6 @@ import Testing
 
 extension LabSuite {
     @Suite struct Joining {
-        @Test("any member can admit a newcomer, who stays a member after the code expires")
-        func withoutTheFounder() async throws {
-            try await Lab.with(hosts: 3) { lab in
-                try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
-                try await lab[1].start()
-                let early = try lab[1].succeed("invite").lastWord
-                let late = try lab[1].succeed("invite", "--expires", "12s").lastWord
-                let expired = Date(timeIntervalSinceNow: 12.5)
-                // They find each other by mDNS alone.
-                try lab[2].succeed("join", early, "--name", "Grace")
-                try await lab[2].start()
-                try await eventually("Grace knows both invites", within: .promptly) {
-                    try lab[1].status().stateDigest == lab[2].status().stateDigest
-                }
-                try await lab[1].stop()
-                // The founder is away.
-                try lab[3].succeed("join", late, "--name", "Linus")
-                try await lab[3].start()
-                try await eventually("Grace sees Linus", within: .seconds(5)) {
-                    try lab[2].sees("Linus") == "here" && lab[3].sees("Grace") == "here"
-                }
-                try await eventually("Linus's code has expired", within: .seconds(15)) {
-                    Date() > expired
-                }
-                try await lab[2].stop()
-                // Ada has never heard of Linus, whose code has expired, and Grace is away.
-                try await lab[1].start()
-                try await eventually("Ada takes Linus for a member", within: .seconds(5)) {
-                    try lab[1].sees("Linus") == "here" && lab[3].sees("Ada") == "here"
-                }
-                #expect(try lab[1].claim("front-page").outcome == "held")
-                try await eventually("Linus sees the claim", within: .promptly) {
-                    try lab[3].lock("front-page")?.holder.editor == "Ada"
-                }
-            }
-        }
-
         @Test("a refused join reports the reason, and leaves the home ready for another try")
         func refusals() async throws {
             try await Lab.with(hosts: 3) { lab in

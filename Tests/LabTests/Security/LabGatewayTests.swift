@@ -48,6 +48,10 @@ extension LabSuite {
                     }
                 }
                 #expect(reached.sorted() == Self.forwarded.sorted())
+                for route in ["name", "sign-out", "alerts/seen"] {
+                    let body = #"{"code":"wrong","article":"a"}"#
+                    #expect(try stranger.send("POST", "/v1/seat/" + route, body).status == 401)
+                }
                 for article in ["a", "b"] {
                     _ = try mia.send("POST", "/v1/locks/\(article)/release")
                     #expect(try lab[2].lock(article) != nil)

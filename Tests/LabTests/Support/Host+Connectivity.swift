@@ -7,7 +7,6 @@ struct SaveCheck {
         let outcome: String
         let text: String
         let connectivity: String
-        let warning: String?
     }
 
     let status: Int32

@@ -17,6 +17,28 @@ struct Machine {
         try await body(machine)
     }
 
+    /// Returns the lines of the first code block under a heading of a page in the checkout.
+    static func commands(under heading: String, in page: String) throws -> [String] {
+        let text = try Command.text(of: Command.root.appendingPathComponent(page))
+        let section = text.components(separatedBy: "## \(heading)\n").dropFirst().first
+        guard let block = section?.components(separatedBy: "```\n").dropFirst().first else {
+            throw NotAsExpected(description: "\(page) has no commands under \(heading)")
+        }
+        return block.split(separator: "\n").map(String.init)
+    }
+
+    /// Builds and installs the package as the README says, without the recommended packages.
+    func installPackage() throws {
+        try administer(
+            #"""
+            printf 'APT::%s "%s";\n' Install-Recommends 0 Get::Assume-Yes 1 \
+                >/etc/apt/apt.conf.d/99test
+            """#)
+        for command in try Self.commands(under: "Install", in: "README.md") {
+            try administer(command)
+        }
+    }
+
     /// Runs `scripts/machine`.
     func run(_ arguments: [String]) throws -> Outcome {
         try Command(

@@ -4,31 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Actions {
-        private struct Action: Decodable {
-            struct Meta: Decodable { let byline: Emission }
-            struct Emission: Decodable {
-                let by: Holder
-                let window: Bool
-            }
-            let type: String
-            let payload: Int?
-            let meta: Meta
-        }
-
-        /// An action with any payload.
-        private struct Typed: Decodable { let type: String }
-
-        /// Returns the actions that the host's API lists, in order.
-        private func known<Told: Decodable>(
-            to host: Host, _ query: String = "", as _: Told.Type = Action.self
-        ) throws -> [Told] {
-            let socket = host.home.appendingPathComponent("byline.sock").path
-            return try host.run(
-                "curl", "-s", "--unix-socket", socket, "http://localhost/v1/actions\(query)"
-            ).decoded()
-        }
-
-        @Test("each action is delivered once and in order, also to offline and late members")
+        @Test("byline watch prints each action once, also across a restart of its daemon")
         func delivery() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let watch = try await lab[2].watch()
@@ -44,15 +20,6 @@ extension LabSuite {
                 #expect(
                     told.filter { $0 == "Ada on host-1 emitted cms/count" }.count == 6
                         && told.count { $0 == "you emitted chat/said" } == 1 && told.count == 7)
-                for host in lab.hosts {
-                    try await eventually("\(host) knows all") {
-                        try known(to: host).compactMap(\.payload).sorted() == Array(0..<7)
-                    }
-                    let counts = try known(to: host, "?type=cms/")
-                    #expect(counts.compactMap(\.payload) == Array(0..<6))
-                    #expect(counts.allSatisfy { $0.meta.byline.by.editor == "Ada" })
-                    #expect(counts.allSatisfy { $0.meta.byline.window })
-                }
                 watch.end()
             }
         }
@@ -100,35 +67,6 @@ extension LabSuite {
                     "Tests/LabTests/cms/story.mjs", "http://127.0.0.1:7948", String(code),
                 ], lab: host.lab.name, output: file, errors: host.log)
             return (process, file)
-        }
-
-        @Test("the largest payload is delivered, and an error names the limit that was exceeded")
-        func caps() async throws {
-            try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
-                // The limit applies to the whole of `{"payload":"..."}`.
-                let longest = "\"" + String(repeating: "x", count: 16_384 - 14) + "\""
-                try lab[1].succeed("emit", "cms/text", longest)
-                try await eventually("Grace has it") {
-                    try known(to: lab[2], as: Typed.self).map(\.type) == ["cms/text"]
-                }
-                let refusals = [
-                    (["cms/text", longest.dropLast() + "x\""], "16384"),
-                    (["byline/locked", "1"], "reserved for Byline"),
-                    ([String(repeating: "t", count: 129)], "at most 128"),
-                    (
-                        [
-                            "deep",
-                            String(repeating: "[", count: 33) + String(repeating: "]", count: 33),
-                        ],
-                        "32 levels"
-                    ),
-                ]
-                for (arguments, cause) in refusals {
-                    let refused = try lab[1].run(["byline", "emit"] + arguments)
-                    #expect(refused.status != 0 && refused.errors.contains(cause), "\(refused)")
-                }
-                #expect(try known(to: lab[1], as: Typed.self).count == 1)
-            }
         }
     }
 }

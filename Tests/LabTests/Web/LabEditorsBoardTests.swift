@@ -4,9 +4,14 @@ extension LabSuite {
     /// The board with a folder of articles, used with real clicks.
     @Suite(.enabled(if: Browser.problem == nil && Lab.hasDesktop, "needs a browser and a desktop"))
     struct EditorsBoard {
-        @Test(arguments: ["articles", "requests", "texts", "overlap"])
+        @Test(arguments: ["articles", "opening", "requests", "texts", "overlap"])
         func `an editor needs no terminal`(scenario: String) async throws {
             try await Lab.play(scenario, of: "board")
+        }
+
+        @Test(arguments: ["moved", "late", "parent", "typed"])
+        func `a missing or wrong folder is shown and mended`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "board_folders")
         }
 
         @Test func `its routes reach only documents, and serve no other origin`() async throws {

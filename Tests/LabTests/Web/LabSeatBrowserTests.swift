@@ -2,12 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs a scenario of `seats.py`. Ada hosts the seats, and the third host has only browsers.
-private func playWithGuests(_ scenario: String) async throws {
+/// Runs a scenario of a script. Ada hosts the seats, and the third host has only browsers.
+private func playWithGuests(_ scenario: String, in name: String = "seats") async throws {
     try await Lab.with(hosts: 3) { lab in
         lab.setLastHostAside()
         try await lab.found(["Ada", "Grace"])
-        let script = "Tests/LabTests/integrations/seats.py"
+        let script = "Tests/LabTests/integrations/\(name).py"
         let run = try await Command(
             ["timeout", "300", "/usr/bin/python3", "-B", script, scenario]
                 + lab.hosts.map(\.home.path),
@@ -19,7 +19,7 @@ private func playWithGuests(_ scenario: String) async throws {
 
 private let guestPrograms = [
     "/usr/bin/chromium", "/usr/bin/firefox-esr", "/usr/bin/node", "/usr/share/nodejs/redux",
-    "/usr/share/nodejs/ws",
+    "/usr/share/nodejs/ws", "/usr/bin/vim",
 ]
 
 extension LabSuite {
@@ -27,7 +27,7 @@ extension LabSuite {
     @Suite(
         .enabled(
             if: guestPrograms.allSatisfy(FileManager.default.fileExists(atPath:)),
-            "needs Debian's chromium, firefox-esr, node-redux and node-ws"))
+            "needs Debian's chromium, firefox-esr, node-redux, node-ws and vim"))
     struct SeatBrowsers {
         @Test func `a guest is added on the board, and uses hers by touch`() async throws {
             try await playWithGuests("board")
@@ -39,6 +39,41 @@ extension LabSuite {
 
         @Test func `the board and the CMS work for a guest in Firefox`() async throws {
             try await playWithGuests("firefox")
+        }
+
+        @Test(
+            .enabled(if: access("/usr/bin/WebKitWebDriver", X_OK) == 0, "needs webkit2gtk-driver"))
+        func `a guest works for a day in WebKit`() async throws {
+            try await playWithGuests("webkit", in: "guest_day")
+        }
+
+        @Test(arguments: ["share", "copy"])
+        func `the host's watcher protects a guest's saves`(mode: String) async throws {
+            try await playWithGuests(mode, in: "guest_files")
+        }
+
+        @Test func `what a guest did by hand outlasts her page`() async throws {
+            try await playWithGuests("sleep", in: "guest_files")
+        }
+
+        @Test func `Word's owner files warn the holder, and claim nothing`() async throws {
+            try await playWithGuests("word", in: "guest_files")
+        }
+
+        @Test func `a guest signs in by a press, and signs out`() async throws {
+            try await playWithGuests("links", in: "guest_access")
+        }
+
+        @Test func `a wrong clock and foreign scripts do no harm`() async throws {
+            try await playWithGuests("odd_browser", in: "guest_access")
+        }
+
+        @Test func `a link that cannot open is redirected or reported`() async throws {
+            try await playWithGuests("address", in: "guest_access")
+        }
+
+        @Test func `a refused permission for the local network is named`() async throws {
+            try await playWithGuests("permission")
         }
     }
 }

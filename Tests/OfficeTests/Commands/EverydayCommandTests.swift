@@ -1,0 +1,223 @@
+import APITestSupport
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+@testable import LocalAPI
+
+/// Tests the output and exit status of the real program against real daemons.
+@Suite(.timeLimit(.minutes(3))) struct EverydayCommandTests {
+    @Test func `who and locks print one JSON array`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let presence = try await ada.client.presence()
+        let who = try await ada.command("who", "--json")
+        #expect(who.status == 0)
+        #expect(try who.decoded([Presence].self) == presence)
+        let held = try await ada.client.locks()
+        let locks = try await ada.command("locks", "--json")
+        #expect(try locks.decoded([Lock].self) == held)
+    }
+
+    @Test func `the default output is a table`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        try await ada.claim("budget")
+        try await ada.release("budget")
+        let who = try await ada.command("who")
+        let lines = who.output.split(separator: "\n")
+        #expect(
+            lines[0] == "EDITOR     DEVICE  STATE  ACTIVITY  EDITING  VIEWING  LAST HEARD")
+        #expect(lines[1] == "Ada (you)  host-1  here   active    -        -        -")
+        let locks = try await ada.command("locks")
+        #expect(locks.output.contains("mayor    held   Grace on host-2"))
+        let status = try await ada.command("status")
+        #expect(status.output.contains("newsroom       The Daily Example (advisory)\n"))
+        let members = try await ada.command("members")
+        #expect(members.output.hasPrefix("EDITOR"))
+    }
+
+    @Test func `claim and release exit with 0 on success and 3 on refusal`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let claim = try await ada.command(
+            "claim", "e\u{301}", "--desk", "d", "--title", "t", "--note", "n", "--json")
+        #expect(claim.status == 0)
+        let lock = try #require(try claim.decoded(LockAnswer.self).lock)
+        #expect(Array(lock.article.utf8) == Array("\u{E9}".utf8))
+        #expect([lock.desk, lock.title, lock.note] == ["d", "t", "n"])
+        let release = try await ada.command("release", "\u{E9}")
+        #expect(release.status == 0)
+        #expect(release.output == "You released \u{E9}; it is free.\n")
+        for arguments in [["release", "\u{E9}"], ["release", "mayor"], ["claim", "mayor"]] {
+            let refused = try await ada.command(arguments)
+            #expect(refused.status == 3)
+            #expect(refused.output.isEmpty && !refused.errors.isEmpty)
+        }
+        let refused = try await ada.command("claim", "mayor", "--json")
+        #expect(refused.status == 3)
+        #expect(try refused.decoded(LockAnswer.self).outcome == .refused)
+    }
+
+    @Test func `answer takes exactly one of --give, --decline and --in`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.claim("essay")
+        try await ada.claim("budget")
+        try await grace.perform(.ask, "budget")
+        for (arguments, status, words) in [
+            (["answer", "essay", "--decline"], Int32(3), "nobody is asking you"),
+            (["answer", "mayor"], 64, "specify exactly one"),
+            (["answer", "mayor", "--give", "--decline"], 64, "specify exactly one"),
+            (["answer", "mayor", "--in", "soon"], 64, "soon"),
+            (["ask", "mayor", "--within", "x"], 64, "x"),
+            (["ask", "budget"], 3, "no need to ask"),
+            (["answer", "budget", "--in", "20m"], 0, "You answered Grace on host-2.\n"),
+            (["answer", "budget", "--give"], 0, "You gave budget to Grace on host-2.\n"),
+        ] {
+            let said = try await ada.command(arguments)
+            #expect(said.status == status, "\(arguments): \(said)")
+            #expect((said.output + said.errors).contains(words), "\(arguments): \(said)")
+        }
+    }
+
+    @Test func `unwait and give report their outcome`() async throws {
+        let office = try await TestOffice("Ada", "Grace", "Linus")
+        let ada = office.ada
+        try await office.grace.claim("mayor")
+        try await ada.perform(.wait, "mayor")
+        #expect(try await ada.command("remove", "Linus", "--yes").status == 0)
+        for (arguments, status, words) in [
+            (["unwait", "mayor"], Int32(0), "You left the line for mayor.\n"),
+            (["unwait", "budget"], 3, "not in line for budget (see `byline claim --wait`)\n"),
+            (["give", "mayor", "Grace"], 3, "holds mayor, not you (see `byline locks`)\n"),
+            (["give", "budget", "Grace"], 3, "nobody holds budget"),
+            (["give", "mayor", "Linus"], 1, "was removed"),
+            (["give", "mayor", "Eve"], 1, "nobody here is called \"Eve\"; name Grace"),
+            (["give", "mayor"], 64, "name an article and a recipient"),
+        ] {
+            let said = try await ada.command(arguments)
+            #expect(said.status == status, "\(arguments): \(said)")
+            #expect((said.output + said.errors).contains(words), "\(arguments): \(said)")
+        }
+        try await ada.claim("budget")
+        let given = try await ada.command("give", "budget", "Grace")
+        #expect(given.output == "You gave budget to Grace on host-2.\n")
+    }
+
+    @Test func `take requires --yes if it cannot prompt for confirmation`()
+        async throws
+    {
+        let (ada, _) = try await TestOffice.pair()
+        let refused = try await ada.command("take", "mayor")
+        #expect(refused.status == 3)
+        #expect(refused.errors.contains("--yes"))
+        let taken = try await ada.command("take", "mayor", "--yes", "--json")
+        #expect(taken.status == 0)
+        #expect(try taken.decoded(LockAnswer.self).outcome == .held)
+    }
+
+    @Test(arguments: [("n\n", Int32(1)), ("\n", 1), ("y\n", 0)])
+    func `take prompts on a terminal and follows the reply`(reply: String, status: Int32)
+        async throws
+    {
+        let (ada, _) = try await TestOffice.pair()
+        let terminal = try PseudoTerminal()
+        try terminal.type(reply)
+        let result = try await Command(
+            ["take", "mayor"], home: ada.home.state, input: terminal.user
+        )
+        .result()
+        #expect(result.status == status)
+        #expect(result.errors.contains("mayor is held by Grace on host-2 since"))
+        let lock = try await ada.lock(of: "mayor")
+        #expect(lock?.holder.isSelf == (status == 0))
+    }
+
+    @Test func `the invite code is the last word of the output`() async throws {
+        let office = try await TestOffice("Ada")
+        let expiry = Timestamp(milliseconds: office.now.milliseconds + 7_200_000)
+        let invited = try await office.ada.command("invite", "--expires", "2h")
+        #expect(try await office.ada.client.invites().map(\.expires) == [expiry])
+        try await office.join("Grace", code: invited.lastWord)
+        #expect(try await office.ada.command("invite", "--expires", "soon").status == 64)
+    }
+
+    @Test func `watch prints one object per event, and continues when the daemon is back`()
+        async throws
+    {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.claim("budget")
+        let watch = ada.spawn("watch", "--json")
+        try await watch.prints("snapshot")
+        let before = ada.events.count
+        try await grace.takeNow("budget")
+        try await grace.claim("essay")
+        let published = ada.events.dropFirst(before).filter { $0.name != .refreshed }
+        try await watch.prints("essay")
+        await ada.crash()
+        try await ada.start()
+        try await watch.prints("the daemon is back")
+        let result = try await watch.result(interrupting: true)
+        let events = try result.output.split(separator: "\n").map { line in
+            try APICoding.decode(Event.self, from: Data(line.utf8))
+        }
+        #expect(events.first?.name == .snapshot && Array(events.dropFirst()) == published)
+        #expect(events.count { $0.name == .lost } == 1 && result.status == 0)
+        #expect(result.errors.contains("lost the connection to the daemon; this command continues"))
+    }
+
+    @Test func `watch prints one sentence per event, with the relevant command`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.lose("essay", to: grace)
+        try await ada.claim("budget")
+        try await grace.perform(.ask, "budget")
+        let watch = ada.spawn("watch")
+        try await watch.prints("held:")
+        try ada.hub.publish(Event(EventName(rawValue: "weather"), "it rains"))
+        try await watch.prints("it rains")
+        let lines = try await watch.result(interrupting: true).output.split(separator: "\n")
+        let texts = lines.map { String($0.dropFirst("14:03:07  ".count)) }
+        try #require(texts.count == 4)
+        #expect(texts[0].hasSuffix("held: budget (you), mayor (Grace on host-2)"))
+        #expect(texts[1].hasPrefix("you lost essay: Grace on host-2 took it over"))
+        #expect(texts[2].hasPrefix("Grace on host-2 asks you for budget"))
+        #expect(texts[2].hasSuffix(" (see `byline answer`)") && texts[3] == "it rains")
+    }
+
+    @Test func `an interrupted watch exits with 0`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let watch = ada.spawn("watch")
+        try await watch.prints("held:")
+        let result = try await watch.result(interrupting: true)
+        #expect(result.status == 0 && result.errors.isEmpty)
+    }
+
+    @Test func `remote text cannot inject terminal control sequences`() async throws {
+        let note = "\u{1B}]0;owned\u{7}\u{202E}"
+        let held = [Sample.lock("mayor", Sample.grace, request: LockRequest { $0.note = note })]
+        let locks = try await Command.run(["locks"], reading: held, at: "/v1/locks")
+        #expect(locks.output.contains("\u{FFFD}]0;owned\u{FFFD}\u{FFFD}"))
+        #expect(!locks.output.unicodeScalars.contains("\u{1B}"))
+        let json = try await Command.run(["locks", "--json"], reading: held, at: "/v1/locks")
+        #expect(json.output.contains("\\u202e"), "the bidi control is escaped")
+        #expect(try json.decoded([Lock].self).first?.note == note)
+    }
+
+    @Test func `check exits with 0 only for the current claim`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let lock = try #require(try await ada.lock(of: "mayor"))
+        let (token, holder, other) = (lock.token, lock.holder.member, try await ada.member)
+        let checks: [(String, Int32)] = [
+            ("mayor --token \(token)", 0), ("mayor --token \(token) --claim \(lock.claim)", 0),
+            ("mayor --claim \(lock.claim)", 0), ("mayor --claim \(token)-\(other)", 3),
+            ("mayor", 3), ("mayor --claim \(token - 1)-\(holder)", 3),
+            ("budget --claim 1-\(holder)", 3), ("mayor --claim \(token + 1_000)-\(holder)", 6),
+            ("mayor --token -1", 64), ("mayor --token x", 64), ("a\u{7F}", 64),
+        ]
+        for (line, status) in checks {
+            let checked = try await ada.command(["check"] + line.components(separatedBy: " "))
+            #expect(checked.status == status, "\(line): \(checked)")
+            #expect(checked.errors.isEmpty == (status == 0))
+            guard status == 0 else { continue }
+            #expect(checked.output == "Grace on host-2 holds mayor under token \(token)\n")
+        }
+    }
+}

@@ -1,0 +1,83 @@
+import APITestSupport
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+@testable import LocalAPI
+
+/// Notices stay until they are seen, and no longer.
+@Suite(.timeLimit(.minutes(3))) struct NoticesCommandTests {
+    private let ada, grace: TestDaemon
+
+    init() async throws {
+        (ada, grace) = try await TestOffice.pair()
+        try await ada.lose("essay", "poem", to: grace)
+    }
+
+    @Test func `byline notices shows each once, and again with --keep`() async throws {
+        for _ in 1...2 {
+            let kept = try await ada.command("notices", "--keep")
+            #expect(kept.status == 0)
+            #expect(kept.output.contains("you lost essay: Grace on host-2 took it over"))
+            #expect(kept.output.contains("you lost poem: Grace on host-2 took it over"))
+        }
+        let shown = try await ada.command("notices", "--json")
+        #expect(try shown.decoded([Event].self).map(\.article) == ["essay", "poem"])
+        let again = try await ada.command("notices")
+        #expect(again.output == "You have seen all your notices.\n")
+    }
+
+    @Test func `an answer is a notice like a loss`() async throws {
+        try await ada.perform(.ask, "mayor")
+        try await grace.perform(.answer, "mayor") { $0.answer = .decline }
+        let shown = try await ada.command("notices")
+        #expect(shown.output.contains("Grace on host-2 declines"), "\(shown)")
+        #expect(try await ada.client.notices().isEmpty)
+    }
+
+    @Test(arguments: [true, false])
+    func `a line that watch prints marks nothing as seen`(isTerminal: Bool) async throws {
+        let (terminal, path) = (try PseudoTerminal(), ada.home.state + "/output")
+        try Data().write(to: URL(fileURLWithPath: path))
+        let command = Command(
+            ["watch", "--plain"], home: ada.home.state,
+            output: isTerminal ? terminal.user : FileHandle(forWritingAtPath: path))
+        async let watched = command.result()
+        var text = ""
+        try await eventually("both are printed", within: .generous) {
+            text += try terminal.read() + String(contentsOfFile: path, encoding: .utf8)
+            return text.contains("you lost essay") && text.contains("you lost poem")
+        }
+        command.interrupt()
+        #expect(try await watched.status == 0)
+        #expect(try await ada.client.notices().map(\.article) == ["essay", "poem"])
+    }
+
+    @Test func `the live view keeps notices on top until Enter is pressed`() async throws {
+        let terminal = try PseudoTerminal()
+        try terminal.resize(lines: 24, columns: 80)
+        let command = Command(
+            ["watch"], home: ada.home.state, input: terminal.user, output: terminal.user)
+        let readers = try ada.hub.count
+        async let watched = command.result()
+        try await eventually("it listens", within: .generous) { try ada.hub.count > readers }
+        for number in 1...30 { try ada.hub.publish(Event(.line, "event \(number)")) }
+        var text = ""
+        // A read can end in the middle of a screen.
+        try await eventually("one screen has the last event and the notice", within: .generous) {
+            text += terminal.read()
+            return text.split(separator: "\u{1B}[H").contains { screen in
+                ["event 30", "You lost essay", "Press Enter"].allSatisfy(screen.contains)
+            }
+        }
+        #expect(try await ada.client.notices().count == 2)
+        try await eventually("Enter marks them as seen", within: .generous) {
+            _ = terminal.read()
+            try terminal.type("\n")
+            return try await ada.client.notices().isEmpty
+        }
+        command.interrupt()
+        #expect(try await watched.status == 0)
+    }
+}

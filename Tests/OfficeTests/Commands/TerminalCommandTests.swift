@@ -1,0 +1,116 @@
+import APITestSupport
+import BylineClient
+import TestSupport
+import Testing
+
+@testable import LocalAPI
+
+/// Tests terminal output and the first-run overview.
+@Suite(.timeLimit(.minutes(3))) struct TerminalCommandTests {
+    /// Runs `byline` on an 80-column terminal, and returns its output once `isEnough` accepts it.
+    private func shown(
+        _ arguments: [String], _ server: TestServer, until isEnough: @Sendable (String) -> Bool
+    ) async throws -> String {
+        let terminal = try PseudoTerminal()
+        try terminal.resize(lines: 24, columns: 80)
+        let command = Command(arguments, home: server.home, output: terminal.user)
+        async let outcome = command.result()
+        var text = ""
+        try await eventually("byline \(arguments) shows it", within: .generous) {
+            text += terminal.read()
+            return isEnough(text)
+        }
+        #expect(try await outcome.status == 0)
+        return text
+    }
+
+    @Test func `who is readable at 80 columns with 60 members`() async throws {
+        let members = (1...60).map { number in
+            let name = number == 7 ? "גדעון" : number == 8 ? "編集長" : "Editor \(number)"
+            return Sample.presence(
+                Holder(
+                    member: "\(number)", editor: name, device: "workstation-\(number)",
+                    isSelf: number == 60),
+                editing: ["a-long-article-\(number)", "another-one-\(number)"])
+        }
+        let route = Route(.get, "/v1/presence") { _ in members }
+        let text = try await TestServer.run(routes: [route]) { server in
+            try await shown(["who"], server) { $0.count(where: \.isNewline) >= 61 }
+        }
+        let plain = text.replacing(/\u{1B}\[[0-9;]*m/, with: "")
+        let lines = plain.split(whereSeparator: \.isNewline)
+        #expect(lines.count == 61)
+        let widest = lines.map { $0.replacing("\u{200E}", with: "").count }.max() ?? 0
+        #expect((60...80).contains(widest), "\(plain)")
+        #expect(lines[1].hasPrefix("Editor 60 (you)"))
+        #expect(!lines[0].contains("VIEWING"), "an empty column is omitted")
+        #expect(plain.contains("גדעון\u{200E}"), "digits after it stay in their column")
+    }
+
+    @Test func `watch shows live changes, and leaves lost locks on the screen when it exits`()
+        async throws
+    {
+        let (ada, grace) = try await TestOffice.pair()
+        let terminal = try PseudoTerminal()
+        try terminal.resize(lines: 24, columns: 80)
+        let command = Command(["watch"], home: ada.home.state, output: terminal.user)
+        async let watched = command.result()
+        var text = ""
+        try await eventually("the locks are shown", within: .generous) {
+            text += terminal.read()
+            return text.contains("mayor") && text.contains("Grace on host-2")
+        }
+        try await ada.claim("budget")
+        try await ada.lose("essay", to: grace)
+        try await eventually("it shows what changed", within: .generous) {
+            text += terminal.read()
+            return text.contains("budget") && text.contains("you lost essay")
+        }
+        command.interrupt()
+        #expect(try await watched.status == 0)
+        text += terminal.read()
+        let left = try #require(text.split(separator: "\u{1B}[?1049l").last)
+        #expect(left.contains("you lost essay"))
+    }
+
+    @Test(.timed)
+    func `byline without a command shows the next step or an overview`() async throws {
+        let nowhere = try await Command.run([], home: TestServer.freshHome())
+        #expect(nowhere.status == 0)
+        #expect(nowhere.output.contains("byline join") && nowhere.output.contains("byline init"))
+        let (ada, grace) = try await TestOffice.pair()
+        try await ada.claim("budget")
+        try await grace.perform(.ask, "budget")
+        try await ada.lose("essay", to: grace)
+        let text = try await ada.command().output
+        #expect(text.contains("Example: Grace is here.\nYou hold budget.\n"), "\(text)")
+        #expect(text.contains("Grace on host-2 asks you for budget"))
+        #expect(text.contains("byline notices"))
+    }
+
+    @Test func `a version mismatch warning names both versions`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        try await ada.serve(version: "9.8.7") { server in
+            let who = try await Command.run(["who"], home: server.home)
+            #expect(who.status == 0)
+            #expect(who.errors.contains("9.8.7") && who.errors.contains(Version.current))
+            #expect(who.errors.contains("byline daemon restart"))
+        }
+        #expect(try await ada.command("who").errors.isEmpty)
+    }
+
+    @Test(.timed)
+    func `prompt prints the held articles, and nothing without a daemon`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        #expect(try await ada.command("prompt").output.isEmpty)
+        try await ada.claim("budget")
+        try await grace.perform(.ask, "budget")
+        try await ada.claim("essay")
+        // The command has a short timeout, so it may print nothing on a busy machine.
+        try await eventually("the prompt is complete") {
+            try await ada.command("prompt").output == "budget +1 ?1\n"
+        }
+        let none = try await Command.run(["prompt"], home: TestServer.freshHome())
+        #expect(none.status == 0 && none.output.isEmpty && none.errors.isEmpty)
+    }
+}

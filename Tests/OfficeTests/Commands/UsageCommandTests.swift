@@ -1,0 +1,99 @@
+import APITestSupport
+import BylineClient
+import TestSupport
+import Testing
+
+/// Tests the messages for usage errors.
+@Suite(.timeLimit(.minutes(3))) struct UsageCommandTests {
+    @Test(
+        arguments: [
+            ("rm x", "rm", "release"), ("help nonsense", "nonsense", nil),
+            ("relase budget", "relase", "release"), ("help clam", "clam", "claim"),
+            ("unlock budget", "unlock", "release"), ("hist", "hist", "history"),
+            ("lock", "lock", "claim"), ("xyzzy --json", "xyzzy", nil),
+        ] as [(String, String, String?)])
+    func `an unknown command is rejected, with a suggestion if one is close`(
+        line: String, word: String, meant: String?
+    ) async throws {
+        let said = try await Command.run(
+            line.split(separator: " ").map(String.init), home: "/nowhere")
+        #expect(said.status == 64 && said.output.isEmpty, "\(said)")
+        #expect(said.errors.hasPrefix("byline: there is no command \"\(word)\"; "), "\(said)")
+        #expect(said.errors.contains("did you mean") == (meant != nil), "\(said)")
+        if let meant { #expect(said.errors.contains("`byline \(meant)`"), "\(said)") }
+    }
+
+    @Test func `general help and help for a command exit with 0`() async throws {
+        for words in [["help"], ["help", "claim"], ["claim", "--help"], ["--help"]] {
+            let said = try await Command.run(words, home: "/nowhere")
+            #expect(said.status == 0 && said.errors.isEmpty, "\(words): \(said)")
+            #expect(said.output.contains("USAGE: byline"), "\(words): \(said)")
+        }
+    }
+
+    @Test(
+        arguments: [
+            ("1.5h", 5_400), ("90m", 5_400), ("1h30m", 5_400), ("5400s", 5_400), ("1w", 604_800),
+            (".5h", 1_800), ("0.5d", 43_200),
+        ] as [(String, Int)])
+    func `every command parses durations the same way`(length: String, seconds: Int) async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let expiry = Timestamp(milliseconds: ada.world.time.wall + Int64(seconds) * 1_000)
+        let invited = try await ada.command("invite", "--expires", length)
+        #expect(try await ada.client.invites().map(\.expires) == [expiry], "\(invited)")
+        for words in [
+            ["claim", "budget", "--wait", length], ["history", "--since", length],
+            ["take", "budget", "--wait", length],
+        ] {
+            let said = try await ada.command(words)
+            #expect(said.status == 0, "\(words): \(said)")
+        }
+    }
+
+    @Test(arguments: ["soon", "h", "1.2.3h", "-1h", "1e3s", "1h30", "", "0x10s", "1 h", "inf"])
+    func `an invalid duration exits with 64`(length: String) async throws {
+        for words in [["claim", "a", "--wait=\(length)"], ["invite", "--expires=\(length)"]] {
+            let said = try await Command.run(words, home: "/nowhere")
+            #expect(said.status == 64, "\(words): \(said)")
+        }
+    }
+
+    @Test func `without a daemon, commands exit with 5 and say how to start one`()
+        async throws
+    {
+        let home = TestServer.freshHome()
+        for arguments in [
+            ["who"], ["locks"], ["members"], ["status"], ["watch"], ["invite"], ["claim", "a"],
+            ["release", "a"], ["take", "a", "--yes"], ["who", "--json"],
+        ] {
+            let result = try await Command.run(arguments, home: home)
+            #expect(result.status == 5)
+            #expect(result.output.isEmpty)
+            #expect(result.errors.contains("no daemon answers at \(home)/byline.sock"))
+            #expect(result.errors.contains("bylined --home \(home)"))
+        }
+    }
+
+    @Test(arguments: ["", "a\nb", "a\u{7F}", String(repeating: "a", count: 257)])
+    func `a bad article id exits with 64`(article: String) async throws {
+        for command in ["claim", "release"] {
+            let result = try await Command.run([command, article], home: "/nowhere")
+            #expect(result.status == 64)
+            #expect(result.errors.contains("article id"))
+        }
+    }
+
+    @Test func `bytes that are not UTF-8 exit with 64 and name the argument`() async throws {
+        let script = #"exec "$0" claim "$(printf 'a\377b')""#
+        let result = try await Command([], home: "/nowhere", script: script).result()
+        #expect(result.status == 64)
+        #expect(result.errors.contains("argument 2, \"a\u{FFFD}b\", is not UTF-8"))
+    }
+
+    @Test func `a home that is too long exits with 64`() async throws {
+        let home = "/tmp/" + String(repeating: "a", count: 100)
+        let result = try await Command.run(["who"], home: home)
+        #expect(result.status == 64)
+        #expect(result.errors.contains("107"))
+    }
+}

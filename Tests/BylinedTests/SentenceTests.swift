@@ -205,7 +205,8 @@ import Testing
 
     @Test func `each announcement has its message, and openapi.yaml lists its event`() throws {
         var names: Set = ["snapshot", "session", "overflow", "pending", "refreshed"]
-        names.formUnion(FileAlert.names.map(\.rawValue))
+        names.formUnion(
+            (FileAlert.names + [.fileReported, .unprotected, .protected]).map(\.rawValue))
         names.insert(views.arrival(of: claim.member).name.rawValue)
         var last: Announcement?
         while let (announcement, text) = next(after: last) {

@@ -11,6 +11,7 @@ import Testing
             (true, [[], ["Mia"], [], ["Jo"]], 1),
             (false, [[], ["Jo"], ["Jo"]], 1), (false, [["Jo"], ["Jo"]], 0),
             (false, [[], ["Lee"]], 0),
+            (true, [[], [""], ["Mia"], [""]], 0), (false, [[], [""], ["Jo"]], 1),
         ] as [(Bool, [[String]], Int)])
     func `the holder is alerted only of a new marker that cannot be her own`(
         isGuest: Bool, looks: [[String]], count: Int
@@ -20,7 +21,7 @@ import Testing
             let markers = users.map {
                 FolderReport.OpenOutside(
                     article: "a", program: $0 == "Lee" ? "LibreOffice" : "Microsoft Office",
-                    user: $0)
+                    user: $0.isEmpty ? nil : $0)
             }
             return openings.alert(about: markers, isGuest: isGuest)
         }

@@ -171,7 +171,9 @@ struct FactBook {
     }
 
     @Test
-    func `of two admissions for one use, the inviter's wins, then the senior admin's`() throws {
+    func `if admins admit rivals for one invite, the inviter decides, then the senior admin`()
+        throws
+    {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         try book.join(12, 3, by: 1, at: 2, role: .admin)

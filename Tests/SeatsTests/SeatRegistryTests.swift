@@ -27,6 +27,15 @@ import Testing
         #expect(names == [nil, "Mia"])
     }
 
+    @Test mutating func `a guest's different alerts are all kept until she has seen them`() {
+        for text in ["overwritten", "opened", "opened"] {
+            registry.add(Event(.fileChanged, text, of: "a"), for: "mia")
+        }
+        #expect(registry.seats.map { $0.alerts?.map(\.text) } == [["overwritten", "opened"], nil])
+        registry.removeAlerts(about: "a", for: "mia")
+        #expect(registry.seats[0].alerts == [])
+    }
+
     @Test mutating func `a sign-in link works once, and not after it expires`() {
         let codes = (0..<2).map { _ in registry.issueCode(for: "mia", until: now + 60) }
         let tokens = [(0, 59), (0, 59), (1, 60)].map {

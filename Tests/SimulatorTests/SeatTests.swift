@@ -67,7 +67,10 @@ extension TestNewsroom {
         cluster[2].claim(article)
         #expect(cluster[2].lock(article)?.claim.member == cluster[1].member)
         cluster[0].take(article)
+        // A guest may have unsaved changes in a gift, so she gets the time to save.
         cluster.run(.seconds(1))
+        #expect(!cluster[0].maySave(article))
+        cluster.run(.seconds(6))
         #expect(cluster[0].maySave(article))
     }
 

@@ -103,7 +103,7 @@ struct StrangersTests {
     }
 
     @Test(.timed)
-    func `a member's newest links are kept`() async throws {
+    func `when a member opens too many links, its oldest one is closed`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let credentials = Credentials()

@@ -58,7 +58,7 @@ struct GuestRoutes: PageGate {
             Route(.post, "/v1/seat/alerts/seen") { call in
                 let seat = try table.store.seat(of: call.request.token)
                 let article = try call.decode(Seen.self).article
-                try table.store.change { $0.setAlert(nil, about: article, for: seat.member) }
+                try table.store.change { $0.removeAlerts(about: article, for: seat.member) }
                 return EmptyResult()
             },
             Route(.post, "/v1/seat/links") { try await furtherLink($0) },

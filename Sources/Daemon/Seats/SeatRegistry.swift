@@ -16,7 +16,7 @@ struct SeatRegistry: Codable, Equatable, Sendable {
         let directory: String
         var links: [Secret] = []
         var tokens: [Secret] = []
-        /// The latest unseen alert about each article.
+        /// The alerts that the guest has not seen.
         var alerts: [Event]?
 
         func listed(as state: SeatList.Seat.State, at now: Date) -> SeatList.Seat {
@@ -44,12 +44,16 @@ struct SeatRegistry: Codable, Equatable, Sendable {
         }
     }
 
-    /// Replaces a guest's alert about an article; nil removes it.
-    mutating func setAlert(_ alert: Event?, about article: String, for member: String) {
+    /// Stores an alert for a guest, in place of an earlier one that says the same.
+    mutating func add(_ alert: Event, for member: String) {
         change(member) { seat in
-            let others = (seat.alerts ?? []).filter { $0.article != article }
-            seat.alerts = (others + [alert].compactMap(\.self)).suffix(SeatLimits.alerts)
+            let others = (seat.alerts ?? []).filter { $0.text != alert.text }
+            seat.alerts = (others + [alert]).suffix(SeatLimits.alerts)
         }
+    }
+
+    mutating func removeAlerts(about article: String, for member: String) {
+        change(member) { $0.alerts?.removeAll { $0.article == article } }
     }
 
     /// Returns the guest whom a code would sign in, and leaves the code valid.

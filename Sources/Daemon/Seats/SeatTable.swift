@@ -68,7 +68,7 @@ actor SeatTable {
             $0.at = Timestamp(Date())
             $0.editorText = alert.editorText
         }
-        try store.change { $0.setAlert(event, about: alert.article, for: member) }
+        try store.change { $0.add(event, for: member) }
         await daemons[member]?.show(alert)
     }
 

@@ -7,10 +7,9 @@ struct Holder: Decodable, Equatable {
     let device: String
     let isSelf: Bool
     let kind: String
-    let agent: String?
 
     enum CodingKeys: String, CodingKey {
-        case member, editor, device, kind, agent
+        case member, editor, device, kind
         case isSelf = "self"
     }
 }
@@ -61,7 +60,6 @@ struct LockAnswer: Decodable {
     let outcome: String
     let text: String
     let lock: Lock?
-    let next: Holder?
     let refusal: String?
     let warning: String?
 }
@@ -77,14 +75,25 @@ struct Presence: Decodable, Equatable {
     let editor: String
     let state: String
     let isSelf: Bool
-    let editing: [String]
     let viewing: [String]
     let activity: String?
 
     enum CodingKeys: String, CodingKey {
-        case member, editor, state, editing, viewing, activity
+        case member, editor, state, viewing, activity
         case isSelf = "self"
     }
+}
+
+struct HistoryAnswer: Decodable {
+    struct End: Decodable { let way: String }
+
+    struct Tenure: Decodable {
+        let holder: Holder
+        let since: String
+        let end: End?
+    }
+
+    let tenures: [Tenure]
 }
 
 struct Voter: Decodable {
@@ -101,7 +110,6 @@ struct Status: Decodable {
     let cutOff: Bool
     let connectivity: String?
     let cutOffReason: String?
-    let pending: [String]
     let discovery: String
     let stateDigest: String
     let pid: Int32
@@ -124,7 +132,6 @@ struct Event: Decodable {
     let member: Holder?
     let reason: String?
     let notice: String?
-    let to: Holder?
     let line: [Waiter]?
     let message: String?
     let seconds: Int?

@@ -176,6 +176,10 @@ extension Host {
         return members.filter { $0.votes == true }.map(\.editor).sorted()
     }
 
+    func history(_ article: String) throws -> HistoryAnswer {
+        try ask(["history", article, "--json"])
+    }
+
     func watch(_ options: String...) async throws -> Watch { try await Watch(self, options) }
 
     private func ask<Answer: Decodable>(_ arguments: [String]) throws -> Answer {

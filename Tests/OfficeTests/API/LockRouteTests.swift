@@ -54,10 +54,12 @@ import Vocabulary
     @Test func `each outcome of a check has its HTTP status`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let held = try #require(try await ada.lock(of: "mayor")).token
+        let released = try await ada.hold("budget").token
+        try await ada.release("budget")
         let checks: [(String, UInt64?, CheckOutcome, Int)] = [
             ("mayor", held, .current, 200), ("mayor", held - 1, .stale, 409),
             ("mayor", nil, .stale, 409), ("mayor", held + 1_000, .unverified, 503),
-            ("budget", 1, .free, 409),
+            ("budget", released, .free, 409), ("essay", 1, .unverified, 503),
         ]
         for (article, token, outcome, status) in checks {
             #expect(try await ada.check(article) { $0.token = token }.outcome == outcome)

@@ -61,7 +61,6 @@ import Testing
         let (ada, grace) = try await TestOffice.pair()
         try await ada.claim("essay")
         try await ada.claim("budget")
-        try await grace.perform(.ask, "budget")
         for (arguments, status, words) in [
             (["answer", "essay", "--decline"], Int32(3), "nobody is asking you"),
             (["answer", "mayor"], 64, "specify exactly one"),
@@ -72,6 +71,7 @@ import Testing
             (["answer", "budget", "--in", "20m"], 0, "You answered Grace on host-2.\n"),
             (["answer", "budget", "--give"], 0, "You gave budget to Grace on host-2.\n"),
         ] {
+            try await grace.perform(.ask, "budget")
             let said = try await ada.command(arguments)
             #expect(said.status == status, "\(arguments): \(said)")
             #expect((said.output + said.errors).contains(words), "\(arguments): \(said)")

@@ -79,6 +79,8 @@ import Testing
                 2025-11-23 12:00  13:00  mayor    Grace   taken by you
                 2025-11-23 13:00  now    mayor    you     -
 
+                mayor, until 12:00: you saved it as revision 42
+
                 """)
         let one = try await ada.command("history", "mayor")
         #expect(
@@ -87,6 +89,8 @@ import Testing
                 2025-11-23 11:00  12:00  2025-11-23 11:00  you     given to Grace
                 2025-11-23 12:00  13:00  2025-11-23 12:01  Grace   taken by you
                 2025-11-23 13:00  now    2025-11-23 13:00  you     -
+
+                mayor, until 12:00: you saved it as revision 42
 
                 """)
         #expect(one.status == 0 && one.errors.isEmpty)
@@ -104,7 +108,7 @@ import Testing
         #expect(
             sentences == """
                 you had mayor from \(times[0]) until \(times[1]): \
-                given to Grace on host-2, revision 42
+                given to Grace on host-2, revision 42; you saved it as revision 42
                 Grace on host-2 had mayor from \(times[1]) until \(times[2]): taken over by you
                 you have had mayor since \(times[2])
 

@@ -34,7 +34,7 @@ package struct AgentClaims: Sendable {
     {
         var fields = ["program": program.rawValue, "process": process]
         fields["mainSession"] = mainSession
-        // The MCP server releases the guard's claim in the guard's session.
+        // Include the session's id, which the MCP server needs to release the guard's claim.
         if program == .guard { fields["session"] = session }
         return .object(fields.mapValues(JSONValue.string))
     }

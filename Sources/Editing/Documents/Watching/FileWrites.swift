@@ -5,7 +5,7 @@ struct FileWrites: Sendable {
     /// The file's stamp when watching began; nil once that content is known to come from Save As.
     private(set) var firstStamp: FileStamp?
     private(set) var change: PendingChange?
-    /// What the kernel has reported since the last verdict.
+    /// The inotify events for the file since its last change was classified.
     private(set) var activity = FileActivity()
     /// For an unreadable file, the time of the last write. The server may update the modification
     /// time shortly afterwards, which does not count as a change.
@@ -83,7 +83,7 @@ struct PendingChange: Sendable {
     let newsroom: ArticleView
     /// This editor's claim at that time.
     let ownClaim: String?
-    /// When the first write was seen, if several have followed each other without a verdict.
+    /// When the first write was seen, if more followed before it could be classified.
     var unexplainedSince: Duration?
     var content: FileContent?
     /// Whether a read since the last scan has found the file changing again.

@@ -67,7 +67,8 @@ struct Notices: Sendable {
 
     mutating func forgetHolder() { lastHolderWarning = nil }
 
-    /// Returns whether to name the holder now. The warning is not repeated right away.
+    /// Returns whether to warn now that a colleague holds the file. Repeated warnings are spaced
+    /// out.
     mutating func warnsOfHolder(at now: Duration) -> Bool {
         due.remove(.holder)
         guard lastHolderWarning.map({ now - $0 > DocumentLimits.heldAlertPause }) ?? true else {

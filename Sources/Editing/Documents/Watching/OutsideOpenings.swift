@@ -19,13 +19,16 @@ package struct OutsideOpenings: Sendable {
         guard isGuest else {
             // Warn only of programs that never run beside Byline, such as Word. Any other marker
             // may be the holder's own, or that of a colleague whom Byline has already warned.
-            return new.first { EditorProgram(rawValue: $0.program)?.rules.process == .some(.none) }
-                .map(Alert.openedElsewhere)
+            return new.filter { !before.contains($0.program) }.first {
+                EditorProgram(rawValue: $0.program)?.rules.process == .some(.none)
+            }
+            .map(Alert.openedElsewhere)
         }
         guard let marker = new.last else { return nil }
-        let own = explained ?? marker
+        // An owner file names no user until it has been written.
+        let own = explained.flatMap { $0.user == nil ? nil : $0 } ?? marker
         explained = own
-        let isAnotherUser = marker.program == own.program && marker.user != own.user
+        let isAnotherUser = marker.program == own.program && marker.user ?? own.user != own.user
         return markers.count > 1 || isAnotherUser ? .openedElsewhere(marker) : nil
     }
 }

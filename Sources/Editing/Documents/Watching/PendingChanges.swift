@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// Notices a change of the file, and waits until it is complete enough for a verdict.
+/// Detects a change of the file, and lets it finish before it is classified as a save or overwrite.
 extension Document {
     mutating func compareWithLastScan() {
         let stamp = file.signs?.stamp

@@ -3,7 +3,7 @@ internal import BylineClient
 /// Follows a file that must not be opened while anybody may save it, as on SMB. Its size and time
 /// stand in for its hash, and the kernel's reports tell this machine's saves from the others'.
 extension Document {
-    /// Whether the kernel has reported a write since the last verdict.
+    /// Whether inotify has reported a write since the file's last change was classified.
     var wasWrittenHere: Bool { watch.writes.activity.wasDownloaded != nil }
 
     mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Progress {

@@ -12,7 +12,7 @@ struct ReaderSearch {
     private var readers: Set<LocalProcess> = []
     /// When to look at all processes.
     private var due: ContinuousClock.Instant?
-    /// A program that was started with the file after this time, since 1970, has not been found yet.
+    /// Only a program that started after this time, since 1970, is found by its arguments.
     private var since: Duration?
 
     var isPending: Bool { due != nil }

@@ -5,9 +5,10 @@ import socket
 import urllib.parse
 
 from canary import Canary, free_port, needs, only_with
+from guests import let_go, sign_in
 from harness import STORY, eventually, start
 from page import row
-from seats import CMS, let_go, write
+from seats import CMS, write
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
 
@@ -106,7 +107,7 @@ class Browser(Canary):
         # The browser does not know the gateway's own certificate.
         mia.click("#details-button")
         mia.click("#proceed-link")
-        mia.sees("#status[data-tone=good]")
+        sign_in(mia)
         mia.click(f"{row(STORY)} [data-verb=claim]")
         grace.sees("Mia", "possiblyUnsaved")
         self.assertEqual(grace.run("claim", STORY).returncode, 3)

@@ -21,7 +21,8 @@ packages_of() {
             Network | Security) packages_of browser ;;
             Web)
                 packages_of browser windows
-                echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws}
+                echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws} \
+                    webkit2gtk-driver bindfs fuse3
                 ;;
 
             browser) echo chromium chromium-driver ;;

@@ -6,68 +6,26 @@ import shutil
 import signal
 import subprocess
 
+from guests import (
+    GATEWAY,
+    GUEST_HOST,
+    LAB,
+    NOTIFICATION_SPY,
+    Guest,
+    Phone,
+    enable_seats,
+    let_go,
+    link_for,
+    seats_of,
+    sign_in,
+    state_of,
+)
 from harness import ROOT, STORY, eventually, main, start, steadily
-from page import Page, row
+from page import OPTIONS, Page, row
 
-LAB = ROOT / "scripts/lab"
 CMS = ROOT / "Tests/LabTests/cms"
-GUEST_HOST = "3"
-GATEWAY = "https://10.77.0.1:7958"
 SITE = "http://127.0.0.1:9000"
 LEAD = "Articles/lead.docx"
-# Records the notifications that the page shows. Headless Chromium has no prompt for their permission.
-NOTIFICATION_SPY = """() => {
-  globalThis.notified = [];
-  globalThis.Notification = class extends Notification {
-    constructor(title, options) {
-      super(title, options);
-      notified.push(options.body);
-    }
-    static requestPermission = () => new Promise((resolve) => { globalThis.answerPrompt = resolve; });
-  };
-}"""
-
-
-class Guest(Page):
-    def __init__(self, link, profile):
-        super().__init__(link, [LAB, "exec", GUEST_HOST], profile)
-        # The browser does not know the gateway's own certificate.
-        self.click("#details-button")
-        self.click("#proceed-link")
-
-
-class Phone(Guest):
-    def resize(self, width, height, mobile=True):
-        super().resize(390, 800, mobile)
-        self.call("Emulation.setTouchEmulationEnabled", enabled=True)
-
-    def hover(self, point):
-        pass
-
-    def click_at(self, point):
-        # A wait for the answer could make it a long press.
-        self.send("Input.dispatchTouchEvent", type="touchStart", touchPoints=[point])
-        self.call("Input.dispatchTouchEvent", type="touchEnd", touchPoints=[])
-
-    def check(self, name):
-        assert self.run("() => document.documentElement.scrollWidth") <= 390
-        text = self.run("() => document.body.innerText")
-        assert "application menu" not in text and "bylined" not in text, text
-        super().check(name)
-
-
-def seats_of(host):
-    return host.byline("seats", "list")
-
-
-def enable_seats(host):
-    result = host.run("seats", "enable", "--url", GATEWAY)
-    assert result.returncode == 0, result
-    eventually("the gateway runs", lambda: seats_of(host).get("pid"))
-
-
-def state_of(editor, machine):
-    return next(member["state"] for member in machine.byline("who") if member["editor"] == editor)
 
 
 def add_on_board(ada):
@@ -89,11 +47,6 @@ def add_on_board(ada):
     link = board.sees("dialog input", f"{GATEWAY}/#code=")
     board.key("Escape")
     return board, link
-
-
-def let_go(phone, changes):
-    phone.click(f"dialog [value={changes}]")
-    phone.click("dialog [type=submit]")
 
 
 def claiming(phone, grace):
@@ -125,19 +78,14 @@ def claiming(phone, grace):
 def being_asked(phone, grace):
     phone.run(NOTIFICATION_SPY)
     phone.click(".card [data-verb=notify]")
-    phone.call("Browser.grantPermissions", origin=GATEWAY, permissions=["notifications"])
+    phone.allow_notifications()
     phone.until("she is asked", lambda: phone.run("() => Boolean(globalThis.answerPrompt)"))
     phone.run("() => answerPrompt(Notification.permission)")
     phone.sees("#outcome", "Notifications are on")
     phone.sees_no(".card")
-    phone.call("Emulation.setFocusEmulationEnabled", enabled=False)
-    first = phone.session
-    with phone.second_tab("about:blank"):
-        phone.session = first
-        phone.until("she looks elsewhere", lambda: phone.run("() => !document.hasFocus()"))
+    with phone.in_background():
         grace.byline("ask", STORY, "For the caption", "--within", "1h")
-        phone.until("she is notified", lambda: "For the caption" in str(phone.run("() => notified")))
-    phone.call("Emulation.setFocusEmulationEnabled", enabled=True)
+        phone.is_notified("For the caption")
     phone.sees(".card", "Grace would like story.md")
     phone.check("guest-request")
     phone.click(".card [data-verb=give]")
@@ -191,6 +139,7 @@ def board(ada, grace):
     ada.watch_folder()
     own, link = add_on_board(ada)
     phone = Phone(link, ada.scratch / "phone")
+    sign_in(phone)
     phone.sees("#status[data-tone=good]", "Connected to 2 colleagues")
     own.click("[data-editor=Mia][data-here=true]")
     own.sees("dialog", "Mia: in now", "guest on this machine")
@@ -210,6 +159,7 @@ def board(ada, grace):
     phone.new_tab(link)
     phone.sees("#gate", "This link has been used", "Ask the colleague")
     phone.new_tab(second_link)
+    sign_in(phone)
     phone.sees(".card", "Welcome, Mia")
 
     own.click("#invite")
@@ -247,8 +197,8 @@ def serve_cms(ada, grace):
 
 
 def open_cms_as_guest(ada):
-    mia = Guest(ada.byline("seats", "add", "Mia")["url"], ada.scratch / "guest")
-    mia.sees("#status", "Connected to")
+    mia = Guest(link_for("Mia", ada), ada.scratch / "guest")
+    sign_in(mia)
     mia.new_tab(f"{SITE}/?desk=city#/front")
     mia.sees("body > #status", "live")
     assert mia.run("() => location.href") == f"{SITE}/?desk=city#/front"
@@ -337,12 +287,36 @@ def cms(ada, grace):
     assert not mia.errors, mia.errors
 
 
+class GuestOfPublicSite(Guest):
+    options = f"{OPTIONS} --ip-address-space-overrides=127.0.0.1:9000=public"
+
+    def set_permission(self, name, setting):
+        self.call("Browser.setPermission", origin=SITE, permission={"name": name}, setting=setting)
+
+
+def permission(ada, grace):
+    serve_cms(ada, grace)
+    mia = GuestOfPublicSite(link_for("Mia", ada), ada.scratch / "guest")
+    sign_in(mia)
+    mia.set_permission("loopback-network", "denied")
+    mia.set_permission("local-network", "granted")
+    mia.new_tab(SITE)
+    mia.sees("body > #status", "live")
+    mia.set_permission("local-network", "denied")
+    mia.new_tab(SITE)
+    mia.sees("#cause", "Allow access to the local network")
+    mia.set_permission("local-network", "granted")
+    mia.sees("body > #status", "live")
+    assert ada.run("seats", "disable").returncode == 0
+    mia.sees("#cause", "Byline cannot be reached")
+
+
 def firefox(ada, grace):
     serve_cms(ada, grace)
-    variables = [f"LINK={ada.byline('seats', 'add', 'Noor')['url']}", f"GRACE_HOME={grace.home}"]
+    variables = [f"LINK={link_for('Noor', ada)}", f"GRACE_HOME={grace.home}"]
     test = ROOT / "Tests/LabTests/redux/seat-firefox.test.mjs"
     subprocess.run([LAB, "exec", GUEST_HOST, "env", *variables, "node", test], check=True)
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (board, cms, firefox)})
+    main({scenario.__name__: scenario for scenario in (board, cms, permission, firefox)})

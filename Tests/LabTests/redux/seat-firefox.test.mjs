@@ -11,6 +11,8 @@ test("in Firefox, a guest signs in, and the CMS saves her text before a take-ove
   const browser = await new Firefox().start({ alwaysMatch: { acceptInsecureCerts: true } });
   try {
     const board = await browser.open(process.env.LINK);
+    await board.until("the link names her", shows, "[data-verb=sign-in]", "Noor");
+    await board.run(() => document.querySelector("[data-verb=sign-in]").click());
     await board.until("her board is live", shows, "#status", "Connected to");
     const cms = await browser.open(`${siteURL}/other`);
     await cms.run((url) => location.assign(url), siteURL);

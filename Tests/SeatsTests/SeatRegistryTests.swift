@@ -15,16 +15,20 @@ import Testing
         return try #require(token)
     }
 
-    @Test mutating func `showing a link's name does not use it, and signing out ends one token`()
+    @Test mutating func `showing a link's name does not use it, and signing out ends one browser`()
         throws
     {
         let code = registry.issueCode(for: "mia", until: now + 60)
         #expect(registry.name(for: code, at: now) == "Mia")
         let tokens = [registry.redeem(code, at: now), try signIn("mia")].compactMap(\.self)
         #expect(registry.name(for: code, at: now) == nil)
+        let pageCode = registry.issueCode(for: "mia", until: now + 60, endingWith: tokens[0])
+        let pageToken = registry.redeem(pageCode, at: now)
         registry.signOut(tokens[0], at: now)
-        let names = tokens.map { registry.seat(of: $0, at: now)?.name }
-        #expect(names == [nil, "Mia"])
+        let names = (tokens + [try #require(pageToken)]).map {
+            registry.seat(of: $0, at: now)?.name
+        }
+        #expect(names == [nil, "Mia", nil])
     }
 
     @Test mutating func `a guest's different alerts are all kept until she has seen them`() {

@@ -118,12 +118,14 @@ struct GuestRoutes: PageGate {
     }
 
     private func furtherLink(_ call: Call) async throws -> SeatLink {
-        if let origin = try call.decode(LinkRequest.self).origin, !origins.contains(origin) {
+        let origin = try call.decode(LinkRequest.self).origin
+        if let origin, !origins.contains(origin) {
             throw Self.notAllowed(origin)
         }
         let (seat, _) = try await table.admit(call.request.token)
         return try table.store.link(
-            to: seat, at: url, for: SeatLimits.furtherLinkLifetime, ifValid: call.request.token)
+            to: seat, at: url, for: SeatLimits.furtherLinkLifetime, ifValid: call.request.token,
+            isForSameBrowser: origin != nil)
     }
 
     // MARK: Forwarding

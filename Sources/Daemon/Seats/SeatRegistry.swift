@@ -8,6 +8,8 @@ struct SeatRegistry: Codable, Equatable, Sendable {
     struct Secret: Codable, Equatable, Sendable {
         let digest: Data
         var expires: Timestamp
+        /// For a CMS page: the digest of the board's token in the same browser.
+        var parent: Data?
     }
 
     struct Seat: Codable, Equatable, Sendable {
@@ -38,10 +40,12 @@ struct SeatRegistry: Codable, Equatable, Sendable {
         change(member) { ($0.links, $0.tokens) = ([], []) }
     }
 
+    /// Ends a browser's token, and those of the CMS pages that it has signed in.
     mutating func signOut(_ token: String, at now: Date) {
-        if let (seat, place) = find(token, among: \.tokens, at: now) {
-            seats[seat].tokens.remove(at: place)
-        }
+        guard let (seat, place) = find(token, among: \.tokens, at: now) else { return }
+        let digest = seats[seat].tokens.remove(at: place).digest
+        seats[seat].tokens.removeAll { $0.parent == digest }
+        seats[seat].links.removeAll { $0.parent == digest }
     }
 
     /// Stores an alert for a guest, in place of an earlier one that says the same.
@@ -62,9 +66,11 @@ struct SeatRegistry: Codable, Equatable, Sendable {
     }
 
     /// Returns a code that signs one browser in.
-    mutating func issueCode(for member: String, until end: Date) -> String {
+    mutating func issueCode(for member: String, until end: Date, endingWith token: String? = nil)
+        -> String
+    {
         let code = BoardKeys.secret(bytes: SeatLimits.codeBytes)
-        change(member) { Self.add(code, until: end, to: &$0.links) }
+        change(member) { Self.add(code, until: end, parent: token.map(Self.digest), to: &$0.links) }
         return code
     }
 
@@ -72,8 +78,9 @@ struct SeatRegistry: Codable, Equatable, Sendable {
     mutating func redeem(_ code: String, at now: Date) -> String? {
         guard let (seat, link) = find(code, among: \.links, at: now) else { return nil }
         let token = BoardKeys.secret(bytes: SeatLimits.tokenBytes)
-        seats[seat].links.remove(at: link)
-        Self.add(token, until: now + SeatLimits.tokenLifetime, to: &seats[seat].tokens)
+        let parent = seats[seat].links.remove(at: link).parent
+        Self.add(
+            token, until: now + SeatLimits.tokenLifetime, parent: parent, to: &seats[seat].tokens)
         return token
     }
 
@@ -102,10 +109,15 @@ struct SeatRegistry: Codable, Equatable, Sendable {
         if let index = seats.firstIndex(where: { $0.member == member }) { body(&seats[index]) }
     }
 
-    private static func add(_ secret: String, until end: Date, to list: inout [Secret]) {
+    private static func digest(_ secret: String) -> Data {
+        Data(SHA256.hash(data: Data(secret.utf8)))
+    }
+
+    private static func add(
+        _ secret: String, until end: Date, parent: Data?, to list: inout [Secret]
+    ) {
         list.sort { $0.expires.date < $1.expires.date }
-        let digest = Data(SHA256.hash(data: Data(secret.utf8)))
-        list =
-            list.suffix(SeatLimits.secrets - 1) + [Secret(digest: digest, expires: Timestamp(end))]
+        let new = Secret(digest: digest(secret), expires: Timestamp(end), parent: parent)
+        list = list.suffix(SeatLimits.secrets - 1) + [new]
     }
 }

@@ -50,12 +50,13 @@ final class SeatStore: Sendable {
     /// - Parameter token: the guest's token, if she asks. It must not have been revoked meanwhile.
     func link(
         to seat: SeatRegistry.Seat, at origin: String, for lifetime: TimeInterval,
-        ifValid token: String? = nil
+        ifValid token: String? = nil, isForSameBrowser: Bool = false
     ) throws(APIError) -> SeatLink {
         let end = Date() + lifetime
         let code = try change { registry -> String? in
             if let token, registry.seat(of: token, at: Date()) == nil { return nil }
-            return registry.issueCode(for: seat.member, until: end)
+            return registry.issueCode(
+                for: seat.member, until: end, endingWith: isForSameBrowser ? token : nil)
         }
         guard let code else { throw Self.signedOut }
         var link = SeatLink(name: seat.name, origin: origin, code: code, expires: Timestamp(end))

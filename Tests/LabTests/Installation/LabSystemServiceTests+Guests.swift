@@ -117,7 +117,8 @@ extension LabSuite.SystemService {
             "touch /mnt/later/Culture/story-2.md; mount --bind /mnt/later /mnt/share")
         try await guest.sees(2, in: "Culture")
         try machine.administer("byline folder remove /mnt/share/Culture")
-        #expect(try machine.administer("cd /proc/\(watcherPID(on: machine))/root && ls -A mnt") == "")
+        #expect(
+            try machine.administer("cd /proc/\(watcherPID(on: machine))/root && ls -A mnt") == "")
     }
 
     private func superviseWatcher(on machine: Machine, for guest: GatewayGuest) async throws {

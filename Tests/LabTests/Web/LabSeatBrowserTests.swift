@@ -19,7 +19,7 @@ private func playWithGuests(_ scenario: String, in name: String = "seats") async
 
 private let guestPrograms = [
     "/usr/bin/chromium", "/usr/bin/firefox-esr", "/usr/bin/node", "/usr/share/nodejs/redux",
-    "/usr/share/nodejs/ws", "/usr/bin/vim",
+    "/usr/share/nodejs/ws", "/usr/bin/vim", "/usr/bin/bindfs",
 ]
 
 extension LabSuite {
@@ -27,7 +27,7 @@ extension LabSuite {
     @Suite(
         .enabled(
             if: guestPrograms.allSatisfy(FileManager.default.fileExists(atPath:)),
-            "needs Debian's chromium, firefox-esr, node-redux, node-ws and vim"))
+            "needs Debian's chromium, firefox-esr, node-redux, node-ws, vim and bindfs"))
     struct SeatBrowsers {
         @Test func `a guest is added on the board, and uses hers by touch`() async throws {
             try await playWithGuests("board")
@@ -47,7 +47,7 @@ extension LabSuite {
             try await playWithGuests("webkit", in: "guest_day")
         }
 
-        @Test(arguments: ["share", "copy"])
+        @Test(arguments: ["share", "mounted_share", "copy"])
         func `the host's watcher protects a guest's saves`(mode: String) async throws {
             try await playWithGuests(mode, in: "guest_files")
         }

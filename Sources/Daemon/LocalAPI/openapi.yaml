@@ -796,7 +796,7 @@ paths:
     post:
       tags: [Seats]
       summary: Gives a guest a message about a file, which is kept until she has seen it. Unix socket only.
-      description: It replaces her earlier alert about that article. A guest has at most 50. Since 0.11.0.
+      description: It replaces an earlier alert with the same text. A guest has at most 50. Since 0.11.0.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member, alert], properties: { member: { type: string, description: The id of the seat }, alert: { $ref: '#/components/schemas/FileAlert' } } } } } }
       responses:
@@ -914,7 +914,7 @@ components:
     SeatSignOut:
       summary: /v1/seat/sign-out, at a gateway
       post:
-        summary: Ends the request's token, and closes the seat's streams. Its other tokens stay valid. Since 0.11.0.
+        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the seat's streams. Its other tokens stay valid. Since 0.11.0.
         security: [{ token: [] }]
         requestBody: { $ref: '#/components/requestBodies/Nothing' }
         responses:
@@ -922,7 +922,7 @@ components:
     SeatAlertSeen:
       summary: /v1/seat/alerts/seen, at a gateway
       post:
-        summary: Removes the guest's alert about an article from `openAlerts`. Since 0.11.0.
+        summary: Removes the guest's alerts about an article from `openAlerts`. Since 0.11.0.
         security: [{ token: [] }]
         requestBody: { required: true, content: { application/json: { schema: { type: object, required: [article], properties: { article: { type: string } } } } } }
         responses:

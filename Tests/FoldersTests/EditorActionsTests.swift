@@ -1,5 +1,6 @@
 import BylineClient
 import Foundation
+import TestSupport
 import Testing
 
 @testable import DocumentIO
@@ -149,6 +150,16 @@ import Testing
         }
         #expect(Files.text(of: path) == own)
         #expect(Files.names(in: scratch.root + "/Articles").sorted() == [".byline", "lead.md"])
+    }
+
+    @Test(.enabled(if: (try? Command.run("unshare", "--uts", "true")) != nil, "needs root"))
+    func `a merge in another sandbox counts as running, so its temporary file stays`() async throws
+    {
+        let child = try Child(["unshare", "--uts", "sleep", "600"])
+        defer { child.send(SIGKILL) }
+        #expect(await eventually { Files.text(of: "/proc/\(child.pid)/comm") == "sleep\n" })
+        let fields = try #require(Files.text(of: "/proc/\(child.pid)/stat")).split(separator: " ")
+        #expect(LocalProcess.isRunning(key: "\(child.pid)-\(fields[21])"))
     }
 
     @Test func `a temporary file is removed only after its process has ended`() throws {

@@ -10,8 +10,13 @@ public struct LocalProcess: Hashable, Sendable {
     /// Nil if there is no such process, or it is another user's, or it has another host name.
     public init?(pid: Int32) {
         guard pid > 0, FileStamp("/proc/\(pid)")?.owner == geteuid(),
-            Files.target(of: "/proc/\(pid)/ns/uts") == Files.target(of: "/proc/self/ns/uts"),
-            let status = Files.text(of: "/proc/\(pid)/stat"),
+            Files.target(of: "/proc/\(pid)/ns/uts") == Files.target(of: "/proc/self/ns/uts")
+        else { return nil }
+        self.init(anyWith: pid)
+    }
+
+    private init?(anyWith pid: Int32) {
+        guard let status = Files.text(of: "/proc/\(pid)/stat"),
             let nameEnd = status.lastIndex(of: ")")
         else { return nil }
         let fields = status[nameEnd...].dropFirst().split(separator: " ")
@@ -22,7 +27,7 @@ public struct LocalProcess: Hashable, Sendable {
     /// This user's processes, except the current one.
     package static var all: [LocalProcess] {
         Files.names(in: "/proc").compactMap(Int32.init).filter { $0 != getpid() }
-            .compactMap(LocalProcess.init)
+            .compactMap(LocalProcess.init(pid:))
     }
 
     /// The program that has started this process, not counting shells that only run a command line.
@@ -41,9 +46,9 @@ public struct LocalProcess: Hashable, Sendable {
     /// A text that no other process on this machine has, until the machine restarts.
     public var key: String { "\(pid)-\(startTicks)" }
 
-    /// Whether the process with this ``key`` has not ended.
+    /// Whether the process with this ``key`` has not ended. It may run in another sandbox.
     package static func isRunning(key: String) -> Bool {
-        Int32(key.prefix { $0 != "-" }).flatMap(LocalProcess.init)?.key == key
+        Int32(key.prefix { $0 != "-" }).flatMap(LocalProcess.init(anyWith:))?.key == key
     }
 
     /// Its name, as ps(1) shows it.
@@ -52,7 +57,7 @@ public struct LocalProcess: Hashable, Sendable {
     private var parent: LocalProcess? {
         Files.text(of: "/proc/\(pid)/status")?.split(separator: "\n").lazy
             .compactMap { String($0).between("PPid:\t", "").flatMap(Int32.init) }.first
-            .flatMap(LocalProcess.init)
+            .flatMap(LocalProcess.init(pid:))
     }
 
     private func isWrapper(orScript: Bool) -> Bool {

@@ -123,6 +123,11 @@ extension LabSuite {
                 try await ada.isTold("fileHeld", "Grace")
                 try other.type(":%s/One/Ada/", "Enter", ":wq", "Enter")
                 try await grace.isTold("fileChanged", "overwritten")
+                // FUSE caches a file's attributes for a second, and Vim would see the old ones.
+                let stat = "stat -c '%i %y' lead.md"
+                try await eventually("Grace's mount shows the new file") {
+                    try grace.sh(stat) == ada.sh(stat)
+                }
                 try holder.type(":%s/Two/Grace/", "Enter", ":w", "Enter")
                 try await holder.shows("(y/n)")
                 try holder.type("y", "Enter")

@@ -96,6 +96,13 @@ import Testing
         #expect(try watched == (isDeleted ? [path("Documents/Articles")] : []))
     }
 
+    @Test func `a directory that gets another name replaces no folder`() throws {
+        try add("Documents", as: "Articles")
+        try scratch.sh("rm -r Documents; mkdir Articles")
+        try add("Articles", as: "Sport")
+        #expect(try watched == [path("Articles"), path("Documents")])
+    }
+
     @Test func `a synced .byline that this editor did not create is never deleted`() throws {
         try scratch.sh("mkdir Documents/Articles Documents/.stfolder; echo Old > Documents/.byline")
         #expect(throws: FolderError.self) { try add("Documents/Articles", replaces: true) }

@@ -54,19 +54,24 @@ package struct FolderSetup: Sendable {
                 + "choose the folder that has only the articles")
     }
 
-    func plan(for directory: String) throws(FolderError) -> Plan {
+    /// - Parameter givenName: the name that the editor has chosen for it.
+    func plan(for directory: String, givenName: String? = nil) throws(FolderError) -> Plan {
         let root = Path.resolved(directory)
         let outer = try? Folder.containing(Path.split(root).directory)
         let mistaken = outer.flatMap { isMistake($0, above: root) ? $0 : nil }
-        let unused = mistaken.flatMap { isUnused($0, above: root) ? $0 : nil }
-        var plan = Plan(candidate: try FolderCandidate(directory, ignoring: unused?.root))
-        // A folder with another name of its own can stay inside the outer one.
-        if let unused, plan.candidate.existing?.name ?? unused.name == unused.name {
-            plan.leftover = unused.absolute(Folder.nameFile)
+        let unused = mistaken.flatMap { outer in
+            let staysWatched =
+                settings.entry(of: outer.root) != nil && givenName ?? outer.name != outer.name
+            return !staysWatched && isUnused(outer, above: root) ? outer : nil
         }
-        let name = plan.candidate.existing?.name ?? plan.candidate.directoryName
+        var plan = Plan(candidate: try FolderCandidate(directory, ignoring: unused?.root))
+        let name = plan.candidate.existing?.name ?? givenName ?? plan.candidate.directoryName
         plan.replaced = settings.folders.first {
             $0.path != root && $0.name == name && ($0.path == mistaken?.root || $0.isGone)
+        }
+        // A folder that has its own name can stay inside one that is not watched.
+        if plan.candidate.existing == nil || plan.replaced?.path == unused?.root {
+            plan.leftover = unused?.absolute(Folder.nameFile)
         }
         return plan
     }

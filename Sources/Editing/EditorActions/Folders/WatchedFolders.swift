@@ -37,7 +37,7 @@ package struct WatchedFolders {
         configure: (inout FolderSettings.Entry, inout VersionStore.Limits?) -> Void = { _, _ in }
     ) throws -> (steps: [String], warnings: [String]) {
         let setup = try FolderSetup(in: home, among: members)
-        let plan = try setup.plan(for: request.path)
+        let plan = try setup.plan(for: request.path, givenName: request.name)
         if request.replaces != true { try confirm(plan) }
         var settings = setup.settings
         if let replaced = plan.replaced { settings.remove(replaced) }

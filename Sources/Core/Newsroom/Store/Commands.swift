@@ -81,6 +81,8 @@ extension NewsroomState {
         case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)
         case .see(let notices): locking.markNoticesSeen(notices, &out)
         case .adopt(let fact): stage([fact], &out)
+        case .invite where !canProveAdminRole, .rekey where !canProveAdminRole:
+            out.answer(.full(limit: NewsroomLimits.credentialFacts))
         case .invite(let invite): propose(membership.invite(invite, out.signing), &out)
         case .withdraw(let invite): propose(membership.withdraw(invite, out.signing), &out)
         case .grant(let other): propose(membership.grant(other, out.signing), &out)

@@ -116,6 +116,14 @@ extension NewsroomState {
             &out)
     }
 
+    /// Whether a newcomer would accept this admin's invite. A long chain of appointments does not
+    /// fit into a credential.
+    var canProveAdminRole: Bool {
+        let shown = Dictionary(facts.credential(of: member).map { ($0.id, $0) }) { first, _ in first
+        }
+        return Roster(newsroom: membership.newsroom, facts: shown).members[member]?.role == .admin
+    }
+
     /// Runs after every action, so if two keys redeem one use, the first to be known is admitted.
     mutating func admitNewcomers(_ out: inout Outbox) {
         guard !roster.provisional.isEmpty, !peers.cloneWatch.isYielding, !log.isDiskRefusing else {

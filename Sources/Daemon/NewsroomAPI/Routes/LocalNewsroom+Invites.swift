@@ -73,6 +73,7 @@ extension LocalNewsroom {
     }
 
     private static func failure(_ reply: Reply, _ state: NewsroomState) -> APIError {
+        if reply == .full(limit: NewsroomLimits.credentialFacts) { return .adminTooDistant }
         if case .full(let limit) = reply {
             return .limit(
                 "you have reached the limit of \(limit) membership records per admin; ask "
@@ -80,6 +81,12 @@ extension LocalNewsroom {
         }
         return .forbidden("only an admin can do that; \(Views(state: state).whomToAsk)")
     }
+}
+
+extension APIError {
+    static let adminTooDistant = APIError.limit(
+        "too many admins stand between you and the founder, so a new machine cannot verify your "
+            + "invite; ask an earlier admin to do this, or run `byline recover` first")
 }
 
 extension Invitation {

@@ -160,6 +160,7 @@ extension Views {
         switch reply {
         case .adopted: return MemberAnswer(.done, outcome(of: change, of: id), member: holder(id))
         case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
+        case .full(NewsroomLimits.credentialFacts): throw .adminTooDistant
         case .full(let limit):
             throw .limit(
                 "this machine has reached its limit of \(limit) membership records; ask an "

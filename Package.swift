@@ -255,7 +255,7 @@ let testTargets: [Target] = [
         "BylinedTests",
         on: [
             "BylineClient", "LocalAPI", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
-            "bylined",
+            "bylined", argumentParser,
         ]),
     tests(
         "ReleaseTests",

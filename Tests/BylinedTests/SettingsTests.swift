@@ -1,3 +1,4 @@
+import ArgumentParser
 import BylineClient
 import Testing
 
@@ -80,13 +81,24 @@ import Testing
         #expect(try settings(text).arguments == arguments)
     }
 
-    @Test func `alone is true unless a setting turns it off`() throws {
+    @Test func `the setting alone is true unless the file, a flag or a variable turns it off`()
+        throws
+    {
         #expect(setting("alone", of: try settings("")) == Setting("alone", "true", from: "default"))
         for off in [
             try settings("alone = false"), try settings("", typed: ["--alone", "false"]),
             try settings("alone = true", environment: ["BYLINE_ALONE": "false"]),
         ] {
             #expect(setting("alone", of: off)?.value == "false")
+        }
+    }
+
+    @Test func `a host without a board can allow an origin for its guests`() throws {
+        let file = try settings("no-board = true\nallow-origin = ['https://cms.example']")
+        let options = try Bylined.parse(file.arguments)
+        #expect(options.allowedOrigins.map { "\($0)" } == ["https://cms.example"])
+        #expect(throws: (any Error).self) {
+            try Bylined.parse(file.arguments + ["--board-port=1"])
         }
     }
 

@@ -128,10 +128,9 @@ struct Bylined: AsyncParsableCommand {
     }
 
     func validate() throws {
-        guard !noBoard || boardPort == nil && allowedOrigins.isEmpty else {
+        guard !noBoard || boardPort == nil else {
             throw ValidationError(
-                "--no-board cannot be combined with --board-port or --allow-origin, which "
-                    + "configure the board; remove one of them")
+                "--no-board cannot be combined with --board-port; remove one of them")
         }
         guard !(1...3_650).contains(historyDays) else { return }
         throw ValidationError(

@@ -24,7 +24,8 @@ extension LabSuite {
             try await Lab.withGuestMachine { lab, machine in
                 let ada = lab[1]
                 try await ada.stop()
-                try await ada.start("--allow-origin", "https://cms.example")
+                // An always-on host has no board of its own.
+                try await ada.start("--no-board", "--allow-origin", "https://cms.example")
                 try await lab.meet()
                 try ada.succeed("seats", "enable")
                 let (mia, noor) = (
@@ -68,7 +69,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `one client's excesses are refused, and shut nobody else out`() async throws {
+        @Test func `a client that exceeds the gateway's limits is refused without blocking others`()
+            async throws
+        {
             try await Lab.withGuestMachine { lab, machine in
                 try lab[1].succeed("seats", "enable")
                 let link: Guest.Link = try lab[1].succeed("seats", "add", "Mia", "--json").decoded()

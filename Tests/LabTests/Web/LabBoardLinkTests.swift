@@ -140,7 +140,6 @@ extension LabSuite {
                     ["--allow-origin", "https://cms.example/"],
                     ["--board-port", "1", "--no-board"],
                     ["--board-port", "65536"],
-                    ["--allow-origin", "https://cms.example", "--no-board"],
                 ] {
                     let outcome = try await host.startInVain(wrong)
                     #expect(outcome.status == 64 && outcome.errors.contains(wrong[0]), "\(outcome)")

@@ -14,7 +14,7 @@ struct LocksCommand: AsyncParsableCommand {
             holds it yet: a majority must first acknowledge the claim.
 
             SINCE shows when the lock began. For your own articles, SEEN BY shows how many \
-            colleagues have acknowledged your claim.
+            machines have acknowledged your claim, including this one.
 
             EXAMPLES
               byline locks

@@ -25,7 +25,7 @@ struct SeatsCommand: ParsableCommand {
             abstract: "Start the gateway through which guests reach this machine.",
             discussion: """
                 It runs whenever the daemon does. Without a certificate it makes its own, which \
-                each guest must accept once. Any option replaces all the earlier ones.
+                each guest must accept. Any option replaces all the earlier ones.
                 """)
 
         @Option(
@@ -171,7 +171,7 @@ struct SeatsCommand: ParsableCommand {
 
     private static func fingerprintLines(_ fingerprint: String?) -> [String] {
         fingerprint.map {
-            ["A browser warns of the certificate once. Its SHA-256 fingerprint must be:", $0]
+            ["A browser warns of the certificate. Its SHA-256 fingerprint must be:", $0]
         } ?? []
     }
 }

@@ -64,7 +64,7 @@ extension Views {
         case .forbidden:
             throw .forbidden(
                 "this machine was removed from the newsroom, or is not a member; ask an "
-                    + "admin for an invite code, move the home directory aside, and join again")
+                    + "admin for an invite code, and join again")
         case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
         case .full(let limit): throw .limit(message(forLimit: limit, of: command))
         case .tokenTooHigh(let limit):

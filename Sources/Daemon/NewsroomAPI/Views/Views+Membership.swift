@@ -172,7 +172,7 @@ extension Views {
         case .notAdmin where state.membership.isOutsider:
             return .forbidden(
                 "this machine is no longer a member of the newsroom; ask an admin for an "
-                    + "invite code, move the home directory aside, and join again")
+                    + "invite code, and join again")
         case .notAdmin:
             let verb =
                 switch change {

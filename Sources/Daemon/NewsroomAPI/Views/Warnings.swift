@@ -335,5 +335,5 @@ public enum Warnings {
     }
 
     private static let rejoinAdvice =
-        "To rejoin, move the home directory aside and join with a code from `byline invite`"
+        "To rejoin, ask an admin for an invite code, and run `byline join`"
 }

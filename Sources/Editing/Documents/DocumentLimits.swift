@@ -1,12 +1,13 @@
 /// The timeouts, intervals and size limits of the document model, each with its reason.
 package enum DocumentLimits {
-    /// Hexadecimal digits of a file's SHA-256 that name its revision.
+    /// A file's revision is this many hexadecimal digits of its SHA-256.
     package static let revisionDigits = 16
-    /// The merged texts of an article that are remembered, so that late notices open no conflict.
+    /// How many resolved texts are remembered per article, so that a late notice about one does not
+    /// reopen the conflict.
     static let resolvedTexts = 256
-    /// The earlier revisions that a text of a conflict remembers.
+    /// How many ancestors are remembered for each text of a conflict.
     static let lineage = 64
-    /// The merges of an article that are remembered, for the ancestry of later conflicts.
+    /// How many merges are remembered per article. A later conflict needs them to find its base.
     static let merges = 16
     /// How many recent texts keep their ancestry records while they are not part of the conflict.
     static let recentTexts = 8
@@ -22,9 +23,10 @@ package enum DocumentLimits {
     /// A closed buffer keeps its lock for this long, because editors reload a file by closing and
     /// opening it.
     package static let reload = Duration.milliseconds(500)
-    /// A write this soon after a claim by hand is the claimant's, even if the watcher missed it.
+    /// A write this soon after a manual claim counts as the claimant's save, even if the watcher
+    /// did not see it happen.
     static let quickSave = Duration.seconds(5)
-    /// The kernel's clock for file times is up to one of its ticks behind.
+    /// File times may lag the system clock by this much, because the kernel updates them per tick.
     package static let fileClockLag = Duration.milliseconds(10)
     /// A write this soon after a save is attributed to the editor's formatter.
     static let formatting = Duration.seconds(3)
@@ -34,13 +36,13 @@ package enum DocumentLimits {
     package static let lastSave = Duration.seconds(3)
     /// The editor is warned only if the daemon is unreachable for longer than this.
     package static let briefAbsence = Duration.milliseconds(1_500)
-    /// A window may save if its claim is still undecided after this time.
+    /// How long a window's save waits for its claim to be decided. After that it is allowed.
     package static let savePermission = Duration.milliseconds(2_500)
     /// A window that has saved for a hand-over stays read-only for this long, until the lock moves.
     static let handover = Duration.seconds(6)
     /// If a window has not loaded within this time, assume that the editor cancelled opening it.
     static let opening = Duration.seconds(60)
-    /// The delay that the answer "later" promises.
+    /// The minutes after which the holder hands over an article if she answers "later".
     package static let laterMinutes = 10
     /// How long a marker stays valid while its program runs without having the file open.
     static let abandonedMarker = Duration.seconds(20)
@@ -48,7 +50,8 @@ package enum DocumentLimits {
     static let failingClaim = Duration.seconds(5)
     /// How long a save may take to be recorded after its file has changed.
     static let revisionDelay = Duration.seconds(2)
-    /// The same for a window, which on a busy machine reports its save seconds after the write.
+    /// How long a window's save may take to be recorded. A busy LibreOffice reports it seconds
+    /// after the write.
     static let windowRevisionDelay = Duration.seconds(15)
     /// How long a daemon needs to catch up with a colleague who has reconnected.
     static let catchUp = Duration.seconds(3)
@@ -60,19 +63,21 @@ package enum DocumentLimits {
     static let buttons = Duration.seconds(600)
     /// An article that was waited for is released if its file is not opened in this time.
     static let reservation = Duration.seconds(300)
-    /// How long the watcher waits to report that a newer version has arrived.
+    /// How long the watcher waits for a colleague's missing save, to announce its arrival.
     static let arrival = Duration.seconds(3_600)
     /// A save that has not arrived after this time no longer makes a copy stale.
     package static let staleness = Duration.seconds(7 * 86_400)
-    /// How long a guest's save makes an older copy stale: a long weekend. It is shorter than
-    /// ``staleness``, because the warning is false if she wrote the file before she claimed it.
+    /// For how long after a guest's save an older local copy is reported as stale: a long weekend.
+    /// It is shorter than ``staleness``, because the warning is false if she saved before her
+    /// claim.
     static let guestSave = Duration.seconds(3 * 86_400)
     /// If an old text reappears after the last save, it counts as a delayed sync for this long, and
     /// afterwards as a deliberate revert.
     static let lateSync = Duration.seconds(600)
     /// An SMB server may set a file's time this long after its save.
     static let lateTime = Duration.seconds(15)
-    /// Between two notifications that a colleague holds a file: a program may open it repeatedly.
+    /// The shortest interval between two warnings that a colleague holds a file, because a program
+    /// may open it repeatedly.
     static let heldAlertPause = Duration.seconds(20)
     /// The shortest interval between two reports that the editor is active.
     package static let activity = Duration.seconds(30)

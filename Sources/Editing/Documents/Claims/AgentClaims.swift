@@ -10,7 +10,7 @@ package struct AgentClaims: Sendable {
         case `guard` = "byline guard"
     }
 
-    /// What a program does to get an article for its agent.
+    /// How the MCP server or the guard gets an article for its agent.
     package enum Step: Hashable, Sendable {
         case claim
         /// Use the lock that the agent's other program already holds.
@@ -46,8 +46,8 @@ package struct AgentClaims: Sendable {
             && name ?? lock.holder.agent == lock.holder.agent
     }
 
-    /// A claim passes between a main agent and its sub-agent, but never between two sub-agents,
-    /// which run at the same time.
+    /// Decides how the guard gets an article. It may replace a claim of the agent's parent or
+    /// sub-agent, but not that of a sibling sub-agent, which runs at the same time.
     package func guardStep(at lock: Lock?, session: String, mainSession: String?) -> Step {
         if holds(lock, through: .mcp) { return .share }
         guard let lock, lock.holder.isSelf, let other = lock.guardSession,
@@ -56,8 +56,9 @@ package struct AgentClaims: Sendable {
         return .replace(session: other)
     }
 
-    /// Replaces a claim that the agent's guard hook made first. If colleagues are waiting, the
-    /// claim is shared instead, because releasing it would pass the article to them.
+    /// Decides how the MCP server gets an article. It replaces a claim that the agent's guard made
+    /// first. If colleagues are waiting, it shares that claim, because a release would pass the
+    /// article to them.
     package func serverStep(at lock: Lock?) -> Step {
         guard holds(lock, through: .guard), let session = lock?.guardSession else { return .claim }
         return lock?.line.isEmpty == true ? .replace(session: session) : .share
@@ -72,7 +73,7 @@ extension Lock {
 
     package var guardSession: String? { contextField("session") }
 
-    /// The first person who has asked for the article. An agent hands it over.
+    /// The first person in line who has asked for the article. An agent gives way to her.
     package var askingPerson: Holder? {
         line.first { $0.asks && $0.who.agent == nil && $0.who.kind == .person }?.who
     }

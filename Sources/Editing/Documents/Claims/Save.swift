@@ -15,7 +15,7 @@ package struct Save: Codable, Hashable, Sendable {
     let time: Int64
     /// Whether the save came from the editor's program, rather than an unknown local process.
     var isByProgram = true
-    /// Whether git has undone this editor's last save. Such a change causes no conflict.
+    /// Whether this change is git discarding the editor's last save. That causes no conflict.
     var isRevert: Bool?
     var isKept = false
     /// Whether the editor has been warned of this save without the lock.
@@ -42,6 +42,7 @@ extension Document {
         if isByProgram, newsroom.obstacle == nil { claim.request() }
     }
 
+    /// Queues a save that another process stored and could not report.
     mutating func recall(_ save: Save) {
         guard claim.save == nil else { return }
         claim.save = save
@@ -63,11 +64,12 @@ extension Document {
         }
         if let lock = newsroom.obstacle { return announce(save, under: lock, age: age) }
         guard save.isStored else { return .done }
-        // Another process may have recorded the save. Otherwise the next claim records it, and the
-        // daemons notify both editors if a colleague has saved from the same base.
+        // Drop the save if another process has recorded it. Otherwise the next claim records it,
+        // and the daemons notify both editors if a colleague has saved from the same base.
         guard lookUp() == .done else { return .waiting }
         let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
-        // A return to an earlier text has a recorded revision, but is a new save.
+        // If the editor has undone the last save, her revision is already in the history, but it is
+        // still a new save.
         let undoesLastSave = lastSave?.revision == save.base && save.base != save.revision
         return !isRecorded || undoesLastSave ? .done : forgetSave()
     }

@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// The session in which a document holds its article, and what the daemon has been told.
+/// A document's session with the daemon: the claim that it holds, and what it has reported.
 package struct SessionClaim: Sendable {
     enum Session: Sendable { case none, connecting, open }
 
@@ -32,21 +32,23 @@ package struct SessionClaim: Sendable {
         case explicit
     }
 
-    /// The claim that the open programs need, and the state to report with it.
+    /// Whether the open programs need a claim, and what to report with it.
     struct Demand {
         var changes: ChangeState
         /// What colleagues see as the lock's context.
         var context: JSONValue?
-        /// Whether to join a lock that this machine has got by other means.
+        /// Whether the session should share a lock that this machine already holds, such as a
+        /// manual claim.
         var joins = false
-        /// False where a claim would not help, because the program can no longer save.
+        /// False if the program's saves are blocked, so that there is no reason to claim.
         var mayClaim = true
     }
 
     var session = Session.none
     var hold = Hold.none
     fileprivate var interruption = Interruption.none
-    /// The start time of the last ended tenure, used to ignore late events that still show it.
+    /// When this editor's previous hold on the lock began. Late events that still show that lock
+    /// are recognized by this time, and ignored.
     var endedTenure: Timestamp?
     fileprivate(set) var intent = Intent.none
     /// Whether the last claim was refused because a local agent holds the article exclusively.
@@ -59,13 +61,13 @@ package struct SessionClaim: Sendable {
     var inTouchSince: Duration?
     var nextClaim = Duration.zero
     var nextReport = Duration.zero
-    /// Since when the claim has not succeeded, and why.
+    /// When the claim first failed, and the latest reason.
     var failure: (since: Duration, cause: String)?
 
     /// The claim of a holder who could not be reached at the last attempt to take it over.
     package fileprivate(set) var unreachableClaim: String?
 
-    /// The session's lock or pending claim, as the daemon first showed it.
+    /// The session's lock or pending claim, from the daemon's answer to the claim.
     package var held: Lock? {
         switch hold {
         case .none, .waiting: nil
@@ -81,7 +83,7 @@ package struct SessionClaim: Sendable {
     /// Why the last claim failed.
     package var problem: String? { failure?.cause }
 
-    /// The editor has opened the file, or begun to type.
+    /// Requests a claim, because the editor has opened the file or begun to type.
     mutating func request() { intent = .explicit }
 
     /// Sets whether the programs need the lock, without downgrading an explicit request.
@@ -283,7 +285,8 @@ extension Document {
         }
     }
 
-    /// The session has lost the lock, and its event is on the way or was missed.
+    /// Forgets the claim after the daemon has refused a report under it. The lock is lost, and the
+    /// event that says so is still on its way or was missed.
     mutating func dropRefusedClaim() {
         claim.drop()
         claim.nextClaim = now.monotonic + DocumentLimits.retry
@@ -304,7 +307,7 @@ extension Document {
         }
     }
 
-    /// Returns whether an answer gives the session the lock or a pending claim.
+    /// If the answer grants the lock or a pending claim, records that and returns true.
     private mutating func markClaimHeld(_ answer: LockAnswer) -> Bool {
         guard let lock = answer.lock, lock.holder.isSelf,
             [.held, .pending].contains(answer.outcome)

@@ -32,9 +32,9 @@ struct Ancestry: Codable, Hashable, Sendable {
 
     mutating func add(_ other: Ancestry) { for record in other.records { add(record) } }
 
-    /// Drops the records that add nothing to the ancestry of these revisions, and then the oldest.
+    /// Keeps the records of these revisions, and at most ``DocumentLimits/lineage`` recent others.
     mutating func trim(keeping revisions: [String]) {
-        // One record of a run is enough to tell the origin of all its saves.
+        // Keep one record per run (one author's consecutive saves): it names the run's origin.
         var runs: Set<String> = []
         let others = records.filter { record in
             !revisions.contains(record.save.revision)

@@ -1,8 +1,8 @@
 internal import BylineClient
 
-/// One machine's message to the others about how its editor's texts in a conflict were made. Their
-/// daemons lack a save without the lock, and one whose claim was replaced before it reached them.
-/// The report travels as an application's action.
+/// A message that tells other machines which saves led to this editor's texts in a conflict. Their
+/// daemons may lack some of those saves: one made without the lock, or one whose claim was replaced
+/// before it reached them. The report is broadcast as an application action.
 package struct AncestryReport: Codable, Hashable, Sendable {
     package static let actionType = "byline-folder/ancestry"
 

@@ -5,7 +5,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package static let you = "you"
 
     package let revision: String?
-    /// "you", or a colleague's names.
+    /// "you", or a colleague's name and machine, such as "Grace on host-2".
     package var author: String?
     package var at: Timestamp?
     /// The name of the sync tool's conflict file that contains this text.
@@ -14,11 +14,13 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package var directory: String?
     /// The revisions of the text's known ancestors, nearest first.
     var lineage: [String]?
-    /// The records behind ``lineage``. The conflict takes them over when the text is added.
+    /// The save records from which ``lineage`` was computed. They move to the ``OpenConflict`` when
+    /// this text is added to it.
     var ancestry: Ancestry?
     /// The label to show while the author is unknown.
     var name: String?
-    /// Whether the text is listed only because it was in the article when a conflict file appeared.
+    /// Whether the text is listed only because the article contained it when a conflict file
+    /// appeared.
     var isBesideFile: Bool?
 
     package init(_ revision: String?, author: String? = nil, at: Timestamp? = nil) {
@@ -31,7 +33,8 @@ package struct ConflictText: Codable, Hashable, Sendable {
         ancestry = Ancestry([save])
     }
 
-    /// The text with a revision, as the recorded saves show it.
+    /// Creates the text with this revision, and takes its author and ancestors from the recorded
+    /// saves.
     ///
     /// - Parameter base: what it was made from, if its own save is not recorded.
     package init(_ revision: String?, madeFrom base: String? = nil, among saves: [Revision]) {
@@ -49,7 +52,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package var isOnlyTheFile: Bool { isBesideFile == true }
     var ancestors: [String] { lineage ?? [] }
 
-    /// The member whose names are the ``author``.
+    /// Returns the member who is the ``author``.
     package func member(among members: [Presence]) -> Presence? {
         members.first { $0.isSelf ? isOwn : author == "\($0.editor) on \($0.device)" }
     }
@@ -92,7 +95,8 @@ package struct ConflictText: Codable, Hashable, Sendable {
 }
 
 extension Document {
-    /// A text of the file, with its recorded save if there is one.
+    /// Returns the conflict text for a revision, with the details of its recorded save if there is
+    /// one.
     ///
     /// - Parameters:
     ///   - base: what it was made from, if a program's marker or report has shown that.
@@ -108,7 +112,7 @@ extension Document {
         return text
     }
 
-    /// The text that the holder has started from, or has saved last.
+    /// Returns the conflict text for the holder's revision: the one that she opened, or saved last.
     func heldText(_ revision: String?) -> ConflictText {
         let name = lock.map { "the text that \($0.holder) had" }
         var text = text(revision, called: name)

@@ -1,6 +1,7 @@
 package import BylineClient
 
-/// A conflict as seen from the text that the file has now.
+/// A conflict, divided into the file's current text and the rivals (the texts that compete with
+/// it).
 package struct ConflictView: Sendable {
     package let article: String
     /// The file's text. Its revision is nil if that is unknown.
@@ -47,8 +48,10 @@ package struct ConflictView: Sendable {
         return !text.isOnlyTheFile && !hasSuccessor(text) && !isFileEditedUnseen
     }
 
-    /// Syncthing moves Grace's text into a conflict file, and she saves again from the same window.
-    /// Her new text includes the displaced one, so only the new one competes with Ada's.
+    /// Whether the author of a text in a conflict file has since saved a text based on it.
+    ///
+    /// For example, Syncthing moves Grace's text into a conflict file, and she saves again from the
+    /// same window. Her new text includes the displaced one, so only the new one is a rival.
     private func isContinuedByItsAuthor(_ text: ConflictText) -> Bool {
         text.author != nil
             && (others + [current]).contains { later in
@@ -57,14 +60,16 @@ package struct ConflictView: Sendable {
             }
     }
 
-    /// Ada's first save competes with Grace's, and Ada saves again. Her second text replaces her
-    /// first as Grace's rival.
+    /// Whether another text of the conflict was made from this one, and so replaces it as a rival.
     private func hasSuccessor(_ text: ConflictText) -> Bool {
         (others + [current]).contains { conflict.hasLed(text, to: $0) }
     }
 
-    /// Ada's text is in the file, and Grace's in a conflict file. A program without a marker then
-    /// changes the file. Assume that it began with Ada's text, which is therefore no rival.
+    /// Whether the file has an unrecorded text that is assumed to continue the listed one.
+    ///
+    /// For example, Ada's text is in the file, and Grace's in a conflict file. A program without a
+    /// marker then changes the file. It probably began with Ada's text, which is therefore no
+    /// rival.
     private var isFileEditedUnseen: Bool {
         current.lineage == nil && others.count == conflict.texts.count
             && others.count { $0.file == nil } == 1

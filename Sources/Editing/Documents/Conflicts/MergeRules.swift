@@ -43,8 +43,8 @@ extension ConflictView {
         return base
     }
 
-    /// Whether discarding a rival also ends it for colleagues. The editor cannot have read a text
-    /// that is not on her machine.
+    /// Whether discarding a rival also removes it from colleagues' lists. That is not so for a text
+    /// that is missing on this machine, because the editor cannot have read it.
     package func sharesDiscarding(of rival: ConflictText, kept: Set<String>) -> Bool {
         place(of: rival, kept: kept) != .colleague
     }

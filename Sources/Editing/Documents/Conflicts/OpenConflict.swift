@@ -77,14 +77,15 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
         for text in new { add(text, replacing: replaceable) }
         guard !displaced.isEmpty else { return }
-        // A sync tool that displaces the article's text puts it into a conflict file.
+        // The sync tool has moved the article's former text into a conflict file, so its old entry
+        // in the list is obsolete.
         let former = earlier.filter { old in
             old.isOnlyTheFile && !new.contains { $0.key == old.key }
         }
         for text in former { removeUnlessOverwritten(text, by: new) }
     }
 
-    /// Removes the article's former text, unless a displaced text has been saved over it.
+    /// Removes the article's former text from the list, unless a save has overwritten it.
     ///
     /// Ada's text displaces Grace's. Grace's window still has her own text, and she saves it again.
     /// No file has Ada's text now, so the list must keep it.
@@ -169,7 +170,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     // MARK: Other machines
 
-    /// Nil if none of the texts is this editor's.
+    /// The ancestry of this editor's texts, to send to colleagues; nil if none of the texts is
+    /// hers.
     package var report: AncestryReport? {
         let own = texts.filter(\.isOwn).map { text in
             var bare = ConflictText(text.revision)
@@ -266,7 +268,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         resolved = Self.limited(resolved + keys)
     }
 
-    /// The last items, without repetitions.
+    /// Removes duplicates, and returns at most the last `count` items.
     private static func limited<Item: Hashable>(
         _ items: [Item], to count: Int = DocumentLimits.resolvedTexts
     ) -> [Item] {

@@ -1,7 +1,7 @@
 package import BylineClient
 
-/// One machine's message to the others that a person has resolved a text of a conflict. It travels
-/// as an application's action.
+/// A message that tells other machines that a person has merged or discarded a text of a conflict.
+/// It is broadcast as an application action.
 package struct Resolution: Codable, Hashable, Sendable {
     package static let actionType = "byline-folder/resolved"
 
@@ -16,7 +16,7 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// The text that was merged into the result; nil if it was discarded, and before 0.11.0.
     let merged: String?
 
-    /// Nil if the text was discarded.
+    /// The merge that this resolution records; nil if the text was discarded.
     package var merge: Merge? {
         guard let result, let file = continued.first else { return nil }
         // Versions before 0.11.0 do not send `merged`. Assume a merge if the file has changed.

@@ -6,7 +6,7 @@ internal import BylineClient
 /// first text's hash. A base that is known only by its revision may therefore be one of several
 /// saves, and the graph links to all of them.
 struct SaveGraph {
-    /// The indexes of the saves that one parent may be.
+    /// A link to a parent: the indexes of all saves that could be that parent.
     private typealias Link = [Int]
     /// A parent that is known only by its revision.
     private typealias NamedParent = (child: Int, revision: String)
@@ -88,7 +88,8 @@ struct SaveGraph {
         }
     }
 
-    /// The save itself, and the ancestors that are reached through unambiguous links.
+    /// Returns the save and its certain ancestors: those reached through links with only one
+    /// candidate.
     private func certainAncestors(of save: Int) -> Set<Int> {
         reach(from: [save]) { _, link in link.count == 1 }
     }
@@ -157,7 +158,8 @@ struct SaveGraph {
             parents[child].append(link)
             links.append(link)
         }
-        // Rebuild the links, so that those made before a placeholder was added include it too.
+        // A placeholder may have been added after some links to its revision were made. Make all
+        // links again, so that each includes it.
         parents.replaceSubrange(exact.indices, with: exact)
         for ((child, revision), link) in zip(named, links.reversed()) {
             parents[child].append(Set(link + [originals[revision]].compactMap(\.self)).sorted())

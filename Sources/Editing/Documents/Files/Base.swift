@@ -38,13 +38,13 @@ extension Document {
         Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(file.stamp, at: now))
     }
 
-    /// The merge that has produced a revision.
+    /// Returns the recorded merge whose result has this revision, if there is one.
     func merge(into revision: String?) -> Merge? {
         history.records?.merges.last { $0.result == revision }
     }
 
-    /// The recorded save with this revision, if it has brought in somebody else's changes: a
-    /// colleague's save, an agent's, or this editor's merge.
+    /// Returns the recorded save with this revision, if it contains somebody else's changes. That
+    /// is true of a colleague's save, an agent's save, and a merge by this editor.
     func othersSave(of revision: String?) -> Revision? {
         let save = ((revisions?.saves ?? []) + [lastSave]).last { $0?.revision == revision } ?? nil
         return save.flatMap {

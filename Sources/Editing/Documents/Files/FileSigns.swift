@@ -43,17 +43,17 @@ package struct FileSigns: Sendable {
     package var activity = FileActivity()
     /// Whether the kernel reports exactly this machine's changes, as on a network share.
     package var tellsLocalChanges = false
-    /// A marker of a program that does not use Byline.
+    /// The marker of a program that has the file open without using Byline, if there is one.
     package var outside: FolderReport.OpenOutside?
     /// Whether a marker prevents a window from opening the file for editing.
     package var hasWindowMarker = false
     package var conflictFiles: [ConflictFile] = []
-    /// If there are conflict files, the revisions that this editor has saved.
+    /// The revisions that this editor has saved. Filled in only if there are conflict files.
     package var ownRevisions: Set<String> = []
-    /// If there are conflict files, the revisions that have been resolved.
+    /// The revisions that were merged or discarded. Filled in only if there are conflict files.
     package var mergedRevisions: [String] = []
-    /// If there are conflict files, whether a program without a marker may have saved one of the
-    /// texts on this machine.
+    /// Whether this editor may have saved one of the conflict files' texts in a program that leaves
+    /// no marker, so that no save was recorded.
     package var mayHaveUnseenSave = false
 
     package init(_ stamp: FileStamp?) { self.stamp = stamp }
@@ -64,7 +64,7 @@ package struct FileActivity: Sendable {
     package var wasChanged = false
     /// Whether the last write was a sync tool moving its download into place; nil without a write.
     package var wasDownloaded: Bool?
-    /// Reports may be missing, because the folder was away or the kernel dropped some.
+    /// Whether events may have been missed: the folder was unavailable, or the kernel dropped some.
     package var hasGap = false
 
     package init() {}

@@ -1,12 +1,12 @@
 /// The state of the file after the last change that the model has processed.
 struct KnownFile: Sendable {
-    /// The last observation; nil while the folder is unavailable.
+    /// The file's metadata and markers at the last scan; nil while the folder is unavailable.
     var signs: FileSigns?
     /// Nil if the file did not exist.
     var stamp: FileStamp?
     /// Nil if the file is missing, unreadable, or must not be opened.
     var content: FileContent?
-    /// When a new stamp was last accepted.
+    /// When the model last found that the file had changed.
     var written: Duration?
 }
 

@@ -29,7 +29,7 @@ package struct MarkerName: Hashable, Sendable {
 
     package var fileName: String { kind.naming.prefix + document + kind.naming.suffix }
 
-    /// The documents that it may belong to, among the file names in the same directory.
+    /// Returns the documents that this marker may belong to, among the files in its directory.
     package func documents(among names: @autoclosure () -> [String]) -> [String] {
         switch kind {
         case .microsoftOffice:
@@ -44,8 +44,9 @@ package struct MarkerName: Hashable, Sendable {
         }
     }
 
-    /// What follows `~$` in the name of a document's owner file. Word drops one character from a
-    /// name of seven before the extension, and two from a longer one. Excel drops none.
+    /// Returns the part after `~$` in the name of Microsoft Office's marker for a document. Word
+    /// drops the first character if the name has seven before its extension, and the first two if
+    /// it has more. Excel drops none.
     private static func ownerName(of document: String) -> String {
         let ending = document.fileExtension
         guard ["doc", "docx", "docm", "dot", "dotx", "dotm", "rtf", "odt"].contains(ending) else {

@@ -5,10 +5,11 @@ struct SaveHistory: Sendable {
     /// The result of the last lookup; nil if the daemon was unreachable.
     var records: Records?
     var isCurrent = false
-    /// The last revision of a colleague that has been on this machine.
+    /// The latest of the colleagues' revisions that has arrived on this machine.
     var arrived: String?
-    /// An earlier text that was put back on purpose, such as a template, and the last revision at
-    /// that time. A save from that text continues that revision, and is no fork.
+    /// Set if the editor has restored an earlier text on purpose, such as a template. A save from
+    /// that text (`base`) is reported as based on the then latest revision (`last`), so it is no
+    /// fork.
     var restart: (base: String, last: String)?
 }
 
@@ -18,13 +19,14 @@ extension Document {
     /// The last recorded save.
     package var lastSave: Revision? { revisions?.last }
 
-    /// The colleague's save that the file lacks. On a share, everybody has the same file.
+    /// A colleague's save that has not reached this copy of the file. Always nil on a share, where
+    /// everybody has the same file.
     package var missingSave: Revision? {
         setup.isCopy ? missingGuestSave ?? saveThatMayArrive : nil
     }
 
-    /// Mia, a guest, has claimed, saved and released the article. Ada's copy has not changed since
-    /// that claim, so it may be old.
+    /// A guest's save that this copy may lack. A guest's saves have no revision, so the copy counts
+    /// as old if it has not changed since she claimed the article.
     private var missingGuestSave: Revision? {
         guard let save = revisions?.guestSave, revision != nil, let stamp = file.stamp,
             stamp.modified < save.since.since1970 - DocumentLimits.fileClockLag,
@@ -78,7 +80,8 @@ extension Document {
         }
     }
 
-    /// The base to report for a text that was made from a revision.
+    /// Returns the base to report with a save: `base` itself, unless that text was restored on
+    /// purpose. See ``SaveHistory/restart``.
     func reportedBase(_ base: String?) -> String? {
         history.restart.flatMap { $0.base == base ? $0.last : nil } ?? base
     }
@@ -109,13 +112,14 @@ extension RevisionList {
 }
 
 extension Revision {
-    /// Whether it stands for a guest's save, whose text is unknown.
+    /// Whether this is a guest's save, which has no revision because Byline cannot read her copy.
     var isUnnamed: Bool { revision.isEmpty }
 
     /// The phrase for a save that this copy lacks. It says "may" for a guest's save.
     package var absence: String { "\(isUnnamed ? "may not have" : "has not") reached this machine" }
 
-    /// Whether it is named like a file's hash. A name from a CMS cannot be compared with a file.
+    /// Whether the revision has the form of a file's hash. Other revisions come from a CMS, and
+    /// cannot be compared with a file.
     var isOfFile: Bool {
         revision.isFileRevision
     }

@@ -5,7 +5,7 @@ package enum Alert: Hashable, Sendable {
     /// What is known of the author of a change.
     package enum Source: Hashable, Sendable {
         case thisMachine, anotherMachine, unknown
-        /// A program other than the named one, in which the editor has the file open.
+        /// The editor has the file open in the named program, but another program changed it.
         case outside(String)
         /// The colleague's watcher has confirmed that the colleague made the change.
         case colleague(Holder)
@@ -21,11 +21,12 @@ package enum Alert: Hashable, Sendable {
     case note(HandoverReport)
     case stale(Revision)
     case arrived(Revision)
-    /// The file has a text that the program may not have loaded. Nil if its save is unknown.
+    /// The file is newer than the text that the program may have loaded. The value is the save that
+    /// changed the file, or nil if that is unknown.
     case outdated(Revision?)
     /// The editor has saved over a newer text that the program may not have loaded.
     case savedOverNewer(Revision?)
-    /// A colleague has saved over this editor's revision, from an older text.
+    /// A colleague has overwritten this editor's save with a text that was based on an older one.
     case replaced(revision: String, by: Holder)
     case changed(ChangeNotice, holder: Holder, Source, isKept: Bool)
     case savedWithoutLock(holder: Holder, isHolderTold: Bool, isKept: Bool)

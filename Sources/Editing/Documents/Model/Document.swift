@@ -16,7 +16,7 @@ package struct Document: Sendable {
         case writer
     }
 
-    /// When the file may be opened.
+    /// When Byline may open the file to read it. On SMB, a read can break another program's save.
     package enum Access: Sendable {
         case always
         /// Only while this machine holds the lock, and its program is known not to be saving.
@@ -32,13 +32,14 @@ package struct Document: Sendable {
         package var isCopy = true
         /// Whether every write by a sync tool is recognized as a download or a checkout.
         package var recognizesArrivals = false
-        /// How long after a save Emacs and Kate count as open.
+        /// How long a document counts as open after Emacs or Kate has saved it. These programs give
+        /// no sign of closing a document.
         package var quietTime = Duration.seconds(120)
 
         package init(_ role: Role, access: Access) { (self.role, self.access) = (role, access) }
     }
 
-    /// The effect whose answer is outstanding.
+    /// The kind of read or search whose result the model is waiting for.
     enum Question: Hashable, Sendable {
         case content, change, lastSave, newName, git
     }
@@ -56,11 +57,12 @@ package struct Document: Sendable {
     var watch: Watch
     var writer = Writer()
     var question: Question?
-    /// The request whose answer is outstanding.
+    /// The request to the daemon whose answer the model is waiting for.
     var request: Request?
     private var effects: [Effect] = []
 
-    /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
+    /// - Parameter isNew: whether the file was created while somebody held the article. Its first
+    ///   content then counts as a change.
     package init(_ article: String, _ setup: Setup, isNew: Bool = false) {
         (self.article, self.setup, watch) = (article, setup, Watch(isNew: isNew))
     }
@@ -81,7 +83,8 @@ package struct Document: Sendable {
     private mutating func apply(_ observation: Observation) {
         switch observation {
         case .scan(let scan):
-            // A lock may show a save before the event that announces it.
+            // The lock may already name a new save whose event has not arrived. Fetch the history
+            // again in that case.
             if scan.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
             (newsroom, pause) = (scan.newsroom, DocumentLimits.idlePause)
             if scan.hasNews { history.isCurrent = false }
@@ -128,7 +131,7 @@ package struct Document: Sendable {
         }
     }
 
-    // MARK: For the parts of the model
+    // MARK: Helpers for the extensions in other files
 
     var lock: Lock? { newsroom.lock }
     var isMine: Bool { lock?.holder.isSelf == true }
@@ -144,7 +147,7 @@ package struct Document: Sendable {
 
     mutating func scanAgain(within limit: Duration) { pause = min(pause, limit) }
 
-    /// Emits an effect that must be answered.
+    /// Emits an effect, and pauses the model until the shell has passed back its result.
     mutating func ask(_ question: Question, _ effect: Effect) -> Progress {
         self.question = question
         emit(effect)
@@ -157,7 +160,7 @@ package struct Document: Sendable {
         return .waiting
     }
 
-    /// Keeps a version, and returns whether there is a copy of it.
+    /// Stores the content as a version, and returns whether a copy of it could be made.
     @discardableResult
     mutating func keep(_ content: FileContent?, because reason: VersionReason) -> Bool {
         guard let content else { return false }
@@ -166,7 +169,7 @@ package struct Document: Sendable {
     }
 }
 
-/// How far a step of the model has come.
+/// Whether a step of the model has finished, or is waiting for the result of an effect.
 enum Progress {
     case done
     /// The step has emitted an effect, and runs again when the result arrives.

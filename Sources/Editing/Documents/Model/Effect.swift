@@ -2,19 +2,21 @@ package import BylineClient
 
 /// What the model asks a shell to do. Only ``yield(saves:)`` can change a document.
 package enum Effect: Hashable, Sendable {
-    /// Answered by ``Observation/read(_:)``. See ``Document/Access/whenIdle`` for `isIdle`.
+    /// Reads the file; the result arrives as ``Observation/read(_:)``. `isIdle` says that the
+    /// editor's program is known not to be saving, so that a read is safe even on SMB.
     case read(isIdle: Bool)
-    /// Searches the folder for the file that had this stamp.
+    /// Searches the folder for the file with this stamp, to tell a rename from a deletion.
     case findName(FileStamp)
-    /// Asks whether the file is as git has checked it out, in a folder that only git carries.
+    /// Asks whether a checkout or merge wrote the file, in a folder that is synced only by git.
     case askGit
     case keep(KeptText, VersionReason)
-    /// Stores a save until it is reported; nil removes it.
+    /// Stores a save on disk until the daemon has recorded it; nil removes the stored save.
     case storeSave(Save?)
-    /// Stores a save that this process will not report, for the watcher.
+    /// Stores a save that this process can no longer report, so that the watcher reports it.
     case leaveSave(Save)
     case storeArrival(revision: String)
-    /// Stores the base of a program with a marker, or of this process's writer; nil removes it.
+    /// Stores on disk the base of the program with this id or, without an id, of this process's own
+    /// buffer or agent. A nil base removes it.
     case storeBase(Base?, program: Int? = nil)
     /// Adds texts to the article's open conflict.
     case storeConflict([ConflictText])
@@ -32,13 +34,13 @@ package enum Effect: Hashable, Sendable {
     case alert(Alert)
     /// Grants or refuses an agent's request to write.
     case permit(Permission)
-    /// Answers a window that is about to save.
+    /// Allows a window's save, or refuses it with a reason.
     case permitSave(refusal: String?)
-    /// Asks a window to save its changes or, failing that, to copy them.
+    /// Before a hand-over, asks a window to save its changes or, if it cannot, to write a copy.
     case yield(saves: Bool)
 }
 
-/// A request to the daemon that must be answered.
+/// A request to the daemon. The model waits until the shell has passed back the result.
 package enum Request: Hashable, Sendable {
     case lookUp
     case check(claim: String, revision: String?)

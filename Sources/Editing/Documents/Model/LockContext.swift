@@ -2,17 +2,17 @@ package import BylineClient
 
 /// Builds and reads a claim's context, which describes the holder's program to other processes.
 extension Lock {
-    /// The context of a claim by a program that reports its text.
+    /// The context that the language server attaches to a claim for a code editor's buffer.
     static let reporterContext = JSONValue.object([
         "program": .string("byline lsp"), "reports": .bool(true),
     ])
 
-    /// The context of a claim by a program that reports a window.
+    /// The context that the language server attaches to a claim for a window, as in LibreOffice.
     static let windowContext = JSONValue.object([
         "program": .string("byline lsp"), "reports": .bool(true), "window": .bool(true),
     ])
 
-    /// The context of a watcher's claim.
+    /// The context that the folder watcher attaches to its claims.
     static func context(_ program: EditorProgram, revision: String?, hashes: Bool) -> JSONValue {
         .object([
             "program": .string(program.rawValue),
@@ -30,7 +30,9 @@ extension Lock {
     /// Whether this machine holds it without a program that would report its saves.
     package var isClaimedByHand: Bool { holder.isSelf && lasting == true && context == nil }
 
+    /// Whether the folder watcher made the claim, after it found a program's marker.
     var isInferred: Bool { field("hashes") != nil }
+    /// Whether the holder's program reports its own changes and saves.
     var isReportedOn: Bool { field("reports") == .bool(true) }
 
     /// Whether the holder's window may have written a save that it has not reported yet.

@@ -3,15 +3,16 @@ package import BylineClient
 /// An input to the document model: a scan, an event, or the result of an effect.
 package enum Observation: Sendable {
     case scan(Scan)
-    /// A program reports on its text. The file is nil while its folder is unavailable.
+    /// A program has opened, changed, saved or closed its text. The file's state is nil while its
+    /// folder is unavailable.
     case buffer(Buffer.Event, BufferText, FileSigns?)
     case writer(WriterEvent, FileSigns?)
     case session(SessionEvent)
     /// The editor has chosen an action, which the shell has performed.
     case chose(Choice)
-    /// A program without a marker has opened the file.
+    /// A program that creates no marker, such as a read-only viewer, has opened the file.
     case readerFound
-    /// A colleague's machine has seen a change in spite of the lock.
+    /// A colleague's watcher reports that the file was changed by somebody who does not hold it.
     case reported(ChangeNotice, by: Holder)
     /// Another file has been renamed to this one.
     case received(Transfer)
@@ -20,20 +21,21 @@ package enum Observation: Sendable {
     /// The folder is no longer watched.
     case unwatched
 
-    // The answers to effects.
+    // The remaining cases are the results of effects.
 
-    /// Nil if the file cannot be read.
+    /// The file's content; nil if it cannot be read.
     case read(FileContent?)
     case foundName(NewName?)
     case askedGit(isCommitted: Bool)
-    /// Nil if the daemon is away.
+    /// The daemon's records of the article; nil if the daemon is unreachable.
     case lookedUp(Records?)
     case checked(CheckOutcome)
-    /// Nil if the daemon is away, and after the end of a session.
+    /// The daemon's answer to a request; nil if it is unreachable, or if the request ended the
+    /// session.
     case answered(LockAnswer?)
 }
 
-/// The newsroom, the file and its programs at one moment.
+/// A snapshot of the article's lock, its file, and the programs that have the file open.
 package struct Scan: Sendable {
     package var newsroom: ArticleView
     /// Nil while the folder is unavailable.
@@ -49,7 +51,7 @@ package struct Scan: Sendable {
     }
 }
 
-/// An article as the daemon's events show it.
+/// An article's lock and the state of the connection, according to the daemon's event stream.
 package struct ArticleView: Sendable {
     package var lock: Lock?
     /// For how long the daemon has not answered; nil while it does.
@@ -58,9 +60,10 @@ package struct ArticleView: Sendable {
     package var isHolderHere = false
     /// Whether the holder runs a watcher on this folder, which records saves.
     package var isHolderWatching = false
-    /// If the holder is a guest: her host, while that is here and watches this folder.
+    /// The member that hosts the holder's seat, if the holder is a guest and that member is present
+    /// and watches this folder.
     package var holdersHost: Presence?
-    /// On a share, the ids of the colleagues who have it open.
+    /// On a share, the ids of the colleagues who have the file open.
     package var viewers: Set<String> = []
 
     package init() {}
@@ -82,7 +85,7 @@ package struct ArticleView: Sendable {
         return lock
     }
 
-    /// Whether a program that reports its own saves has joined this editor's lock.
+    /// Whether this editor holds the lock through a program that reports its own saves.
     var hasReporter: Bool {
         lock?.isEditorsOwn == true && lock?.isReportedOn == true
     }
@@ -92,7 +95,8 @@ package struct ArticleView: Sendable {
 package struct Records: Sendable {
     package let lock: Lock?
     package let revisions: RevisionList
-    /// The last revision of a colleague that any process has seen on this machine.
+    /// The latest of the colleagues' revisions that has arrived on this machine, as any Byline
+    /// process has recorded it.
     package let arrived: String?
     /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
     package var checkout: FileStamp?
@@ -106,7 +110,7 @@ package struct Records: Sendable {
     }
 }
 
-/// What happens to the document's session.
+/// An event of the session with the daemon in which this document claims its article.
 package enum SessionEvent: Hashable, Sendable {
     /// - Parameter hasArticle: the session holds the article, or waits for it.
     case connected(hasArticle: Bool)
@@ -132,7 +136,7 @@ package enum SessionEvent: Hashable, Sendable {
 
 /// An editor's explicit action on the lock.
 package enum Choice: Sendable {
-    /// The editor is about to take, ask or wait, which needs the session.
+    /// The editor is about to take over, ask or wait in line, so a session must be opened.
     case session
     /// The daemon's answer to a take, ask or wait request.
     case answer(LockAnswer)

@@ -16,7 +16,8 @@ package struct BufferText: Sendable {
     /// The text's revision, if the text and the file have the same size. It stands in for the
     /// file's revision where the file must not be opened, as on SMB.
     package var revision: String?
-    /// At the opening: the base that an earlier process has stored for this program.
+    /// The base that an earlier language server stored for this program. Set only when the buffer
+    /// is opened.
     package var storedBase: Base?
 
     package init(_ id: TextID?, revision: String? = nil) {
@@ -42,7 +43,7 @@ package struct Buffer: Sendable {
 
     package internal(set) var isDirty = false
     var text = BufferText(nil)
-    /// The event that waits for the file to be read.
+    /// The program's latest event. It is handled once the file has been read.
     var due: Event?
     package internal(set) var base = Base()
     var window: Window?
@@ -77,7 +78,8 @@ package struct Buffer: Sendable {
     }
 }
 
-/// A document whose program reports its text. It is claimed at the first change.
+/// The rules of the buffer role, in which a program reports its text. The article is claimed at the
+/// first change.
 extension Document {
     /// Whether the file has changed since the buffer was loaded or saved.
     package var isBehindFile: Bool {
@@ -86,7 +88,7 @@ extension Document {
         } ?? false
     }
 
-    /// A marker of a program that does not use Byline.
+    /// The marker of a program that has the file open without using Byline, if there is one.
     package var openOutside: FolderReport.OpenOutside? { file.signs?.outside }
 
     mutating func queueBufferEvent(_ event: Buffer.Event, _ text: BufferText) {
@@ -250,7 +252,7 @@ extension Document {
 
     private mutating func followListing() { buffer?.base.listed?.follow(file.stamp, at: now) }
 
-    /// The buffer has the file's text, as after a reload.
+    /// Makes the file the buffer's base, because both have the same text, as after a reload.
     private mutating func adoptFile() {
         guard var buffer else { return }
         if isBehindFile { buffer.formerBase = (buffer.base.revision, now.monotonic) }

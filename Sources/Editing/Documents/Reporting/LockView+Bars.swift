@@ -19,7 +19,7 @@ extension LockView {
         return isPerson && !namesakes.contains(holder.editor) ? holder.editor : "\(holder)"
     }
 
-    /// The name at the beginning of a sentence.
+    /// Returns the holder's name, capitalized for the beginning of a sentence.
     private func subject(_ holder: Holder) -> String {
         let name = name(holder)
         return name.hasPrefix(holder.editor) ? name : name.prefix(1).uppercased() + name.dropFirst()
@@ -132,7 +132,7 @@ extension LockView {
         return "This document may be open in another window\(user), or was when that crashed."
     }
 
-    /// What is wrong with the editor's own claim.
+    /// The bar for a claim of this editor that is unverified, pending or has failed.
     private var claimBar: Message? {
         guard document.newsroom.obstacle == nil else { return nil }
         let risk = "a colleague may be editing this document too."

@@ -15,7 +15,7 @@ package enum LockAction: String, CaseIterable, Sendable {
     case start = "byline.start"
 }
 
-/// What the editor of a reporting program sees of a document's lock, and the possible actions.
+/// The messages and actions that a code editor or a window shows for a document's lock.
 package struct LockView {
     package enum Severity: Int, Encodable, Sendable {
         case error = 1
@@ -40,11 +40,11 @@ package struct LockView {
         }
     }
 
-    /// An action that applies, with the member that it concerns.
+    /// An action that the editor can choose now, with its title and the member that it concerns.
     package typealias Offer = (action: LockAction, title: String, member: String?)
 
     let document: Document
-    /// How the lock was last lost.
+    /// The cause of the last loss of the lock, as a phrase for the editor.
     package var loss = ""
     /// The last holder's note.
     package var note: String?
@@ -157,7 +157,7 @@ package struct LockView {
                 .withoutControls)
     }
 
-    /// The titles of the actions that apply, each with the member that it concerns.
+    /// The actions that the editor can choose for the current lock.
     package var actions: [Offer] {
         guard let lock, !document.isDaemonAway else { return [] }
         guard !lock.isEditorsOwn else {

@@ -3,7 +3,7 @@ internal import BylineClient
 /// An event from a program such as LibreOffice, which does not send its text but can reload, save
 /// and cancel a save.
 package enum WindowEvent: Sendable {
-    /// What the text of a loaded window was made from.
+    /// The base of the text that a window has loaded.
     package enum Source: Sendable {
         case file, unknown
         case base(Base)
@@ -60,11 +60,11 @@ struct Window: Sendable {
     var earlierViewers: Set<String>?
     /// Since when another program's marker has been the only reason to stay read-only.
     var markedSince: Duration?
-    /// The start time of the colleague's tenure, if the window saved to hand the lock over.
+    /// When the colleague's lock began, if this window saved its changes to hand the lock to her.
     var savedForTenure: Timestamp?
 }
 
-/// A document whose window Byline makes read-only, reloads, and saves at a hand-over.
+/// The rules for a window: when Byline makes it read-only, reloads it, or saves it for a hand-over.
 extension Document {
     enum ReadOnlyReason { case viewOnly, held, yielded, missingSave, laterViewer, marker }
 
@@ -76,7 +76,8 @@ extension Document {
     package var isWindow: Bool { window != nil }
     package var shouldBeReadOnly: Bool { readOnlyReason != nil }
 
-    /// Whether the window must load the file again, for a newer text or for the other mode.
+    /// Whether the window must reload, to show a newer text or to switch between read-only and
+    /// editable.
     package var shouldReload: Bool {
         guard let window, buffer?.isDirty == false, file.stamp != nil, !isSaving else {
             return false
@@ -114,7 +115,7 @@ extension Document {
                 return .yielded
             }
             if missingSave != nil, !window.ignoresWarnings { return .missingSave }
-            // On a share only one window can have the marker, and the newest one gets it.
+            // On a share only one window can be editable, and it is the one that was opened last.
             if !isMine, window.earlierViewers?.isSuperset(of: newsroom.viewers) == false {
                 return .laterViewer
             }

@@ -1,7 +1,7 @@
 package import BylineClient
 
-/// What an agent, or the command of `byline edit`, is doing. For `isIdle`, see
-/// ``Document/Access/whenIdle``.
+/// What an agent, or the command of `byline edit`, is doing. `isIdle` says that it is known not to
+/// be writing the file, so that a read is safe even on SMB.
 package enum WriterEvent: Sendable {
     /// An agent has got the lock, and is about to read the file.
     case claimed
@@ -112,7 +112,8 @@ extension Document {
         return hasChanged ? .changed : .granted
     }
 
-    /// The watcher may not see this save in time, because the lock ends with the command.
+    /// Records the save that the command of `byline edit` has made. The watcher may not see it in
+    /// time, because the lock ends with the command.
     private mutating func recordCommandsSave() {
         guard let copy = writer.copy else { return }
         if let revision, copy.revision != nil || isSafeToRead {

@@ -1,5 +1,5 @@
 /// One machine's message to the others that a held file has changed without a save by its holder.
-/// It travels as an application's action, which daemons of every version relay.
+/// It is broadcast as an application action, which daemons of every version relay.
 package struct ChangeNotice: Codable, Hashable, Sendable {
     package enum Kind: String, Codable, Sendable { case written, renamed, deleted }
 

@@ -11,8 +11,8 @@ package struct ConflictFile: Hashable, Sendable {
     package init(name: String, revision: String?) { (self.name, self.revision) = (name, revision) }
 }
 
-/// Two texts of one article, of which neither was made from the other. It lasts until somebody
-/// removes the conflict file.
+/// A sync tool's conflict: the article and a conflict file have texts of which neither was made
+/// from the other. It lasts until somebody removes the conflict file.
 package struct Conflict: Hashable, Sendable {
     /// Who is known to have saved a text.
     package enum Author: Hashable, Sendable {

@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// What has happened to the file on the disk.
+/// The watcher's record of the file's writes, renames and sync conflicts.
 struct FileWrites: Sendable {
     /// The file's stamp when watching began; nil once that content is known to come from Save As.
     private(set) var firstStamp: FileStamp?
@@ -10,9 +10,9 @@ struct FileWrites: Sendable {
     /// For an unreadable file, the time of the last write. The server may update the modification
     /// time shortly afterwards, which does not count as a change.
     private(set) var lastTouched = Duration.zero
-    /// Where the file cannot be read: whether this editor made the last save.
+    /// Whether this editor made the last save. Used only where the file cannot be read.
     private(set) var isOwnText = false
-    /// Where the holder has moved the file, and its stamp at that time.
+    /// The article id to which the holder has renamed the file, and the file's stamp at that time.
     private var movedTo: (article: String, stamp: FileStamp?)?
     private(set) var conflicts: [Conflict] = []
 
@@ -31,7 +31,8 @@ struct FileWrites: Sendable {
         if report.wasChanged { lastTouched = now }
     }
 
-    /// Accounts for a local save under the file's old name, which was not being watched then.
+    /// Records a local write that inotify did not report: a program saved under the file's old name
+    /// while that name was not being watched.
     mutating func addMissedReport(canRead: Bool) {
         if canRead { activity.hasGap = true } else { activity.add(.written) }
     }
@@ -70,18 +71,19 @@ struct FileWrites: Sendable {
     /// Drops the pending change without classifying it as a save or an overwrite.
     mutating func skipChange(at now: Duration) { (change, lastTouched) = (nil, now) }
 
-    /// Clears the pending change and the kernel's reports once they have been judged.
+    /// Clears the pending change and the inotify events, once the change has been classified.
     mutating func conclude() { (change, activity) = (nil, FileActivity()) }
 }
 
-/// A change of the file that has not been judged yet.
+/// A change of the file that has not yet been classified as a save or an overwrite.
 struct PendingChange: Sendable {
     let stamp: FileStamp?
     /// When the stamp last changed.
     let at: Duration
-    /// The newsroom when the change was first seen. A lock may end right after a save.
+    /// The article's lock when the change was first seen. It is stored because the lock may end
+    /// right after a save, before the change is classified.
     let newsroom: ArticleView
-    /// This editor's claim at that time.
+    /// The id of this editor's claim when the change was seen, if she had one.
     let ownClaim: String?
     /// When the first write was seen, if more followed before it could be classified.
     var unexplainedSince: Duration?

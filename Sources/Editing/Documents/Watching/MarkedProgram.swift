@@ -1,29 +1,30 @@
 internal import BylineClient
 
-/// What the marker and the process of one of this editor's programs show.
+/// The observed state of the marker file and the process of one of this editor's programs.
 package struct ProgramSigns: Hashable, Sendable {
-    /// What is at the marker's path.
+    /// The kind of file that is at the marker's path.
     package enum Marker: Hashable, Sendable {
         /// - Parameter documentTime: when Vim last read or wrote the document, in seconds.
         case own(isDirty: Bool, documentTime: UInt32?)
         /// Another program's marker, or one that is being written.
         case other
+        /// A marker that the watcher has created to show a colleague's lock.
         case planted
         /// The watcher has replaced the marker to block saves. `revision` is the program's base.
         case replaced(revision: String)
     }
 
-    /// A number by which the shell knows the program.
+    /// The id that the calling code has given to this program.
     package let id: Int
     package let program: EditorProgram
     package var marker: Marker?
     package var markerStamp: FileStamp?
-    /// False where the marker cannot be read, so that only the process shows anything.
+    /// False where the marker must not be read, as on SMB. Only the process is then observed.
     package var readsMarker = true
     package var isRunning = true
     /// Whether LibreOffice has the document open, or Vim its swap file.
     package var hasFileOpen = false
-    /// How many bytes the process has written to anything.
+    /// The total number of bytes that the process has written, to any file.
     package var bytesWritten: Int64?
     /// Whether inotify misses the program's saves, because it spells the directory differently.
     package var bypassesWatch = false
@@ -35,11 +36,11 @@ package struct ProgramSigns: Hashable, Sendable {
     package var backup: FileStamp?
     /// Whether LibreOffice was in the middle of a save when it was found.
     package var wasSaving = false
-    /// The base that an earlier watcher has stored for it.
+    /// The program's base revision, if the watcher stored one before it restarted.
     package var storedBase: String?
     /// The name under which the program saves, if the file has been renamed since it was opened.
     package var oldName: NewName?
-    /// The file that has that name now.
+    /// The stamp of the file that now has the old name, if there is one.
     package var oldNameStamp: FileStamp?
 
     package init(id: Int, _ program: EditorProgram) { (self.id, self.program) = (id, program) }
@@ -74,13 +75,14 @@ package struct MarkedProgram: Hashable, Sendable {
     private var isSavingAs: Bool
     /// When the marker last stopped showing unsaved changes, since 1970.
     private var becameClean: Duration?
-    /// When the marker last changed, unless that has been taken as the sign of a save.
+    /// When the marker last changed. Cleared once that change has been used as evidence of a save.
     private var markerChanged: Duration?
     /// The file's modification time in Vim's swap file, if a reload or a save has just changed it.
     private var newDocumentTime: UInt32?
     private var lastSeenOpen: Duration
     private var lastSeenWriting: Duration?
-    /// The bytes that the process had written at the last two scans that found the file unchanged.
+    /// The process's total of written bytes at each of the last two scans that found the file
+    /// unchanged. A save must have raised it by at least the file's size.
     private var olderOutput: Int64?
     private var newerOutput: Int64?
 
@@ -175,7 +177,7 @@ package struct MarkedProgram: Hashable, Sendable {
         }
     }
 
-    // MARK: What the model reacts to once
+    // MARK: One-time events
 
     mutating func takeOpening() -> Bool { !exchange(&isKnown, with: true) }
 
@@ -189,9 +191,12 @@ package struct MarkedProgram: Hashable, Sendable {
 
     // MARK: The base
 
+    /// Sets the base of a program that has just been found. A base that was stored before a restart
+    /// is used, unless the program seems to have reloaded the file since.
+    ///
     /// - Parameters:
-    ///   - stamp: that of the file now.
-    ///   - known: the file as the model last accepted it.
+    ///   - stamp: the file's current stamp.
+    ///   - known: the file's state after the last change that the model has processed.
     mutating func findBase(at stamp: FileStamp?, _ known: KnownFile) {
         guard base == nil else { return }
         if let stored = signs.storedBase, stamp.map(seemsToHaveRead) != true {

@@ -12,17 +12,20 @@ struct Notices: Sendable {
         case change(String)
     }
 
-    /// What must be checked, because a program has opened the file or the lock has moved.
+    /// A reason to warn the editor that must be checked after a program opens the file or the lock
+    /// moves: a colleague holds the file, or the copy lacks a save.
     enum Check { case holder, staleCopy }
 
     private var topics: Set<Topic> = []
     private(set) var due: Set<Check> = []
     private var lastHolderWarning: Duration?
-    /// The outcome of the last change that this watcher has reported without knowing its author.
+    /// The ``ChangeNotice/outcome`` of the last change that this watcher has reported without an
+    /// author. A colleague's notice of the same change then raises no second alert.
     private var unattributedChange: String?
-    /// The colleague's save that this copy lacks, and since when the editor knows.
+    /// A colleague's save that this copy lacks, and when the editor was warned of that.
     private(set) var awaitedSave: (save: Revision, since: Duration)?
-    /// The reports of stale saves that have not been compared with this editor's saves.
+    /// Colleagues' notices that they saved over a newer text. They wait here until it is known
+    /// whether that text was this editor's.
     private(set) var staleSaves: [(ChangeNotice, by: Holder)] = []
 
     func has(_ topic: Topic) -> Bool { topics.contains(topic) }

@@ -3,9 +3,9 @@ package import BylineClient
 /// Decides when to warn an article's holder that somebody else may have opened it on a share. Each
 /// value covers one tenure.
 package struct OutsideOpenings: Sendable {
-    /// The programs and users of the markers at the last look; nil before the first.
+    /// The program and user of each marker at the last scan; nil before the first scan.
     private var known: Set<String>?
-    /// The first marker that has appeared under a guest's claim, which is taken for her own.
+    /// The first marker that appeared while a guest held the article. It is assumed to be hers.
     private var explained: FolderReport.OpenOutside?
 
     package init() {}
@@ -13,7 +13,7 @@ package struct OutsideOpenings: Sendable {
     /// - Parameter markers: those of other users and machines.
     package mutating func alert(about markers: [FolderReport.OpenOutside], isGuest: Bool) -> Alert?
     {
-        // The claim's answer has warned of the markers that were there before.
+        // Ignore the markers of the first scan: the answer to the claim has already warned of them.
         guard let before = exchange(&known, with: Set(markers.map(\.opener))) else { return nil }
         let new = markers.filter { !before.contains($0.opener) }
         guard isGuest else {
@@ -25,7 +25,7 @@ package struct OutsideOpenings: Sendable {
             .map(Alert.openedElsewhere)
         }
         guard let marker = new.last else { return nil }
-        // An owner file names no user until it has been written.
+        // Word's marker names no user until Word has finished writing it.
         let own = explained.flatMap { $0.user == nil ? nil : $0 } ?? marker
         explained = own
         let isAnotherUser = marker.program == own.program && marker.user ?? own.user != own.user
@@ -34,7 +34,8 @@ package struct OutsideOpenings: Sendable {
 }
 
 extension ChangeNotice {
-    /// What a guest is told of a change to her article. Her host cannot see her own copy.
+    /// The message that tells a guest of a change to an article that she holds. It says "may",
+    /// because her host cannot see her own copy.
     package func textForGuest(sender: String, _ words: Wording) -> String {
         let place = byEditor == true ? "by \(sender)" : "on the machine of \(sender)"
         return words.join([

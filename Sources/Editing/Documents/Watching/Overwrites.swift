@@ -2,7 +2,8 @@ internal import BylineClient
 
 /// Reports a change that ignored a lock, once to each of the two editors.
 extension Document {
-    /// Tells this editor, and the other watchers if they cannot see the change for themselves.
+    /// Alerts this editor to a change that ignored the lock. Also notifies the other watchers, if
+    /// the change was made on this machine.
     mutating func raise(
         _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
         hasReporter: Bool = false
@@ -46,7 +47,7 @@ extension Document {
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
-    /// Tells the editor of the stale saves that have replaced a text of this editor.
+    /// Alerts the editor if a colleague has overwritten one of her saves with an older text.
     mutating func reportReplacements() -> Progress {
         guard !watch.notices.staleSaves.isEmpty else { return .done }
         guard lookUp() == .done else { return .waiting }

@@ -1,10 +1,10 @@
 internal import BylineClient
 
-/// The document as this editor's programs have it open.
+/// The programs in which this editor has the document open, and her activity in them.
 struct OwnDocument: Sendable {
     enum State {
         case open
-        /// The program's last write may still be reported.
+        /// The programs have just closed the file, and inotify may still report their last write.
         case closing
         case closed
         /// Another program on this machine has written the file since it was closed.
@@ -21,8 +21,8 @@ struct OwnDocument: Sendable {
     private(set) var wasReportedOn = false
     /// Whether a blocked save may be allowed again, once the editor holds the article.
     private(set) var mayResume = false
-    /// The article's id before a rename, while another local program still holds that id. The
-    /// watcher holds the new id for as long.
+    /// The article's id before a rename, while another local program still holds the lock on that
+    /// id. The watcher holds the new id until that lock ends.
     private(set) var formerArticle: String?
 
     subscript(index: Int) -> MarkedProgram {
@@ -38,7 +38,7 @@ struct OwnDocument: Sendable {
         programs.removeAll(where: isGone)
     }
 
-    /// Takes over the programs of a file that has been renamed.
+    /// Adds the programs that had this file open under its previous name.
     mutating func adopt(_ others: [MarkedProgram]) {
         for var program in others {
             program.reopen()

@@ -4,7 +4,7 @@ internal import BylineClient
 extension Document {
     mutating func compareWithLastScan() {
         let stamp = file.signs?.stamp
-        // Without a hash, the kernel's report may be the only sign of a save.
+        // Where the file cannot be read, an inotify event may be the only sign of a save.
         guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
             watch.writes.conclude()
             watch.own.updatePrograms { [revision, now] in
@@ -17,7 +17,7 @@ extension Document {
         watch.writes.updateChange(isMoving: false)
         let earlier = watch.writes.change
         guard earlier == nil || earlier?.stamp != stamp else { return }
-        // This write has replaced content that had no verdict yet, so keep that content as a
+        // This write has replaced content that was not classified yet, so keep that content as a
         // version.
         keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
         let change = PendingChange(
@@ -29,7 +29,8 @@ extension Document {
         watch.writes.beginChange(change)
     }
 
-    /// Judges a change once it has settled.
+    /// Classifies the pending change as a save, an overwrite or a removal, once the file has
+    /// stopped changing.
     mutating func judgeChange() -> Progress {
         guard let change = watch.writes.change, !change.isMoving else { return .done }
         let isUnfinished = watch.own.programs.contains {
@@ -73,6 +74,7 @@ extension Document {
         return watch.own.programs.contains(where: \.signs.bypassesWatch) ? .unknown : .remote
     }
 
+    /// Makes the pending change the file's known state.
     mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
         watch.own.updatePrograms { [now] in
             $0.resetSignsOfSave(

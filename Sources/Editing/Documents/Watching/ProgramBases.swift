@@ -42,7 +42,8 @@ extension Document {
         return .done
     }
 
-    /// Records that the editor was notified of the file's new text, to avoid a second warning.
+    /// Marks each open program as warned about the file's current text, so that
+    /// ``warnOfOutdatedText()`` does not warn again.
     mutating func markAnnounced() {
         watch.own.updatePrograms { [file] in $0.markAnnounced(of: file.stamp) }
     }

@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// Another name of a file in its folder.
+/// A file's path in its folder after a rename, and the article id of that path.
 package struct NewName: Hashable, Sendable {
     package let path: String
     package let article: String
@@ -12,11 +12,12 @@ package struct NewName: Hashable, Sendable {
     }
 }
 
-/// What passes from one document to another when their file is renamed.
+/// The state that moves from the old name's ``Document`` to the new name's when a file is renamed.
 package struct Transfer: Hashable, Sendable {
     package let name: NewName
     package var programs: [MarkedProgram] = []
-    /// If a program has saved under the old name again: the renamed article, which lacks that save.
+    /// The article that the file was renamed to, if a program has since saved under the old name.
+    /// That article lacks the save.
     package var leftBehind: String?
     var isOwnText = false
     var formerArticle: String?
@@ -79,7 +80,8 @@ extension Document {
         emit(.transfer(transfer))
     }
 
-    /// A program that does not know of a rename saves under the old name again.
+    /// Moves a program back to the old name's document if it has saved under that name again,
+    /// because it did not notice the rename.
     mutating func returnToOldNames() {
         for program in watch.own.programs {
             guard let name = program.signs.oldName, let stamp = program.signs.oldNameStamp else {

@@ -14,7 +14,7 @@ extension Document {
             }
             return
         }
-        // The notification's buttons ask and wait in this session.
+        // Open a session, which the notification's buttons "Ask" and "Wait" need.
         watch.lock.offerButtons(at: now.monotonic)
         openSession()
         if watch.notices.warnsOfHolder(at: now.monotonic) { alert(.held(lock)) }
@@ -43,7 +43,8 @@ extension Document {
         return .done
     }
 
-    /// Decides for how long planted markers show a colleague's lock.
+    /// Chooses the lock that planted markers show. A colleague's lock is shown until it has ended
+    /// and her last save has arrived.
     mutating func updateShownLock() -> Progress {
         if let lock = newsroom.colleaguesLock {
             watch.lock.show(.held(lock))
@@ -108,8 +109,8 @@ extension Document {
         scanAgain(within: DocumentLimits.busyPause)
     }
 
-    /// The colleague who holds an open document, or who has saved it since its marker was written.
-    /// This machine may have slept through that whole tenure.
+    /// Returns the colleague who holds the document, or who has saved it since the program opened
+    /// it, with the time. This machine may have been asleep for as long as she held it.
     private func successor(of program: MarkedProgram) -> (Holder, Timestamp)? {
         if let lock = newsroom.colleaguesLock { return (lock.holder, lock.since) }
         guard let last = isMine ? lock?.lastRevision : lastSave, !last.by.isSelf, last.isOfFile,

@@ -12,7 +12,8 @@ struct Watch: Sendable {
     var notices = Notices()
     var writes = FileWrites()
 
-    /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
+    /// - Parameter isNew: whether the file was created while somebody held the article. Its first
+    ///   content then counts as a change.
     init(isNew: Bool) { if isNew { phase = .watching } }
 
     mutating func update(with scan: Scan, quietTime: Duration, at now: ClockReading) {
@@ -34,7 +35,7 @@ struct Watch: Sendable {
     mutating func abandon() { phase = .abandoned }
 }
 
-/// What the watcher's shell reads from the model.
+/// The properties that the folder watcher reads to schedule scans, plant markers and report status.
 extension Document {
     /// Whether the watcher can stop tracking this document.
     package var isFinished: Bool {
@@ -44,7 +45,7 @@ extension Document {
             && watch.own.formerArticle == nil && file.signs?.conflictFiles.isEmpty != false
     }
 
-    /// Whether a save or a closing has not reached the daemon yet, and will in a moment.
+    /// Whether a save or a close is in progress, and has yet to be reported to the daemon.
     package var isSettling: Bool {
         newsroom.isLive && claim.isHeld
             && (watch.writes.change != nil || watch.own.programs.contains(where: \.isClosing))
@@ -54,7 +55,7 @@ extension Document {
     package var shownLock: Lock? { file.stamp == nil ? nil : watch.lock.shown.lock }
     package var formerArticle: String? { watch.own.formerArticle }
 
-    /// The programs that are still followed, each with whether it is open.
+    /// The programs that the model still tracks, and whether each has the document open.
     package var programs: [(id: Int, isOpen: Bool)] {
         watch.own.programs.map { ($0.id, $0.closed == nil) }
     }
@@ -78,9 +79,10 @@ extension Document {
     }
 }
 
-/// A document whose programs are known only by their markers.
+/// The rules of the watcher role, in which programs are observed only through their markers.
 extension Document {
-    /// The steps run again after each answer, so each one does only what is still undone.
+    /// Runs the watcher's steps in order. They all run again after each effect's result, so each
+    /// step skips the work that it has already done.
     mutating func advanceWatcher() {
         guard watch.phase != .abandoned else { return abandon() }
         if watch.begin(with: file.signs, at: now.monotonic), readIfChanged() == .waiting { return }
@@ -105,6 +107,7 @@ extension Document {
         _ = recordRevert()
     }
 
+    /// Requests a claim for each program that has just opened or first changed the document.
     private mutating func takePrograms() {
         for index in watch.own.programs.indices {
             if watch.own[index].takeFirstChange() {
@@ -125,6 +128,8 @@ extension Document {
         }
     }
 
+    /// Resets the warnings when the article's holder has changed, and keeps the file as a version
+    /// when this editor gets the lock.
     private mutating func takeHolder() {
         guard newsroom.isLive else { return }
         let earlier = watch.lock.follow(lock)
@@ -133,7 +138,7 @@ extension Document {
             recoverQuickSave()
         }
         guard earlier.member != lock?.holder.member else { return }
-        // A pending change is still judged under the lock that it began with.
+        // Keep the reported changes while one is pending: it is classified under the previous lock.
         if watch.writes.change == nil { watch.notices.forgetChanges() }
         watch.notices.forgetHolder()
         if earlier.member != nil { watch.writes.takeMove() }

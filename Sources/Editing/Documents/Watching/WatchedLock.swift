@@ -2,7 +2,7 @@ internal import BylineClient
 
 /// The watcher's record of who holds the article, and of this editor's wait for it.
 struct WatchedLock: Sendable {
-    /// Who held the article at the last scan while the daemon answered.
+    /// The article's holder at the last scan during which the daemon was reachable.
     enum Tenure: Equatable {
         case unknown, free
         case colleague(member: String)
@@ -40,9 +40,9 @@ struct WatchedLock: Sendable {
     private(set) var lastOwnClaim: String?
     private var wasInLine = false
     private var wasOpenWithoutLock = false
-    /// Until when the session serves the buttons of a notification, or a place in line.
+    /// The session stays open until this time, for a notification's buttons or a place in line.
     private var buttonsUntil = Duration.zero
-    /// Until when the session keeps an article that it has waited for.
+    /// When an article that the editor has waited for is released, unless she opens it first.
     private var reservedUntil: Duration?
 
     var isFromColleague: Bool { if case .received = tenure { true } else { false } }

@@ -23,7 +23,8 @@ extension Document {
         var demand = SessionClaim.Demand(
             changes: [.unsaved, .possiblyUnsaved].first(where: states.contains) ?? .unchanged,
             joins: isOpen)
-        // A text that is being written counts as unsaved until its save is recorded.
+        // While a save is in progress, keep reporting the previous state: the save is not recorded
+        // yet.
         if !isSettled, !demand.changes.isUnsaved, let reported = claim.reported {
             demand.changes = reported
         }

@@ -23,9 +23,11 @@ struct WriteFacts: Hashable, Sendable {
 
     var holder: Holder
     var origin = ChangeOrigin.unknown
-    /// Whether a program with a marker can have written it; nil if none has the file open.
+    /// Whether one of this editor's programs may have made the write; nil if none has the file
+    /// open.
     var isByOwnProgram: Bool?
-    /// Whether the holder's program on this machine records its own saves, so none is inferred.
+    /// Whether a local program holds the lock and reports its own saves. A write that it has not
+    /// reported is then not its save.
     var hasReporter = false
     /// Whether the content is the article's last recorded revision.
     var isLastRevision = false
@@ -39,8 +41,8 @@ struct WriteFacts: Hashable, Sendable {
     var isReported = false
     /// Whether the holder's machine records saves. If not, they look like overwrites.
     var holderRecordsSaves = true
-    /// Whether the write was not a sync tool's, and a colleague held the article at the last
-    /// contact.
+    /// Whether a local program made the write while colleagues were unreachable, and one of them
+    /// held the article at the last contact.
     var bypassesLastKnownLock = false
 
     var isSaveByOwnProgram: Bool { verdict == .ownSave && isByOwnProgram == true }
@@ -53,7 +55,8 @@ struct WriteFacts: Hashable, Sendable {
         case .nobody: return bypassesLastKnownLock && !isFromElsewhere ? .ownSave : .expected
         case .me:
             if isLateArrival { return .expected }
-            // With the document open, the program has older text, and the editor must be warned.
+            // The previous holder's last save is expected. If the document is open, though, the
+            // program has an older text, and the editor must be warned.
             if predatesHandover, origin != .local, isByOwnProgram == nil, !hasReporter {
                 return .expected
             }

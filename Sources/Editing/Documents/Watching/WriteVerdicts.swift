@@ -1,6 +1,7 @@
 internal import BylineClient
 
-/// Judges new content of the file: a save, the arrival of one, or a change in spite of the lock.
+/// Classifies a write to the file as this editor's save, the arrival of a colleague's save, or an
+/// overwrite that ignored the lock.
 extension Document {
     mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileStamp)
         -> Progress
@@ -13,7 +14,8 @@ extension Document {
         let old = file.content
         let bases = watch.own.programs.map(\.base)
         accept(new, isOwnSave: facts.isSaveByOwnProgram)
-        // After a save by the holder, the same overwrite is reported again.
+        // The holder has saved, so an overwrite with a text that was reported before is a new
+        // event.
         if facts.isLastRevision { watch.notices.forgetChanges() }
         let isRecordedOwnSave = facts.isLastRevision && lastSave?.by.isSelf == true
         warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
@@ -28,8 +30,10 @@ extension Document {
 
     // MARK: Before the verdict
 
-    /// Grace holds the article on a share, and saves. Ada's watcher sees the write before the
-    /// record of that save, so it waits for the record instead of raising an alarm.
+    /// Whether to delay the verdict, because a report may still explain the write.
+    ///
+    /// For example, Grace holds the article on a share, and saves. Ada's watcher sees the write
+    /// before the record of that save, so it waits for the record instead of raising an alarm.
     private func awaitsExplanation(of change: PendingChange, _ facts: WriteFacts) -> Bool {
         let isKnownLocalWrite = facts.origin == .local && !facts.hasReporter
         if facts.verdict == .expected || isKnownLocalWrite { return false }
@@ -39,8 +43,10 @@ extension Document {
         return facts.verdict == .overwrite && waited < DocumentLimits.flicker
     }
 
-    /// Ada's script writes Grace's article every second. The wait counts from the first write, or
-    /// it would never end. It starts again with each write only if the writes may be the holder's.
+    /// Returns when the delay of the verdict began.
+    ///
+    /// If Ada's script writes Grace's article every second, the delay must count from the first
+    /// write, or it would never end. It restarts with each write only if those may be the holder's.
     private func startOfWait(for change: PendingChange) -> Duration {
         let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != lastSave?.revision
         let holderWritesThisFile = isMine || !setup.isCopy
@@ -48,14 +54,15 @@ extension Document {
             ? change.at : change.unexplainedSince ?? change.at
     }
 
-    /// Ada runs `git pull` while Grace holds the article. Only git can tell that from an overwrite.
+    /// Whether to ask git about the write. If Ada runs `git pull` while Grace holds the article,
+    /// only git can tell that from an overwrite.
     private func mayBeCheckout(_ change: PendingChange, _ facts: WriteFacts) -> Bool {
         let ignoresLock = facts.verdict == .overwrite && facts.holder == .colleague
         return (ignoresLock || facts.bypassesLastKnownLock) && setup.isCopy
             && change.isCheckout == nil
     }
 
-    /// Notes whether one of the editor's programs can have written the file.
+    /// Records in the pending change whether one of the editor's programs may have made it.
     private mutating func attribute(_ stamp: FileStamp) {
         guard !watch.own.programs.isEmpty else { return }
         let time = now.monotonic
@@ -69,8 +76,10 @@ extension Document {
 
     // MARK: After the verdict
 
-    /// Grace's save arrives while Ada's window shows the text from before it. Ada's save is based
-    /// on her window's text, so Grace's text is kept, and both are notified.
+    /// Keeps this editor's save as a version, and queues it for the daemon.
+    ///
+    /// If Grace's save arrived while Ada's window still showed the earlier text, Ada's save has
+    /// overwritten it. Grace's text is then kept too, and both are notified.
     ///
     /// - Parameter bases: the base of each open program before this save.
     private mutating func handleOwnSave(
@@ -103,8 +112,10 @@ extension Document {
             notice, under: lock, from: facts.origin, isKept: isKept, hasReporter: facts.hasReporter)
     }
 
-    /// Ada holds the article in Vim, and runs `sed` on it. She is warned, but there is no conflict,
-    /// because both texts are hers. The same write from Grace's machine is a conflict.
+    /// Whether an overwrite is a conflict between two editors.
+    ///
+    /// If Ada holds the article in Vim and runs `sed` on it, she is warned, but both texts are
+    /// hers. The same write from Grace's machine is a conflict.
     private func isByAnotherEditor(_ facts: WriteFacts) -> Bool {
         if facts.holder == .me { return facts.origin == .remote || facts.isReported }
         return facts.origin == .local || setup.isCopy

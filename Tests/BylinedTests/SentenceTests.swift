@@ -226,8 +226,8 @@ import Testing
     @Test func `Redux DevTools gets the latest events, each with its resulting state`() throws {
         let recent = RecentEvents()
         let claimed = try #require(views.event(.claimed(claim)))
-        for _ in 0..<60 { recent.note(claimed, in: views.state) }
-        recent.note(.change(.released, of: "budget", lock: nil), in: views.state)
+        for _ in 0..<60 { recent.record(claimed, in: views.state) }
+        recent.record(.change(.released, of: "budget", lock: nil), in: views.state)
         let lifted = try JSONDecoder().decode(Lifted.self, from: JSONEncoder().encode(recent.steps))
         #expect(lifted.actionsById.count == 50 && lifted.stagedActionIds == Array(0..<50))
         #expect(lifted.actionsById["49"]?.action.type == "byline/released")

@@ -5,7 +5,7 @@ import Testing
 @testable import LocalAPI
 
 @Suite struct SetupLinkTests {
-    @Test func `the set-up's server ends only after its last link has opened`() throws {
+    @Test func `the set-up server does not stop before its last link has been opened`() throws {
         let now = Mutex(ContinuousClock.now)
         let board = Board(ports: [0], allowing: [], keys: BoardKeys(now: { now.withLock { $0 } }))
         board.setState(.listening(port: 1))

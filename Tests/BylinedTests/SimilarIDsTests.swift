@@ -21,7 +21,7 @@ import Testing
         ("v1", "v1.2"), ("politics.tax", "politics.vote"), ("news/vote", "sport/vote"),
         ("новости", "спорт"), (".env", ".git"),
     ])
-    func `different articles do not match`(one: String, other: String) {
+    func `clearly different article ids do not count as similar`(one: String, other: String) {
         #expect(!SimilarIDs.match(one, other) && !SimilarIDs.match(other, one))
     }
 }

@@ -15,7 +15,7 @@ import Testing
         "18446744073709551615", "-9223372036854775809", "[1.0,1.10,-0,1E+2,1e400,7]",
         #"{"a":0.1234567890123456789012345678901234567890123,"b":"1.0 \" 2.50\\"}"#,
     ])
-    func `a literal is written as it was read`(json: String) throws {
+    func `a JSON number keeps its exact digits through decoding and encoding`(json: String) throws {
         #expect(try copied(json) == json)
     }
 
@@ -24,7 +24,7 @@ import Testing
         #expect(throws: DecodingError.self) { try copied(json) }
     }
 
-    @Test func `only the application's fields of an event are wrapped`() {
+    @Test func `an event needs no wrapping if its application fields have only small integers`() {
         let json = Data(#"{"payload":{"a":[1,2]},"seconds":1.5,"b":{"meta":1},"c":"meta"}"#.utf8)
         #expect(NumberLiterals.wrap(json, everywhere: false) == json)
     }

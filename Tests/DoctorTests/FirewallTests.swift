@@ -3,7 +3,7 @@ import Testing
 @testable import Doctor
 
 @Suite struct FirewallTests {
-    @Test func `commands name every chain that filters input, and no unsafe name`() {
+    @Test func `the nft fix covers every input filter chain, except one with an unsafe name`() {
         let ruleset = """
             # table inet old { chain gone { type filter hook input priority 0; } }
             table inet desk {
@@ -26,7 +26,7 @@ import Testing
             ])
     }
 
-    @Test func `without the profile, commands name the ports`() {
+    @Test func `without a firewall profile, the fix for ufw and firewalld lists the ports`() {
         #expect(
             Firewall(tool: .ufw, isRoot: true).opening(7_950) == [
                 "ufw allow 7947/tcp", "ufw allow 7950:7957/tcp", "ufw allow 7947/udp",

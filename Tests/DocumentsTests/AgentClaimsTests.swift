@@ -23,7 +23,7 @@ import Testing
         #expect(AgentClaims(process: "8-1", name: nil).serverStep(at: lock(guarded)) == .claim)
     }
 
-    @Test func `a claim passes to a parent, but not to another sub-agent`() {
+    @Test func `a sub-agent's claim passes to its parent agent, but not to another sub-agent`() {
         let held = lock(agent.context(.guard, session: "one", mainSession: "main"))
         #expect(
             agent.guardStep(at: held, session: "main", mainSession: nil) == .replace(session: "one")

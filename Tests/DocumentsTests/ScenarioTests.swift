@@ -201,7 +201,7 @@ import Testing
         #expect(trace() == trace() && trace().count > 20)
     }
 
-    @Test func `the shrinker leaves the steps that cause the failure`() {
+    @Test func `shrinking a failing scenario leaves only the steps that cause the failure`() {
         let steps = ada(.open, .type, .save) + grace(.open, .close, .checkOut) + ada(.close)
         let shortest = DocumentRun.shrink(Scenario(.git, [.vim, .vim], steps), bug: .noFalseAlarm)
         #expect(shortest.steps.map(\.act) == [.open, .checkOut])

@@ -43,7 +43,8 @@ import Testing
         #expect(DocumentRun(scenario).result.alerts.joined().contains { $0.event == .fileChanged })
     }
 
-    @Test func `a write over a changed window is still reported`() {
+    @Test
+    func `a script's write to a file with unsaved window changes is reported as an overwrite`() {
         let result = play(.nfs, [.window, .window], ada(.open, .type, .sed))
         #expect(result.texts(of: 0).contains { $0.contains("overwritten") })
     }

@@ -77,7 +77,9 @@ import Testing
     @Test(arguments: [
         "#!/bin/sh\n", "[Desktop Entry]\n", "# x\n \t[Desktop Entry]\n", "\u{FEFF}[Desktop Entry]",
     ])
-    func `a program that is named like a text is not opened`(content: String) async throws {
+    func `a script or launcher with a document's file name is not opened`(content: String)
+        async throws
+    {
         try scratch.write(article, content)
         #expect(
             await problem { try await WatchedDocument(article, in: home).open() } == .notOpenable)

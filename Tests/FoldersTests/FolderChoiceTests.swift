@@ -96,7 +96,9 @@ import Testing
         #expect(try watched == (isDeleted ? [path("Documents/Articles")] : []))
     }
 
-    @Test func `a directory that gets another name replaces no folder`() throws {
+    @Test func `adding a directory under a new folder name does not replace a missing folder`()
+        throws
+    {
         try add("Documents", as: "Articles")
         try scratch.sh("rm -r Documents; mkdir Articles")
         try add("Articles", as: "Sport")

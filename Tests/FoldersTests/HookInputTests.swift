@@ -50,7 +50,9 @@ import Testing
         #expect(try articles("write_file", #""file_path": "5%25.md""#) == ["Articles/5%25.md"])
     }
 
-    @Test func `a workspace's only root stands in for the working directory`() throws {
+    @Test func `a relative path starts at the workspace root, and is refused if there are two`()
+        throws
+    {
         func paths(_ roots: String) throws -> [String] {
             let json = #"{"workspace_roots": [\#(roots)], "tool_input": {"file_path": "a.md"}}"#
             return try HookInput(json: Data(json.utf8)).paths

@@ -79,7 +79,7 @@ import Web
         #expect(names.withLock(\.count) == 3)
     }
 
-    @Test func `another site can lead only to the page, and only under this run's name`()
+    @Test func `a cross-site link may open only the board's page, under this run's host name`()
         async throws
     {
         try await TestServer.runBoard { server, browser in

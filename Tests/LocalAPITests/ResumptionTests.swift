@@ -33,7 +33,9 @@ import Testing
         }
     }
 
-    @Test func `after a gap, every reader must start again`() throws {
+    @Test func `after events were lost, every stream ends with an overflow and cannot be resumed`()
+        throws
+    {
         let hub = EventHub()
         let reader = hub.subscribe(startingWith: [])
         let id = try #require(reader.told()?.id)

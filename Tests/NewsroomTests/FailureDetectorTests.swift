@@ -62,7 +62,7 @@ import Wire
     func whoeverHearsNobodyJudgesNobody() {
         var detector = FailureDetector(of: members[0], at: start)
         _ = hear(members[1], members[2], at: 0, in: &detector)
-        detector.noteSync()
+        detector.recordSync()
         #expect(judge(at: 6_000, in: &detector) == Changes(affectsAllLocks: true))
         #expect(judge(at: 60_000, in: &detector) == Changes())
         #expect(detector.hearsNobody && detector.lapsed.isEmpty)

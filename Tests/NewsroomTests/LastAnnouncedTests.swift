@@ -14,14 +14,14 @@ import Testing
             LastAnnounced.Place(member: member, asks: false),
             LastAnnounced.Place(member: member, asks: true)
         )
-        let lines = [[], [waits], [waits], [asks], []].map { known.note(line: $0, for: article) }
+        let lines = [[], [waits], [waits], [asks], []].map { known.setLine($0, for: article) }
         #expect(lines == [false, true, false, true, true])
         let trust = [true, false, false, true].map {
-            known.note(LastAnnounced.Trust(isTrusted: $0, exceptions: [])) != nil
+            known.setTrust(LastAnnounced.Trust(isTrusted: $0, exceptions: [])) != nil
         }
         #expect(trust == [false, true, false, true])
         let moves = [true, true, false, false].map {
-            $0 ? known.note(arrivalOf: member) : known.note(departureOf: member)
+            $0 ? known.markHere(member) : known.markGone(member)
         }
         #expect(moves == [true, false, true, false])
         #expect(known == LastAnnounced())

@@ -142,7 +142,7 @@ import Wire
                 factsDigest: .zero, port: 7_947, digestHint: 0,
                 wall: WallTime(millisecondsSinceEpoch: wall)), on: LinkID(1))
         let now = Time(monotonic: start, wall: WallTime(millisecondsSinceEpoch: 1_000))
-        table.note(.inviteExpired, on: LinkID(1), at: now)
+        table.recordRejection(.inviteExpired, on: LinkID(1), at: now)
         #expect(table.lastJoinRejection?.refusal == .inviteExpired)
         #expect(table.lastJoinRejection?.clockLead == lead)
     }

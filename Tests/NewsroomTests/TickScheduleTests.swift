@@ -12,7 +12,7 @@ import Testing
     ) -> TickSchedule.Step? {
         let action = TimedAction(
             at: Time(monotonic: Moment(milliseconds: time), wall: .unknown), action)
-        return schedule.note(action, effects, beaconDue: Moment(milliseconds: beaconDue))
+        return schedule.advance(after: action, effects, beaconDue: Moment(milliseconds: beaconDue))
     }
 
     @Test mutating func `a node ticks less often while only beacons come and go`() {
@@ -23,7 +23,7 @@ import Testing
         #expect(step(.tick, at: 6_700, effects: [.surveyNetwork]) == .setTimer(.milliseconds(200)))
     }
 
-    @Test mutating func `work brings an idle node's next tick forward`() {
+    @Test mutating func `a command makes an idle node's next tick come sooner`() {
         #expect(step(.tick, at: 7_000) == .setTimer(.milliseconds(500)))
         #expect(step(claim, at: 7_150) == .setTimer(.milliseconds(50)))
         #expect(step(claim, at: 7_190) == nil)

@@ -26,10 +26,10 @@ import Testing
     func order() {
         var queue = WaitQueue()
         let wishes = [wish(2, at: 1), wish(0, at: 2), wish(1, at: 2)]
-        for wish in wishes.reversed() { queue.note(wish, of: wish.member, for: article) }
+        for wish in wishes.reversed() { queue.setEntry(wish, of: wish.member, for: article) }
         #expect(queue.line(of: article) { _ in true } == wishes)
         #expect(queue.line(of: article) { $0.member != members[0] } == [wishes[0], wishes[2]])
-        for member in members { queue.note(nil, of: member, for: article) }
+        for member in members { queue.setEntry(nil, of: member, for: article) }
         #expect(queue == WaitQueue())
     }
 
@@ -50,7 +50,7 @@ import Testing
         var queue = WaitQueue()
         let asking = wish(0, at: 1, asks: true)
         let late = start + NewsroomLimits.minimumAskTimeout
-        queue.note(asking, of: asking.member, for: article)
+        queue.setEntry(asking, of: asking.member, for: article)
         let told = [start, late].map { queue.recordAsks([asking], about: article, at: $0) }
         #expect(told == [[asking], []])
         #expect(queue.timeLeft(for: asking, at: late) == .zero)
@@ -58,7 +58,7 @@ import Testing
         #expect(queue.overdue(at: late).map(\.wish) == [asking])
         let answer = Answer(
             article: article, asker: asking.member, ask: asking.lamport, word: .busy, message: nil)
-        queue.note(answer)
+        queue.recordAnswer(answer)
         #expect(queue.overdue(at: late).isEmpty && queue.undeliveredAnswers == [answer])
         let records = queue.forgetOwn()
         #expect(records == [.forgetOwnAnswer(article, asking.member)])

@@ -53,7 +53,10 @@ import Testing
         #expect((settings.addressWarning(own: ["10.0.0.5", "fd00::5"]) != nil) == warns)
     }
 
-    @Test func `the office's certificate gives the URL, and needs its own key`() throws {
+    @Test
+    func `a supplied certificate sets the URL, and is refused if expired or its key is wrong`()
+        throws
+    {
         let (old, new) = (home + "/old.pem", files.certificate)
         _ = try certificate(for: "https://desk.example")
         try FileManager.default.moveItem(atPath: new, toPath: old)

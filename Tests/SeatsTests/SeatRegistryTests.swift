@@ -15,7 +15,8 @@ import Testing
         return try #require(token)
     }
 
-    @Test mutating func `showing a link's name does not use it, and signing out ends one browser`()
+    @Test
+    mutating func `previewing a sign-in link does not use it up, and signing out ends one browser`()
         throws
     {
         let code = registry.issueCode(for: "mia", until: now + 60)

@@ -28,7 +28,9 @@ import Testing
     }
 
     @Test(arguments: policies, [false, true])
-    func `the claim ends with its lease, connected or not`(policy: LockPolicy, isOpen: Bool) {
+    func `a leased claim ends when the lease expires, whether or not its session is connected`(
+        policy: LockPolicy, isOpen: Bool
+    ) {
         let (cluster, agent) = leased(policy)
         if !isOpen { cluster[0].dispatch(.sessionClosed(agent)) }
         expectEnd(in: 30, cluster)

@@ -158,7 +158,7 @@ extension Node {
         #expect(try cluster[0].saved("r1", of: article, under: first) == .superseded)
     }
 
-    @Test func `a context reaches everyone, and ends with its claim`() throws {
+    @Test func `a claim's context reaches every member, and is gone after a take-over`() throws {
         let (cluster, first) = try cluster()
         let context = [UInt8](repeating: 0x31, count: NewsroomLimits.contextBytes)
         claim(on: cluster[0], in: otherTab, context: context)

@@ -38,7 +38,7 @@ extension TestNewsroom {
         #expect(cluster[0].lock(article)?.claim.isEstablished == true)
     }
 
-    @Test func `present seats do not make a majority`() {
+    @Test func `acks from guests' seats do not count towards establishing a claim`() {
         let cluster = office(guests: 3, 4, 5, 6, 7)
         cluster.goHome(0, 2)
         cluster[3].claim(article)
@@ -46,7 +46,7 @@ extension TestNewsroom {
         #expect(cluster[1].lock(article)?.claim.isEstablished == false)
     }
 
-    @Test func `the first editor in the morning works alone`() {
+    @Test func `absent guests do not keep the first editor in the morning from working alone`() {
         let cluster = office(guests: 3, 4)
         cluster.goHome(3, 4, 0, 1, 2)
         cluster.arrive(0)
@@ -54,7 +54,7 @@ extension TestNewsroom {
         #expect(cluster[0].state.peers.connectivity == .alone && cluster[0].maySave(article))
     }
 
-    @Test func `the only machine needs no known network, and hands over to its guests`() {
+    @Test func `a newsroom's only machine may save on any network, and hand over to its guests`() {
         let cluster = Cluster(3, founded: .oneMachine, isStarted: false)
         cluster.start(0)
         cluster.run(.seconds(1))
@@ -115,7 +115,9 @@ extension TestNewsroom {
     }
 
     @Test(arguments: [true, false])
-    func `a vanished page keeps its claim only with unsaved changes`(isUnsaved: Bool) {
+    func `a guest whose page disconnects keeps her claim only if she has unsaved changes`(
+        isUnsaved: Bool
+    ) {
         let (cluster, page) = (office(guests: 3), SessionID(high: 1, low: 1))
         cluster[3].ask(.openSession(page, agent: nil, isExclusive: nil))
         cluster[3].claim(article, in: page)
@@ -142,7 +144,7 @@ extension TestNewsroom {
     }
 
     @Test(arguments: [true, false])
-    func `a host's seats go when it is removed, or leaves`(isRemoved: Bool) {
+    func `a host's seats are removed when the host is removed or leaves`(isRemoved: Bool) {
         let cluster = office(guests: 3)
         cluster[3].claim(article)
         if isRemoved {

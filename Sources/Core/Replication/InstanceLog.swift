@@ -49,7 +49,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// - Returns: the keys whose value changed, which is empty if the entry is known or dead.
     public mutating func merge(_ entry: Entry<Key, Payload>) -> Set<Key> {
         guard entry.version > floor, hasRoom(for: entry) else { return [] }
-        note(entry.version)
+        markReceived(entry.version)
         if let replaced = entries[entry.key] {
             guard replaced.isReplaced(by: entry) else { return [] }
             count(out: replaced)
@@ -127,7 +127,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
             && (entries[entry.key] != nil || entries.count < ReplicationLimits.entriesPerMember)
     }
 
-    private mutating func note(_ version: Version) {
+    private mutating func markReceived(_ version: Version) {
         guard version > contiguous else { return }
         ahead.insert(version)
         closeGap()

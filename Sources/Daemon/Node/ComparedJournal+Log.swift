@@ -3,7 +3,7 @@ internal import Newsroom
 
 extension Logger {
     /// Logs the result of comparing the history with a peer's.
-    func note(_ outcome: ComparedJournal) {
+    func logComparison(_ outcome: ComparedJournal) {
         log(
             level: outcome.refused > 0 ? .warning : outcome.taken > 0 ? .info : .debug,
             "compared the history",

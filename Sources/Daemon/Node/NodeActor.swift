@@ -225,7 +225,7 @@ public actor NodeActor {
     }
 
     private func scheduleTick(after timed: TimedAction, _ effects: [Effect]) {
-        switch ticks?.note(timed, effects, beaconDue: store.state.peers.beaconDue) {
+        switch ticks?.advance(after: timed, effects, beaconDue: store.state.peers.beaconDue) {
         case nil: return
         case .tick: store.enqueue(TimedAction(at: clock.now, .tick))
         case .setTimer(let delay):
@@ -285,7 +285,7 @@ public actor NodeActor {
             case .notify(let announcement):
                 listener?(announcement, store.state)
             case .journal(let task):
-                if case .conclude(let outcome) = task { logger.note(outcome) }
+                if case .conclude(let outcome) = task { logger.logComparison(outcome) }
                 journal?.perform(task, at: clock.now) { [eventLoop] answer in
                     eventLoop.execute {
                         self.assumeIsolated { $0.dispatch(.journalAnswered(answer)) }

@@ -77,7 +77,7 @@ struct Daemon {
             notifier: notifier, logger: logger)
         let events = EventPublisher(hub: hub, sinks: sinks, eventLoop: node.eventLoop)
         await node.start(boot, over: transport) { events.publish($0, in: $1) }
-        await node.read { events.noteMembers(of: $0) }
+        await node.read { events.setKnownMembers(of: $0) }
         await node.releaseInvalidIDs(in: boot)
         let discoveryService = DiscoveryService(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,

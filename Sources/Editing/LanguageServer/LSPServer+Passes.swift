@@ -50,7 +50,7 @@ extension LSPServer {
     }
 
     private func apply(_ event: Event) {
-        ConflictStore(in: home.state).note(event)
+        ConflictStore(in: home.state).apply(event)
         if event.name == .snapshot { (hasReportedAbsence, askMessages) = (false, [:]) }
         let articles = (event.locks ?? []).map(\.article) + [event.article]
         let concerned = documents.values.filter {

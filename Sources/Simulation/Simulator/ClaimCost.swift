@@ -58,12 +58,12 @@ final class CostCounter: Checker {
         switch observation {
         case .reduced(let host, .written, _): transactions[host.index, default: 0] += 1
         case .performs(let host, .multicast(let message)) where !message.isSignOfLife:
-            noteSignatures(in: message, of: host)
+            recordSignatures(in: message, of: host)
             let datagrams = MessageCodec.datagrams(for: message)
             cost.datagrams += datagrams.count
             cost.bytes += datagrams.reduce(0) { $0 + $1.count }
         case .performs(let host, .send(let message, let links)) where !message.isSignOfLife:
-            noteSignatures(in: message, of: host)
+            recordSignatures(in: message, of: host)
             let frames = MessageCodec.frames(for: message)
             cost.frames += frames.count * links.count
             cost.bytes += frames.reduce(0) { $0 + $1.count } * links.count
@@ -71,7 +71,7 @@ final class CostCounter: Checker {
         }
     }
 
-    private func noteSignatures(in message: Message, of host: Host) {
+    private func recordSignatures(in message: Message, of host: Host) {
         switch message {
         case .entries(let entries):
             for entry in entries where entry.member == host.member {

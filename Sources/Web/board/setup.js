@@ -10,7 +10,7 @@ import * as words from "./words.js";
 /**
  * @typedef {object} Progress
  * @property {boolean} hasNewsroom
- * @property {{newsroom: string, member?: object, colleagues: number}} [standing]
+ * @property {{newsroom: string, member?: object, colleagues: number}} [membership]
  * @property {boolean} isJoining
  * @property {{text: string, needsAddress: boolean}} [problem]
  * @property {{name: string, recovery: string}} [founded]
@@ -48,9 +48,9 @@ function refuse(text) {
 
 /** @param {Progress} progress */
 async function follow(progress) {
-  const { hasNewsroom, standing, isJoining, problem, founded } = progress;
+  const { hasNewsroom, membership, isJoining, problem, founded } = progress;
   if (founded) return showSheet(founded);
-  const mayLeave = standing && (!standing.member || standing.colleagues === 0);
+  const mayLeave = membership && (!membership.member || membership.colleagues === 0);
   const isLeaving = Boolean(mayLeave && (sessionStorage.getItem("rejoin") || problem));
   if (hasNewsroom && !isLeaving) return finish();
   show("welcome", "textarea");
@@ -58,7 +58,7 @@ async function follow(progress) {
   element("to-founding").hidden = isLeaving || isJoining;
   setText(
     element("leaving"),
-    `Joining sets ${words.clean(standing?.newsroom)} aside. Your documents and their versions stay.`,
+    `Joining sets ${words.clean(membership?.newsroom)} aside. Your documents and their versions stay.`,
   );
   complain("welcome", problem?.text ?? "");
   if (problem?.needsAddress) element("address").hidden = false;

@@ -9,16 +9,23 @@ extension LabSuite {
             "lifecycle", "handover", "takeover", "death", "restart", "garbage", "false_saves",
             "cut_off", "stale_reader",
         ])
-        func `the language server follows its editor`(scenario: String) async throws {
+        func `the language server claims, saves and releases as a code editor works`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "language_server")
         }
 
-        @Test func `a mirror of the events survives quick restarts of a colleague`() async throws {
+        @Test
+        func `a client's copy of the locks stays correct through a colleague's quick restarts`()
+            async throws
+        {
             try await Lab.play("quick_restarts", of: "mirror")
         }
 
         @Test(arguments: ["lifecycle", "takeover"])
-        func `it does so under quorum`(scenario: String) async throws {
+        func `under quorum, the language server claims, releases and survives a take-over`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "language_server", policy: "quorum")
         }
     }
@@ -46,12 +53,16 @@ extension LabSuite {
             "stateless", "handshake", "people_first", "lifetime", "garbage", "guard", "names",
             "batches", "hooks",
         ])
-        func `an agent follows the locks`(scenario: String) async throws {
+        func `an agent that uses MCP or the guard may write only while it holds the article`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "agents", python: Lab.python)
         }
 
         @Test(arguments: ["stateless", "people_first"])
-        func `it does so under quorum`(scenario: String) async throws {
+        func `under quorum, an agent claims over MCP and gives way to people`(scenario: String)
+            async throws
+        {
             try await Lab.play(scenario, of: "agents", policy: "quorum", python: Lab.python)
         }
     }

@@ -6,7 +6,9 @@ extension LabSuite {
     @Suite(.enabled(if: Lab.hasDesktop, "needs the desktop that scripts/test installs"))
     struct OfficeHandover {
         @Test(arguments: ["on_share", "with_syncthing", "kills"])
-        func `a hand-over loses no word`(scenario: String) async throws {
+        func `a hand-over between two LibreOffice windows loses no unsaved text`(scenario: String)
+            async throws
+        {
             try await Lab.play(scenario, of: "office_windows")
         }
     }
@@ -20,7 +22,9 @@ extension LabSuite {
         }
 
         @Test(arguments: ["private_cell", "search_field", "place"])
-        func `the keyboard stays with its editor`(scenario: String) async throws {
+        func `a colleague's action does not move the editor's focus or cursor, or end her input`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "office_keyboard")
         }
     }
@@ -31,16 +35,23 @@ extension LabSuite {
             "formats", "asking", "readers", "refusals", "passwords", "outages", "no_handle",
             "autosave",
         ])
-        func `a window follows its lock`(scenario: String) async throws {
+        func `a LibreOffice window is editable or read-only as its lock allows`(scenario: String)
+            async throws
+        {
             try await Lab.play(scenario, of: "office_windows")
         }
 
         @Test(arguments: ["own_save", "detached_csv", "microsoft_copy"])
-        func `another format is first kept as OpenDocument`(scenario: String) async throws {
+        func `before a hand-over saves in another format, the text is kept as OpenDocument`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "office_safety")
         }
 
-        @Test func `a merge waits for her changes, and her window gets the result`() async throws {
+        @Test
+        func `a merge waits until the editor's window is saved, and the window shows the result`()
+            async throws
+        {
             try await Lab.play("merge_beside_window", of: "office_safety")
         }
 
@@ -57,7 +68,9 @@ extension LabSuite {
             "needs scripts/debian13"))
     struct OfficeDesktops {
         @Test(arguments: ["under_wayland", "under_kde"])
-        func `a hand-over loses no word`(scenario: String) async throws {
+        func `under Wayland and KDE, a hand-over loses no unsaved text`(scenario: String)
+            async throws
+        {
             try await Lab.play(scenario, of: "office_windows")
         }
 
@@ -78,7 +91,9 @@ extension LabSuite {
         }
 
         @Test(.enabled(if: Browser.problem == nil, "needs a browser"))
-        func `a conflict leads from its notification to one text`() async throws {
+        func `a sync conflict is resolved into one text, starting from its notification`()
+            async throws
+        {
             try await Lab.play("syncthing", of: "conflicts")
         }
     }
@@ -86,7 +101,10 @@ extension LabSuite {
 
 extension GuestSuite {
     @Suite struct OfficeOnSMB {
-        @Test func `a reader holds no handle, and a take-over carries the text`() async throws {
+        @Test
+        func `on SMB, a read-only window keeps no file open, and a take-over moves unsaved text`()
+            async throws
+        {
             try await Lab.play("on_cifs", of: "office_cifs", seconds: 900)
         }
     }

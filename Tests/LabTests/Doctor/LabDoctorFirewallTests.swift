@@ -42,7 +42,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `a host is told of its firewall until a guest has signed in`() async throws {
+        @Test func `the doctor warns that a firewall may block guests until one has signed in`()
+            async throws
+        {
             try await Lab.with(hosts: 2) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
                 try await lab[1].start()

@@ -39,7 +39,10 @@ extension LabSuite {
             }
         }
 
-        @Test func `another Python is a problem once the extension is installed`() async throws {
+        @Test
+        func `another python3 on PATH is reported only if the LibreOffice extension is installed`()
+            async throws
+        {
             try await Lab.withFolder("--share") { ada, _ in
                 try ada.sh(#"ln -s /usr/bin/python3 "$HOME""#)
                 ada.host.environment += ["sh", "-c", #"PATH=$HOME:$PATH; exec "$@""#, "-"]

@@ -56,7 +56,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `it contacts nobody but members, and accepts a second daemon`() async throws {
+        @Test func `the doctor contacts only members, and accepts two daemons on one machine`()
+            async throws
+        {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Rival"]) { lab in
                 try await lab[3].stop()
                 try lab[3].sh(

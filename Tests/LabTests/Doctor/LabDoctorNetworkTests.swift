@@ -58,7 +58,10 @@ extension LabSuite {
             }
         }
 
-        @Test func `one-way hearing is found from both ends`() async throws {
+        @Test
+        func `if packets pass in one direction only, the doctor reports that on both machines`()
+            async throws
+        {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab.run("block", "1", "2")
                 let unheard = try await lab[1].awaitFinding("one-way")

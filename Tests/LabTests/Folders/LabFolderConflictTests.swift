@@ -111,7 +111,8 @@ extension LabSuite {
             }
         }
 
-        @Test func `on a share, her overwritten text is merged from its kept version`() async throws
+        @Test func `on a share, an editor's overwritten text is merged from its kept version`()
+            async throws
         {
             try await Lab.withFolder("--share", isMounted: true) { ada, grace in
                 try ada.sh("printf 'One.\\n\\nTwo.\\n' > lead.md")

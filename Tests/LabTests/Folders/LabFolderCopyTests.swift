@@ -42,7 +42,8 @@ extension LabSuite {
             }
         }
 
-        @Test func `the markers of a crash give way to a colleague's lock, unless they hold text`()
+        @Test
+        func `a crashed program's markers show a colleague's lock, unless they hold unsaved text`()
             async throws
         {
             try await Lab.withFolder("--copy") { ada, grace in

@@ -46,7 +46,7 @@ extension LabSuite {
             try await station.seesSave(of: "story.md", on: station)
         }
 
-        @Test func `a cut sentence stays out, and a window from before the merge is stale`()
+        @Test func `a merge does not restore a deleted sentence, and makes an older window stale`()
             async throws
         {
             try await withStory { ada, grace in

@@ -23,7 +23,9 @@ extension LabSuite {
 
         @Test(
             .enabled(if: Lab.hasDesktop && Browser.problem == nil, "needs a desktop and a browser"))
-        func `the menu entry leads to the first article`() async throws {
+        func `after installation, the menu entry guides an editor to her first article`()
+            async throws
+        {
             try await Machine.with { machine in
                 try install(on: machine)
                 try await machine.play("first_run_installed")

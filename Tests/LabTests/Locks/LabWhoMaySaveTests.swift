@@ -8,7 +8,7 @@ extension LabSuite {
             ("reject", "true"), ("ip daddr 10.77.0.254 accept; reject", "true"),
             ("meta l4proto tcp reject with tcp reset; reject", "false"),
         ])
-        func `an editor behind a kill switch gets no colleague's article`(
+        func `an editor whose VPN kill switch blocks the LAN cannot claim a colleague's article`(
             rule: String, alone: String
         ) async throws {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in

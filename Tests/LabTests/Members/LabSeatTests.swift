@@ -97,7 +97,8 @@ extension LabSuite {
             }
         }
 
-        @Test func `a host needs a code unless it is an admin, and its guests share its fate`()
+        @Test
+        func `a non-admin host needs a code to add a guest, and guests are cut off with the host`()
             async throws
         {
             try await Lab.withGuestMachine { lab, machine in

@@ -7,7 +7,9 @@ extension LabSuite {
     @Suite(.enabled(if: Lab.canRunPythonNode, "needs the packages that scripts/test installs"))
     struct IndependentNode {
         @Test(arguments: ["vectors", "day", "holders"])
-        func `it works with a real daemon`(scenario: String) async throws {
+        func `an independent Python implementation of the protocol works with a real daemon`(
+            scenario: String
+        ) async throws {
             try await Lab.with(hosts: 2) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
                 try await lab[1].start()

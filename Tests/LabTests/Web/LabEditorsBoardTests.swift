@@ -10,23 +10,31 @@ extension LabSuite {
         }
 
         @Test(arguments: ["moved", "late", "parent", "typed"])
-        func `a missing or wrong folder is shown and mended`(scenario: String) async throws {
+        func `the board shows a missing or wrong folder, and the editor can correct it there`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "board_folders")
         }
 
-        @Test func `its routes reach only documents, and serve no other origin`() async throws {
+        @Test func `the board's file routes reach only documents, and serve no other origin`()
+            async throws
+        {
             try await Lab.play("limits", of: "board")
         }
     }
 
     @Suite(.enabled(if: Browser.problem == nil && Lab.hasDesktop, "needs a browser and a desktop"))
     struct FirstRun {
-        @Test func `four clicks and one paste lead to the first article`() async throws {
+        @Test func `a new editor reaches her first article with four clicks and one paste`()
+            async throws
+        {
             try await Lab.play("clicks", of: "first_run")
         }
 
         @Test(arguments: ["refusals", "wrong_turn"])
-        func `a mistake is no dead end`(scenario: String) async throws {
+        func `after a refused code or a wrong choice, the first run can still be completed`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "first_run")
         }
     }

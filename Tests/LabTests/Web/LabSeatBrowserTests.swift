@@ -52,7 +52,7 @@ extension LabSuite {
             try await playWithGuests(mode, in: "guest_files")
         }
 
-        @Test func `what a guest did by hand outlasts her page`() async throws {
+        @Test func `a guest's manual claims and requests outlast her closed page`() async throws {
             try await playWithGuests("sleep", in: "guest_files")
         }
 
@@ -60,7 +60,10 @@ extension LabSuite {
             try await playWithGuests("word", in: "guest_files")
         }
 
-        @Test func `a guest signs in by a press, and signs out`() async throws {
+        @Test
+        func `a sign-in link works only once the guest presses its button, and she can sign out`()
+            async throws
+        {
             try await playWithGuests("links", in: "guest_access")
         }
 
@@ -68,11 +71,15 @@ extension LabSuite {
             try await playWithGuests("odd_browser", in: "guest_access")
         }
 
-        @Test func `a link that cannot open is redirected or reported`() async throws {
+        @Test func `a sign-in link with a wrong address is redirected, or reported to the host`()
+            async throws
+        {
             try await playWithGuests("address", in: "guest_access")
         }
 
-        @Test func `a refused permission for the local network is named`() async throws {
+        @Test func `a page whose browser denies access to the local network names that cause`()
+            async throws
+        {
             try await playWithGuests("permission")
         }
     }

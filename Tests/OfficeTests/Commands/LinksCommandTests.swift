@@ -11,7 +11,7 @@ import Testing
     }
 
     @Test(arguments: [(32, 1), (40, 2)])
-    func `a large newsroom fits in 80 columns, and one faulty machine takes one sentence`(
+    func `the table of links fits 80 columns, and one sentence describes a faulty machine`(
         count: Int, blocks: Int
     ) async throws {
         let lines = try await lines(

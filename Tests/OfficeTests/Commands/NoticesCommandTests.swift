@@ -28,7 +28,9 @@ import Testing
         #expect(again.output == "You have seen all your notices.\n")
     }
 
-    @Test func `an answer is a notice like a loss`() async throws {
+    @Test func `byline notices shows a colleague's answer to a request, and marks it as seen`()
+        async throws
+    {
         try await ada.perform(.ask, "mayor")
         try await grace.perform(.answer, "mayor") { $0.answer = .decline }
         let shown = try await ada.command("notices")
@@ -37,7 +39,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a line that watch prints marks nothing as seen`(isTerminal: Bool) async throws {
+    func `byline watch --plain prints a lost lock without marking its notice as seen`(
+        isTerminal: Bool
+    ) async throws {
         let (terminal, path) = (try PseudoTerminal(), ada.home.state + "/output")
         try Data().write(to: URL(fileURLWithPath: path))
         let command = Command(

@@ -24,7 +24,7 @@ import Testing
         return text
     }
 
-    @Test func `who is readable at 80 columns with 60 members`() async throws {
+    @Test func `byline who fits 80 columns with 60 members`() async throws {
         let members = (1...60).map { number in
             let name = number == 7 ? "גדעון" : number == 8 ? "編集長" : "Editor \(number)"
             return Sample.presence(

@@ -45,7 +45,7 @@ import Testing
         #expect(result.outcome == "notHeld" && result.lost == [story])
     }
 
-    @Test func `a release reports the line as left if the waiting call has left it first`()
+    @Test func `an agent's release answers left, even if its waiting call has just left the line`()
         async throws
     {
         try await office.grace.claim(story)

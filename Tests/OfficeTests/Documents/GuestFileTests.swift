@@ -41,7 +41,9 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a copy is called old only until a guest's save has arrived`(isSynced: Bool) async throws {
+    func `a local copy is reported as possibly old only until a guest's save has arrived`(
+        isSynced: Bool
+    ) async throws {
         let (ada, host) = (
             try await TestDesk(office.ada, .copy), try await TestDesk(office.grace, .copy)
         )
@@ -63,7 +65,9 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `an owner file alerts the holder unless a guest's claim explains it`(isExplained: Bool)
+    func `Word's marker alerts the holder, unless it may belong to a guest's article`(
+        isExplained: Bool
+    )
         async throws
     {
         let desk = try await TestDesk(

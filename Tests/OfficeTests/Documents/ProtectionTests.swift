@@ -55,7 +55,7 @@ import Testing
         #expect(office.ada.events(.protected).count == 1)
     }
 
-    @Test func `an unwatched folder inside hers, or a stopped watcher, ends the protection`()
+    @Test func `the status is not green with an unwatched inner folder or a stopped watcher`()
         async throws
     {
         var desk: TestDesk? = try await TestDesk(office.ada)
@@ -79,7 +79,9 @@ import Testing
         #expect(try await status == "folderMissing")
     }
 
-    @Test func `an opened file is alerted until a slow program reports it`() async throws {
+    @Test func `a file opened from the board has an alert until its program reports it as open`()
+        async throws
+    {
         try await office.ada.run?.newsroom.watchOpening(of: story) {}
         await office.advance(by: .seconds(25))
         #expect(try await office.ada.client.folders().openAlerts?.map(\.name) == [.fileUnreported])

@@ -39,7 +39,7 @@ import Testing
     @Test(
         arguments: [false, true],
         ["echo Two. >> story.md", "sed -i s/One/Two/ story.md; sleep 0.02"])
-    func `the lock follows a file that is saved and moved between two looks`(
+    func `the lock follows a file that is saved and moved between two scans`(
         polls: Bool, save: String
     ) async throws {
         let desk = try await TestDesk(office.ada, .copy, polls: polls)

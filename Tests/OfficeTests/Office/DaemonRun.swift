@@ -46,7 +46,7 @@ final class DaemonRun: @unchecked Sendable {
         let events = EventPublisher(hub: EventHub(), sinks: sinks, eventLoop: network.loop)
         cursor = events.hub.subscribe(startingWith: [])
         await network.start(node, boot, over: transport) { events.publish($0, in: $1) }
-        await node.read { events.noteMembers(of: $0) }
+        await node.read { events.setKnownMembers(of: $0) }
         newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: machine.board,
             history: .success(journal), home: location, discovery: { "off" }, portWarnings: { [] })

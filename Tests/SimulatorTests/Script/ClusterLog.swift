@@ -42,10 +42,10 @@ final class ClusterLog: Checker {
     }
 
     func observe(_ observation: Observation, in simulation: Simulation) {
-        if case .performs(let host, let effect) = observation { note(effect, host.index) }
+        if case .performs(let host, let effect) = observation { record(effect, host.index) }
     }
 
-    private func note(_ effect: Effect, _ index: Int) {
+    private func record(_ effect: Effect, _ index: Int) {
         switch effect {
         case .answer(let request, let reply):
             answers[index, default: []].append(Answer(to: request, reply: reply))

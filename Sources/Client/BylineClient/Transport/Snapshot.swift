@@ -54,13 +54,13 @@ package struct Snapshot: Sendable {
         case .refreshed: refresh(with: event)
         case .line, .asked:
             apply(event)
-            note(event.lock)
+            updateLock(event.lock)
         default: apply(event)
         }
     }
 
     /// Takes a lock from a response, which may be ahead of the events.
-    package mutating func note(_ lock: Lock?) {
+    package mutating func updateLock(_ lock: Lock?) {
         if let lock { setLock(lock, of: lock.article) }
     }
 

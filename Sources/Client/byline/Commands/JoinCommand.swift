@@ -80,13 +80,13 @@ struct JoinCommand: AsyncParsableCommand {
 
     /// Offers to set aside a newsroom that has nobody else to lose.
     private func makeRoom(in home: HomeLocation) async throws {
-        guard let standing = await home.standing(), standing.maySetAside else { return }
-        guard let answer = Prompt.ask("\(standing.consequence.asSentence) Continue? [y/N]") else {
-            guard standing.isOnlyMember else { return }
+        guard let former = await home.storedMembership(), former.maySetAside else { return }
+        guard let answer = Prompt.ask("\(former.consequence.asSentence) Continue? [y/N]") else {
+            guard former.isOnlyMember else { return }
             throw Failure(
                 .other,
                 "\(home.state) already belongs to the newsroom "
-                    + "\(standing.newsroom.withoutControls), whose only member you are; run "
+                    + "\(former.newsroom.withoutControls), whose only member you are; run "
                     + "`byline leave\(home.option)`, and join again")
         }
         guard ["y", "yes"].contains(answer.lowercased()) else {

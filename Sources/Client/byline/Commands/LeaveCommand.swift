@@ -20,13 +20,13 @@ struct LeaveCommand: AsyncParsableCommand {
 
     func run() async throws {
         let home = try daemon.home.location()
-        guard let standing = await home.standing(), standing.isOnlyMember,
-            let member = standing.member
+        guard let stored = await home.storedMembership(), stored.isOnlyMember,
+            let member = stored.member
         else { return try await daemon.change(.leave, consent) { _ in } }
-        if !consent.yes { try consent.confirm(standing.consequence) }
+        if !consent.yes { try consent.confirm(stored.consequence) }
         let aside = try await home.setAside()
         let text =
-            "you left \(standing.newsroom.withoutControls), which is now in \(aside); to join "
+            "you left \(stored.newsroom.withoutControls), which is now in \(aside); to join "
             + "another newsroom, run `byline join\(home.option)`"
         if daemon.json { return try Output.json(MemberAnswer(.done, text, member: member)) }
         try Output.lines([text.asSentence])

@@ -1,10 +1,10 @@
 internal import BylineClient
 internal import Glibc
 
-/// Starting over, for a machine that no colleague counts on.
+/// Sets aside the newsroom of a machine that was removed, or is its only member.
 extension HomeLocation {
     /// Nil if the home has no newsroom that can be read.
-    func standing() async -> StoredMembership? {
+    func storedMembership() async -> StoredMembership? {
         guard hasNewsroom, !isAlwaysOn else { return nil }
         return try? await DaemonProgram.ask(["standing", "--home=" + state])
     }

@@ -78,7 +78,7 @@ extension LockLayer {
     package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
         markLastKnownLocksAnnounced()
-        noteAbsence()
+        markClaimsUnverified()
         // No sync will deliver the last known claims again, so they are acknowledged now.
         let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }
         settle(others.union(needsMajority ? kept.map(\.article) : []), &out)
@@ -90,8 +90,8 @@ extension LockLayer {
     }
 
     /// Records a suspend, after which this node cannot vouch for its claims.
-    package mutating func noteWaking() {
-        noteAbsence()
+    package mutating func handleWaking() {
+        markClaimsUnverified()
         verification.forgetClaimTimes()
     }
 
@@ -104,7 +104,7 @@ extension LockLayer {
         lockTable.forgetReleases()
         sessionTable.disownAll()
         beginInstance(keeping: [], &out)
-        peers.noteNothingAtStake()
+        peers.markVerified()
     }
 
     // MARK: Members
@@ -113,7 +113,7 @@ extension LockLayer {
     package mutating func dropAsOutsider(wasOutsider: Bool, _ out: inout Outbox) {
         if !wasOutsider {
             for claim in ownClaims where claim.isHeld {
-                noteLoss(of: claim, to: nil, .removed, &out)
+                reportLoss(of: claim, to: nil, .removed, &out)
             }
             // If the removal is invalidated, peers that were away still have some of these
             // claims.
@@ -126,7 +126,7 @@ extension LockLayer {
 
     package mutating func forget(member other: MemberID, _ out: inout Outbox) {
         giftQuota.forget(other)
-        if lastAnnounced.note(departureOf: other) { out.add(.notify(.memberGone(other))) }
+        if lastAnnounced.markGone(other) { out.add(.notify(.memberGone(other))) }
     }
 
     /// Judges every claim again under a new roster.
@@ -166,7 +166,7 @@ extension LockLayer {
     /// Marks the locks and lines that depend on these liveness changes for re-evaluation.
     package mutating func follow(_ changes: FailureDetector.Changes, _ out: inout Outbox) {
         out.touchedMembers.formUnion(changes.members)
-        if changes.affectsAllLocks || !changes.members.isEmpty { log.notePresenceChange() }
+        if changes.affectsAllLocks || !changes.members.isEmpty { log.recordPresenceChange() }
         if changes.affectsAllLocks { out.touched.formUnion(lockTable.contests.keys) }
         guard !changes.lapsed.isEmpty else { return }
         // order-free: the result is a set
@@ -183,7 +183,7 @@ extension LockLayer {
     }
 
     /// Handles the return of a member. Its locks that were announced as orphaned are so no longer.
-    package mutating func noteReturn(of other: MemberID, _ out: inout Outbox) {
+    package mutating func handleReturn(of other: MemberID, _ out: inout Outbox) {
         acknowledgeReturn(of: other, &out)
         out.touched.formUnion(lastAnnounced.orphans(of: other))
     }

@@ -61,8 +61,8 @@ public struct LogLayer: Hashable, Sendable {
         EntryKey
     > {
         let log = replica.namespaces[author]?.current
-        if actionWindow.note(changed, of: author, in: log) { out.authors.insert(author) }
-        if author != member { peerCache.note(changed, of: author) }
+        if actionWindow.enqueue(changed, of: author, in: log) { out.authors.insert(author) }
+        if author != member { peerCache.markChanged(changed, of: author) }
         return changed
     }
 

@@ -90,19 +90,21 @@ extension PeerLayer {
     // MARK: Syncs
 
     /// Records that this node has all entries that a peer has.
-    package mutating func noteSync(with peer: MemberID) {
-        if !detector.ownSeats.contains(peer) { detector.noteSync() }
+    package mutating func recordSync(with peer: MemberID) {
+        if !detector.ownSeats.contains(peer) { detector.recordSync() }
     }
 
     /// Records that this member has no claim left that a sync would have to confirm.
-    package mutating func noteNothingAtStake() { detector.verify() }
+    package mutating func markVerified() { detector.verify() }
 
     /// Records whether this node lacks some of a member's entries, which decides the links to keep.
     ///
     /// - Returns: the link to that member.
-    package mutating func note(isBehind: Bool, _ other: MemberID, _ out: inout Outbox) -> LinkID? {
+    package mutating func setBehind(_ isBehind: Bool, with other: MemberID, _ out: inout Outbox)
+        -> LinkID?
+    {
         let direct = linkTable.direct(to: other)
-        detector.note(other, isMissed: isBehind && direct == nil, at: moment)
+        detector.mark(other, isMissed: isBehind && direct == nil, at: moment)
         if let direct, !isBehind, linkTable.links[direct]?.isCatchingUp == true {
             let covered = linkedMembersOnMulticast
             let surplus = linkTable.caughtUp(

@@ -10,7 +10,7 @@ extension NewsroomState {
             if entry.member == member {
                 // Peers send reminders over links. A datagram could be a replay of any age.
                 if source != nil { locking.recall(entry, &out) }
-                peers.noteDuplicate(entry.instance, beaconContent, &out)
+                peers.handleDuplicate(entry.instance, beaconContent, &out)
                 continue
             }
             guard roster.includes(entry.member) else {
@@ -38,7 +38,7 @@ extension NewsroomState {
             guard delta.member != member else {
                 // Only an entry signed by this member's key proves that another instance exists.
                 if let entry = delta.entries.first {
-                    peers.noteDuplicate(entry.instance, beaconContent, &out)
+                    peers.handleDuplicate(entry.instance, beaconContent, &out)
                 }
                 continue
             }

@@ -26,7 +26,7 @@ extension NewsroomState {
                 proveAlive(beacon.member, beacon.instance, at: moment, &out)
             }
             if beacon.member == member {
-                if peers.noteDuplicate(beacon, from: endpoint, on: source, beaconContent, &out) {
+                if peers.handleDuplicate(beacon, from: endpoint, on: source, beaconContent, &out) {
                     supersedeDuplicate(&out)
                 }
             } else if !roster.includes(beacon.member) {
@@ -56,13 +56,13 @@ extension NewsroomState {
             } else {
                 heardOf(other, at: heard, &out)
                 if let echoed {
-                    peers.noteAcknowledgement(by: other, sent: echoed, received: heard)
+                    peers.recordAcknowledgement(by: other, sent: echoed, received: heard)
                 }
                 log.syncIfBehind(beacon, isNew: isRecent, &out)
             }
         }
         if beacon.twin != nil || peers.cloneWatch.hasNotice(of: other) {
-            peers.noteClone(of: other, &out)
+            peers.updateCloneNotice(of: other, &out)
         }
         return true
     }
@@ -78,7 +78,7 @@ extension NewsroomState {
             other, at: heard, isAtStake: peers.detector.hearsNobody && locking.isAtStake)
         locking.follow(changes, &out)
         guard changes.members.contains(other) else { return }
-        locking.noteReturn(of: other, &out)
+        locking.handleReturn(of: other, &out)
         // Earlier dials failed because the member was away.
         peers.redial(other, &out)
     }
@@ -86,7 +86,7 @@ extension NewsroomState {
     mutating func followDeparture(_ changes: FailureDetector.Changes?, _ out: inout Outbox) {
         guard let changes else { return }
         locking.follow(changes, &out)
-        log.notePresenceChange()
+        log.recordPresenceChange()
     }
 
     /// Begins to sync over a link, once its peer has sent its hello and is known to be a member.
@@ -96,12 +96,12 @@ extension NewsroomState {
         }
         proveAlive(link.member, hello.instance, at: moment, &out)
         // A handshake proves that both directions work.
-        peers.noteAcknowledgement(by: link.member, sent: link.since, received: moment)
+        peers.recordAcknowledgement(by: link.member, sent: link.since, received: moment)
         locking.acknowledgeAgain(to: id, &out)
         peers.pruneLinks(after: id, to: link.member, &out)
         // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
         if hello.digestHint == log.digestHint {
-            peers.noteSync(with: link.member)
+            peers.recordSync(with: link.member)
         } else if link.isDialled, peers.linkTable.links[id]?.isEnding == false {
             log.requestSync(on: id, &out)
         }
@@ -115,7 +115,7 @@ extension NewsroomState {
             out.touched.formUnion(locking.lockTable.contests.keys)
             locking.follow(changes, &out)
         }
-        if peers.connectivity == .connected { log.noteRefreshed() }
+        if peers.connectivity == .connected { log.clearLastKnown() }
         locking.updateVerification(&out)
     }
 
@@ -137,14 +137,14 @@ extension NewsroomState {
 
     mutating func changeNetwork(_ out: inout Outbox) {
         guard let changes = peers.changeNetwork(&out) else { return }
-        locking.noteAbsence()
+        locking.markClaimsUnverified()
         locking.follow(changes, &out)
     }
 
     /// Says goodbye before a suspend, so that peers do not mistake the silence for a partition. The
     /// node keeps its locks. Beacons repeat the goodbye until the machine has slept.
     mutating func announceSleep(_ out: inout Outbox) {
-        peers.noteSleep()
+        peers.announceSleep()
         sendBeacon(&out)
         log.savePeerCache(&out)
     }
@@ -165,7 +165,7 @@ extension NewsroomState {
             peers.markDuplicateGone()
             supersedeDuplicate(&out)
             locking.settle(locking.ownClaims.map(\.article), &out)
-            peers.noteClone(of: member, &out)
+            peers.updateCloneNotice(of: member, &out)
         }
         peers.forgetDuplicate()
     }

@@ -69,7 +69,7 @@ extension NewsroomState {
         case .dialFailed(let endpoint, let isRefused):
             peers.dialFailed(endpoint, isRefused: isRefused, &out)
         case .pathProbed(let endpoint, let isSent):
-            followDeparture(peers.noteProbe(of: endpoint, isSent: isSent, &out), &out)
+            followDeparture(peers.handleProbe(of: endpoint, isSent: isSent, &out), &out)
         case .networkChanged: changeNetwork(&out)
         case .networkSurveyed(let survey): peers.endSurvey(with: survey)
         case .networkIdentified(let network):
@@ -85,8 +85,8 @@ extension NewsroomState {
             locking.announceUnsaved(records, &out)
         case .gathered: locking.flushQueuedAcks(&out)
         case .checked(let article, let revision):
-            locking.noteSaving(of: article)
-            locking.noteWorkingCopy(revision, of: article)
+            locking.recordSaveActivity(of: article)
+            locking.recordWorkingCopy(revision, of: article)
         case .sessionClosed(let id): locking.disconnectSession(id)
         case .journalAnswered(let answer):
             log.receive(answer, &out)
@@ -135,7 +135,7 @@ extension NewsroomState {
     /// so it cannot vouch for its own claims or for other members until it hears from a peer.
     private mutating func resume(after slept: Span, _ out: inout Outbox) {
         locking.follow(peers.wake(isAtStake: locking.isAtStake, &out), &out)
-        locking.noteWaking()
+        locking.handleWaking()
         updateConnectivity(&out)
         if slept > NewsroomLimits.horizon { locking.startOver(&out) }
     }

@@ -26,7 +26,8 @@ public struct TickSchedule: Hashable, Sendable {
     /// Records an action, and returns the next step; nil if the timer stays as it is.
     ///
     /// - Parameter beaconDue: when the node's next beacon is due after the action.
-    public mutating func note(_ timed: TimedAction, _ effects: [Effect], beaconDue: Moment) -> Step?
+    public mutating func advance(after timed: TimedAction, _ effects: [Effect], beaconDue: Moment)
+        -> Step?
     {
         let now = timed.time.monotonic
         if effects.contains(where: { if case .multicast(.beacons) = $0 { false } else { true } }) {

@@ -24,7 +24,7 @@ public struct EventPublisher: Sendable {
     }
 
     /// Takes note of the members that the daemon has started with. Any other is new.
-    public func noteMembers(of state: NewsroomState) {
+    public func setKnownMembers(of state: NewsroomState) {
         known.ids.withLock { $0 = Set(state.roster.orderedIDs) }
     }
 
@@ -45,8 +45,8 @@ public struct EventPublisher: Sendable {
     private func publish(_ event: Event, in state: NewsroomState) {
         hub.publish(event)
         guard event.name != .refreshed else { return }
-        mentions.note(event)
-        recent.note(event, in: state)
+        mentions.record(event)
+        recent.record(event, in: state)
         sinks.enqueue(event, on: eventLoop)
     }
 }

@@ -8,7 +8,7 @@ internal import Synchronization
 final class Mentions: Sendable {
     private let noted = Mutex((members: Set<String>(), articles: Set<String>()))
 
-    func note(_ event: Event) {
+    func record(_ event: Event) {
         noted.withLock { noted in
             for member in event.presence ?? [] { noted.members.insert(member.member) }
             if let lock = event.lock { noted.articles.insert(lock.article) }

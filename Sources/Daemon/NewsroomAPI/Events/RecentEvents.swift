@@ -32,7 +32,7 @@ final class RecentEvents: Sendable {
 
     /// Records an event. The initial sync produces no individual events, so `caughtUp` restarts the
     /// list from a snapshot.
-    func note(_ event: Event, in state: NewsroomState) {
+    func record(_ event: Event, in state: NewsroomState) {
         let contents = event.name == .caughtUp ? Views(state: state).currentSnapshot : nil
         let milliseconds = state.now.wall.millisecondsSinceEpoch
         kept.withLock { kept in

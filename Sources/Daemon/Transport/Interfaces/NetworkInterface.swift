@@ -29,14 +29,14 @@ extension NetworkInterface {
         var found: [String: NetworkInterface] = [:]
         var next = head
         while let entry = next?.pointee {
-            note(entry, in: &found, gateways: gateways)
+            add(entry, to: &found, gateways: gateways)
             next = entry.ifa_next
         }
         return found.values.sorted { $0.index < $1.index }
     }
 
-    private static func note(
-        _ entry: ifaddrs, in found: inout [String: NetworkInterface], gateways: [String: String]
+    private static func add(
+        _ entry: ifaddrs, to found: inout [String: NetworkInterface], gateways: [String: String]
     ) {
         let flags = Int(entry.ifa_flags)
         guard flags & IFF_UP != 0 else { return }

@@ -16,7 +16,7 @@ final class Setup: Service {
     /// The response of most routes.
     struct Progress: Encodable {
         var hasNewsroom = false
-        var standing: StoredMembership?
+        var membership: StoredMembership?
         var isJoining = false
         var problem: JoinProblem?
         /// The founder's new home, with the only copy of its recovery code.
@@ -99,7 +99,7 @@ final class Setup: Service {
         }
         guard !progress.isJoining else { return progress }
         progress.hasNewsroom = access(home.state + "/byline.sqlite", F_OK) == 0
-        progress.standing = StoredMembership(of: home)
+        progress.membership = StoredMembership(of: home)
         return progress
     }
 

@@ -103,7 +103,7 @@ extension AgentSession {
             $0.context = identity.claims.context(.mcp, session: session)
         }
         let answer = try await client.claimAndSettle(article, request)
-        note(article, isHeld: answer.outcome != .refused)
+        mark(article, isHeld: answer.outcome != .refused)
         switch answer.outcome {
         case .refused: return refusal(answer, arguments)
         case .pending:
@@ -123,7 +123,7 @@ extension AgentSession {
             if let session = try await session(of: lock) {
                 try await client.release(arguments.article, in: session)
             }
-            note(arguments.article, isHeld: false)
+            mark(arguments.article, isHeld: false)
             return openOutside("refused", arguments, nil)
         default: break
         }
@@ -253,7 +253,7 @@ extension AgentSession {
         let own = try await open()
         let session = try await session(of: client.lock(of: article)) ?? own
         let answer = try await client.release(article, in: session, note: arguments.text("note"))
-        note(article, isHeld: false)
+        mark(article, isHeld: false)
         guard answer.outcome.isSuccess else {
             // The waiting call may have left the line first.
             return wasWaiting ? left(arguments, answer.lock) : notHeld(arguments, answer.lock)

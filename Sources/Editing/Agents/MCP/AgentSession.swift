@@ -95,7 +95,7 @@ actor AgentSession {
         return try await file.observe(event) ?? .unconfirmed(.unverified)
     }
 
-    func note(_ article: String, isHeld: Bool) {
+    func mark(_ article: String, isHeld: Bool) {
         if isHeld { held.insert(article) } else { held.remove(article) }
         if !isHeld { copies[article] = nil }
     }

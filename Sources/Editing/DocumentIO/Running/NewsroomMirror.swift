@@ -26,7 +26,7 @@ package final class NewsroomMirror: Sendable {
             let ended = events.filter { $0.name == .claimed }.compactMap(\.lock).filter {
                 $0.isClaimedByHand && lock(of: $0.article) == nil
             }
-            for lock in ended { snapshot.note(lock) }
+            for lock in ended { snapshot.updateLock(lock) }
             return !ended.isEmpty
         }
 

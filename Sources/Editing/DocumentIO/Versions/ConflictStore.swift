@@ -77,8 +77,8 @@ package struct ConflictStore: Sendable {
     // MARK: Other machines
 
     /// Records the daemon's notice of two saves from one base, or a colleague's resolution.
-    package func note(_ event: Event) {
-        if let action = event.action { return note(action) }
+    package func apply(_ event: Event) {
+        if let action = event.action { return apply(action) }
         guard event.conflict == true, let article = event.article, let saves = event.saves else {
             return
         }
@@ -101,7 +101,7 @@ package struct ConflictStore: Sendable {
     package func synchronize(through client: DaemonClient) async {
         guard let actions = try? await client.actions(Resolution.actionType) else { return }
         let reports = (try? await client.actions(AncestryReport.actionType)) ?? []
-        (reports.suffix(FolderLimits.conflictFiles) + actions).forEach(note)
+        (reports.suffix(FolderLimits.conflictFiles) + actions).forEach(apply)
         let sent = Set(actions.filter(\.emission.by.isSelf).compactMap(Resolution.init))
         for resolution in entries.flatMap({ $0.announced ?? [] })
         where resolution.isRecent && !sent.contains(resolution) {
@@ -109,7 +109,7 @@ package struct ConflictStore: Sendable {
         }
     }
 
-    private func note(_ action: EmittedAction) {
+    private func apply(_ action: EmittedAction) {
         let sender = action.emission.by
         if !sender.isSelf, action.type == AncestryReport.actionType,
             let payload = action.content.payload,

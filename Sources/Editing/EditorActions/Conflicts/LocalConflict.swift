@@ -20,7 +20,7 @@ package struct LocalConflict {
     {
         let (store, client) = (ConflictStore(in: home.state), DaemonClient(socketPath: home.socket))
         DocumentNotes(in: home.state).removeAbandonedFiles()
-        for notice in (try? await client.notices()) ?? [] { store.note(notice) }
+        for notice in (try? await client.notices()) ?? [] { store.apply(notice) }
         guard !store.all.isEmpty else { return [] }
         await store.synchronize(through: client)
         let folders = try FolderSettings.load(from: home).folders.compactMap(\.folder)

@@ -126,7 +126,7 @@ final class FolderTree {
         for directory in restructured.sorted() where has(directory: directory) { scan(directory) }
         for (path, activity) in activity where activity.changes.wasChanged && !has(directory: path)
         {
-            recent.note(path, listings.stamp(of: Path.join(root, path)))
+            recent.update(path, listings.stamp(of: Path.join(root, path)))
         }
         if isPolled, nextPoll <= now { nextPoll = now + paced(poll) }
         if !uncounted.isEmpty, nextCount <= now { nextCount = now + paced(recount) }

@@ -18,7 +18,7 @@ struct RecentFiles {
     }
 
     /// Notes a change of one path; `stamp` is nil if it is gone.
-    mutating func note(_ path: String, _ stamp: FileStamp?) {
+    mutating func update(_ path: String, _ stamp: FileStamp?) {
         let (directory, name) = Path.split(path)
         version += 1
         if times[directory]?.removeValue(forKey: name) != nil { count -= 1 }
@@ -43,7 +43,7 @@ struct RecentFiles {
             guard let stamp = FileStamp(Path.join(absolute, name)),
                 floor.map({ stamp.modified > $0 }) ?? true
             else { continue }
-            note(Path.join(directory, name), stamp)
+            update(Path.join(directory, name), stamp)
         }
     }
 }

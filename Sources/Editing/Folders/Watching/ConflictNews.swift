@@ -20,7 +20,7 @@ struct ConflictNews {
             // A conflict may have begun or ended while no watcher ran.
             let notices = (try? await context.client.notices()) ?? []
             let alerts = (try? await context.client.folders().openAlerts) ?? []
-            notices.forEach(context.services.conflicts.note)
+            notices.forEach(context.services.conflicts.apply)
             open.formUnion((notices + alerts).filter { $0.conflict == true }.compactMap(\.article))
             await context.services.conflicts.synchronize(through: context.client)
         }

@@ -126,7 +126,7 @@ public final class FolderWatcher {
             context.holderAlerts.add(notice, by: sender, in: newsroom)
         }
         let reports = notices.filter { !$0.by.isSelf }
-        for event in events { context.services.conflicts.note(event) }
+        for event in events { context.services.conflicts.apply(event) }
         context.beginPass(newsroom)
         await reloadSettings()
         await findInnerFolders()

@@ -43,7 +43,7 @@ final class WatchedFile {
         return probes.filter { open.contains($0.id) && $0.process.isRunning }.map(\.markerPath)
     }
 
-    func noteMove(from old: String, to new: String) {
+    func followMove(from old: String, to new: String) {
         if old == path || old == movedTo { movedTo = new }
     }
 

@@ -4,7 +4,7 @@ internal import Documents
 /// Keeps the stored conflicts in line with the folder's files.
 extension WatchedFolder {
     /// Gives a moved file its versions and its conflict.
-    func noteMove(from old: String, to new: String) {
+    func moveVersionsAndConflict(from old: String, to new: String) {
         context.versions.copyVersions(from: folder.article(of: old), to: folder.article(of: new))
         // Programs move a document aside while they save it.
         guard Files.isMissing(folder.absolute(old)), !Files.isMissing(folder.absolute(new)) else {
@@ -52,7 +52,7 @@ extension WatchedFolder {
                 && VersionStore.content(of: folder.absolute(path), isIdle: false)
                     .map { known.contains($0.revision) } == true
         }
-        new.map { noteMove(from: old, to: $0) }
+        new.map { moveVersionsAndConflict(from: old, to: $0) }
         return new != nil
     }
 }

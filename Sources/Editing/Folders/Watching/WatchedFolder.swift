@@ -129,8 +129,8 @@ final class WatchedFolder {
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
         for path in conflicts.documents { watch(path) }
         for (old, new) in tree.takeMoves() {
-            noteMove(from: old, to: new)
-            for file in files.values { file.noteMove(from: old, to: new) }
+            moveVersionsAndConflict(from: old, to: new)
+            for file in files.values { file.followMove(from: old, to: new) }
         }
         updateConflicts(in: tree)
         // Git may have discarded her last save.

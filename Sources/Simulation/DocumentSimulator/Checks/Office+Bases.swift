@@ -25,7 +25,7 @@ extension Office {
                 machine.versions.contains(base), base != Texts.text(of: rival.revision)
             else { continue }
             record.offers.append(view.base(of: rival) != nil)
-            note(
+            log(
                 machine.index,
                 "would merge \(rival.key) into \(view.current.key) from "
                     + (view.base(of: rival) ?? "nothing")

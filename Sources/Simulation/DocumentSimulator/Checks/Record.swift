@@ -74,7 +74,7 @@ extension Office {
     }
 
     /// - Parameter parents: the writes that the text was made from; by default, that of the file.
-    func noteWrite(
+    func recordWrite(
         of text: Int, to name: String, on machine: Machine, by author: Record.Author,
         from parents: [Int]? = nil
     ) {

@@ -38,7 +38,7 @@ extension Machine {
         else { return nil }
         let result = office.texts.make(from: own, other)
         let parents = [office.write(in: file), office.write(of: rival, on: self)]
-        office.noteWrite(of: result, to: Directory.article, on: self, by: .program, from: parents)
+        office.recordWrite(of: result, to: Directory.article, on: self, by: .program, from: parents)
         versions.formUnion([own, other, result])
         let resolution = view.resolution(
             of: rival, into: Texts.revision(of: result), at: Timestamp(since1970: office.clock.wall)

@@ -41,7 +41,7 @@ final class SimulatedAgent {
     private func ask(_ event: WriterEvent, then reply: @escaping (Permission) -> Void) {
         client.shell = { [self] effect in
             guard case .permit(let permission) = effect else { return nil }
-            machine.office.note(machine.index, "agent \(permission)")
+            machine.office.log(machine.index, "agent \(permission)")
             machine.office.record.permissions.append(permission)
             machine.later(.zero) { reply(permission) }
             return nil
@@ -75,7 +75,7 @@ final class SimulatedAgent {
 
     private func save(_ new: Int, under claim: String) {
         guard let article = try? ArticleID(client.name) else { return }
-        machine.office.noteWrite(of: new, to: client.name, on: machine, by: .agent)
+        machine.office.recordWrite(of: new, to: client.name, on: machine, by: .agent)
         machine.apply(.write(client.name), text: new)
         text = new
         let report = SaveReport(

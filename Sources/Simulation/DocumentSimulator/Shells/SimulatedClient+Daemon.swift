@@ -30,7 +30,7 @@ extension SimulatedClient {
     ) {
         func send(_ command: Command) {
             machine.send(command) { [self] in
-                office.note(
+                office.log(
                     machine.index,
                     "\(document.setup.role) \(name) \(request.summary): \($1?.text ?? "-")")
                 reply(.answered($1))

@@ -34,7 +34,7 @@ final class SimulatedWatcher {
     }
 
     /// Takes a report of the kernel.
-    func note(_ operation: FileOperation) {
+    func recordActivity(_ operation: FileOperation) {
         var change = FileActivity.written
         switch operation {
         case .create(let name), .write(let name), .delete(let name):

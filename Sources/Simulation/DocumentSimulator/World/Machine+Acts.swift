@@ -11,7 +11,7 @@ extension Machine {
         guard directory.busy == 0 else {
             return later(.milliseconds(20)) { [unowned self] in perform(act) }
         }
-        office.note(index, "ACT \(act)")
+        office.log(index, "ACT \(act)")
         acts.insert(act)
         switch act {
         case .lid, .home, .power, .restartDaemon, .upgradeDaemon, .restartWatcher: disturb(act)
@@ -137,7 +137,7 @@ extension Machine {
     private func runSed() {
         guard let old = directory.text(of: Directory.article) else { return }
         let text = office.texts.make(from: old)
-        office.noteWrite(of: text, to: Directory.article, on: self, by: .script)
+        office.recordWrite(of: text, to: Directory.article, on: self, by: .script)
         for operation in [
             FileOperation.create("sedN"), .write("sedN"), .rename("sedN", Directory.article),
         ] {
@@ -160,7 +160,7 @@ extension Machine {
         guard storage != .git, office.isSettled, office.isIdle
         else { return }
         office.texts.edition += 1
-        office.noteWrite(of: Texts.template, to: Directory.article, on: self, by: .script)
+        office.recordWrite(of: Texts.template, to: Directory.article, on: self, by: .script)
         replace(Directory.article, with: Texts.template)
     }
 
@@ -179,7 +179,7 @@ extension Machine {
             office.texts.leads($0, to: own) && !office.texts.leads($0, to: head)
         }
         office.record.discarded.formUnion(discarded)
-        office.noteWrite(of: head, to: Directory.article, on: self, by: .git)
+        office.recordWrite(of: head, to: Directory.article, on: self, by: .git)
         replace(Directory.article, with: head)
         later(.seconds(2)) { [unowned self] in
             if office.isUndisturbed, office.isIdle { office.record.withdrawn.formUnion(discarded) }
@@ -204,7 +204,7 @@ extension Machine {
             ? own : office.texts.leads(own, to: other) ? other : office.texts.make(from: own, other)
         office.pushed = head
         guard head != own else { return }
-        office.noteWrite(of: head, to: Directory.article, on: self, by: .git)
+        office.recordWrite(of: head, to: Directory.article, on: self, by: .git)
         replace(Directory.article, with: head)
     }
 
@@ -218,7 +218,7 @@ extension Machine {
         let own = head
         func switchTo(_ text: Int) {
             (head, isOnOtherBranch) = (text, text != own)
-            office.noteWrite(of: text, to: Directory.article, on: self, by: .git)
+            office.recordWrite(of: text, to: Directory.article, on: self, by: .git)
             replace(Directory.article, with: text)
         }
         switchTo(office.texts.make())

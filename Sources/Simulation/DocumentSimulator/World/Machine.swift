@@ -78,9 +78,9 @@ final class Machine {
 
     func apply(_ operation: FileOperation, text: Int? = nil) {
         directory.apply(operation, text: text, of: office.texts, at: office.clock.wall)
-        office.note(index, "\(operation) \(text.map(String.init) ?? "")")
+        office.log(index, "\(operation) \(text.map(String.init) ?? "")")
         if fileEvents.last != "\(operation)" { fileEvents.append("\(operation)") }
-        watcher?.note(operation)
+        watcher?.recordActivity(operation)
     }
 
     // MARK: The daemon
@@ -164,7 +164,7 @@ final class Machine {
     }
 
     func show(_ alert: Alert, about name: String) {
-        office.note(index, alert.text(about: name, now: Timestamp(since1970: office.clock.wall)))
+        office.log(index, alert.text(about: name, now: Timestamp(since1970: office.clock.wall)))
         alerts.append((alert, office.now))
         office.check(alert, about: name, on: self)
     }

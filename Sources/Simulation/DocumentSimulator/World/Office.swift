@@ -66,7 +66,7 @@ final class Office {
         }
     }
 
-    func note(_ machine: Int, _ text: @autoclosure () -> String) {
+    func log(_ machine: Int, _ text: @autoclosure () -> String) {
         trace?("\(Int(now / .milliseconds(1))) \(machine) \(text())")
     }
 

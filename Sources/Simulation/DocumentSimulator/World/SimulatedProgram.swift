@@ -130,7 +130,7 @@ final class SimulatedProgram {
     private func write(then done: @escaping () -> Void) {
         let onDisk = machine.directory.text(of: name)
         let base = machine.office.write(of: loaded, by: kind == .window ? nil : loadedTime)
-        machine.office.noteWrite(of: text, to: name, on: machine, by: .program, from: [base])
+        machine.office.recordWrite(of: text, to: name, on: machine, by: .program, from: [base])
         let backup = name + "~"
         let recreate = [FileOperation.create(name), .write(name)]
         let moveToBackup = onDisk == nil ? [] : [FileOperation.rename(name, backup)]

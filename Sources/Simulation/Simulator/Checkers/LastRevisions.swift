@@ -25,7 +25,7 @@ final class LastRevisions: Checker {
             guard simulation.changedHost != nil || action.isWritten, let process = host.process
             else { return }
             var mine = known[host.index].take() ?? Known()
-            note(effects, in: &mine)
+            forgetExpired(effects, in: &mine)
             process.ask { compare(&mine, with: $0, of: host, simulation) }
             if case .written(let write, _) = action, !process.state.log.isAwaiting(write: write + 1)
             {
@@ -37,7 +37,7 @@ final class LastRevisions: Checker {
     }
 
     /// Forgets the revisions that have expired.
-    private func note(_ effects: [Effect], in known: inout Known) {
+    private func forgetExpired(_ effects: [Effect], in known: inout Known) {
         for case .write(_, let records) in effects {
             for case .memory(.forgetSave(let article, _)) in records {
                 (known.last[article], known.durable[article]) = (nil, nil)

@@ -51,7 +51,7 @@ final class Notices: Checker {
         if absences.endsLongAbsence(observation), case .reduced(let host, _, _) = observation {
             forgetOpenTenures(host)
         }
-        if case .reduced(_, .command(_, let command), _) = observation { note(command) }
+        if case .reduced(_, .command(_, let command), _) = observation { detectLines(command) }
         switch observation {
         case .performs(let host, let effect):
             if isWatched(host) { handleEffect(effect, host, simulation) }
@@ -61,7 +61,7 @@ final class Notices: Checker {
         case .reduced(let host, let event, let effects) where isWatched(host):
             if case .refused(_, let records) = event { refused(records, host) }
             if case .started = event { watchLastKnownLocks(of: host) }
-            noteWinners(effects, host)
+            recordWinners(effects, host)
             // A removal ends all tenures and has its own announcement. Another removal can overrule
             // it.
             if simulation.changedHost != nil,
@@ -86,7 +86,7 @@ final class Notices: Checker {
         }
     }
 
-    private func note(_ command: Command) {
+    private func detectLines(_ command: Command) {
         switch command {
         // A member that continues under a new key also claims automatically.
         case .wait, .give, .ask, .answer, .rekey: hasLines = true
@@ -118,7 +118,7 @@ final class Notices: Checker {
         }
     }
 
-    private func noteWinners(_ effects: [Effect], _ host: Host) {
+    private func recordWinners(_ effects: [Effect], _ host: Host) {
         for case .write(_, let records) in effects {
             for case .notice(let notice) in records {
                 winnerHeld[notice.claim] = notice.winner.map { isHolder($0, host) } ?? false

@@ -27,7 +27,7 @@ final class ReportedSaves: Checker {
         case .starts(let host, _): typing[host.index] = nil
         case .reduced(let host, let event, let effects):
             guard let process = host.process else { return }
-            if case .command(_, let command) = event { note(command, effects, host) }
+            if case .command(_, let command) = event { recordSaves(command, effects, host) }
             for case .write(_, let records) in effects {
                 for case .ownClaim(let claim, _) in records {
                     checkSave(claim.changes, of: claim.article, by: claim.member, simulation)
@@ -43,7 +43,7 @@ final class ReportedSaves: Checker {
         }
     }
 
-    private func note(_ command: Command, _ effects: [Effect], _ host: Host) {
+    private func recordSaves(_ command: Command, _ effects: [Effect], _ host: Host) {
         let article: ArticleID
         let report: ChangeReport
         switch command {

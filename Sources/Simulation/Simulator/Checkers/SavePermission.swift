@@ -32,13 +32,15 @@ final class SavePermission: Checker {
             runs[host.index] = Run(awake: now)
         case .reduced(let host, let action, _):
             guard let process = host.process else { return }
-            note(action, on: host, process, at: now)
+            recordContacts(action, on: host, process, at: now)
             if host.isHonest { checkPermission(host, process, simulation) }
         default: return
         }
     }
 
-    private func note(_ action: Action, on host: Host, _ process: Process, at now: Instant) {
+    private func recordContacts(
+        _ action: Action, on host: Host, _ process: Process, at now: Instant
+    ) {
         func hear(_ member: MemberID) {
             let members = process.state.roster.members
             guard member != host.member else { return }

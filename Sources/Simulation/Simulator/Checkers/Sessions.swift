@@ -49,8 +49,8 @@ final class Sessions: Checker {
             // A Byzantine node still serves its own programs correctly, so track it too.
             guard runs[host.index]?.isInUse(by: action) == true, let state = host.process?.state
             else { return }
-            note(action, effects, host, state)
-            if simulation.options.hasAgents { noteTurns(effects, host, state) }
+            updateSessions(action, effects, host, state)
+            if simulation.options.hasAgents { recordTurns(effects, host, state) }
             switch action {
             case .tick:
                 forgetAbandoned(host, state)
@@ -76,7 +76,7 @@ final class Sessions: Checker {
         runs[host.index] = run
     }
 
-    private func note(
+    private func updateSessions(
         _ action: Action, _ effects: [Effect], _ host: Host, _ state: NewsroomState
     ) {
         switch action {
@@ -150,7 +150,7 @@ final class Sessions: Checker {
     }
 
     /// Records the claims that the node made when a session's turn came. No reply reports them.
-    private func noteTurns(_ effects: [Effect], _ host: Host, _ state: NewsroomState) {
+    private func recordTurns(_ effects: [Effect], _ host: Host, _ state: NewsroomState) {
         guard let run = runs[host.index] else { return }
         let waits = run.waits.merging(state.locking.waitQueue.waits) { $1 }
         for case .write(_, let records) in effects {

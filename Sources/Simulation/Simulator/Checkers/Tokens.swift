@@ -24,7 +24,7 @@ final class Tokens: Checker {
             // remembers them.
             if isBack { forget(host) }
             guard simulation.changedHost != nil, let process = host.process else { return }
-            note(process)
+            recordTokens(process)
             checkEqualTokens(at: process, simulation)
         case .performs(let host, .write(_, let records)):
             // Each simulated machine has its own clock.
@@ -48,7 +48,7 @@ final class Tokens: Checker {
         }
     }
 
-    private func note(_ process: Process) {
+    private func recordTokens(_ process: Process) {
         // order-free: a set
         for contest in process.state.locking.lockTable.contests.values {
             guard let lock = contest.lock?.claim, lock.member == process.state.member else {

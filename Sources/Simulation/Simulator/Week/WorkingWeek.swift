@@ -135,7 +135,7 @@ final class WorkingWeek {
 
     private func silence(_ host: Int?) {
         unheard = host
-        simulation.trace.note(simulation.now, host, host == nil ? "unmuted all" : "is muted")
+        simulation.trace.record(simulation.now, host, host == nil ? "unmuted all" : "is muted")
         // Failed dials are repeated after a pause, so the office needs a moment to recover.
         let healthy = host == nil ? simulation.now + .seconds(5) : nil
         for editor in editors { editor.healthyFrom = healthy }

@@ -38,7 +38,7 @@ extension Simulation {
         host.misconduct = ByzantineMember(kind: kind, random: SplitMix64(seed: random.next()))
         // A relay's lies must be harmless even if the relay is never restarted.
         host.hasMisbehaved = !kind.liesOnlyAsRelay
-        trace.note(now, host.index, "misbehaves: \(kind)")
+        trace.record(now, host.index, "misbehaves: \(kind)")
         if kind == .flood { flood(host, left: 40) }
         if kind == .floodGifts { floodGifts(host) }
         if kind == .floodFacts { floodFacts(host) }
@@ -151,7 +151,7 @@ extension Simulation {
                     in: .min ... .max, using: &random)
             }
         }
-        trace.note(now, host.index, "sends garbage")
+        trace.record(now, host.index, "sends garbage")
         if let sealed = try? host.process?.packets.seal(Array(bytes.prefix(1_000))) {
             deliver(sealed, from: host.endpoint, to: other)
         }

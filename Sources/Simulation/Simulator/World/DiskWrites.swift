@@ -25,7 +25,7 @@ extension Simulation {
         if happens(isAimedAt && rates.writeCrashes > 0 ? 1_000 : rates.writeCrashes) {
             // The power fails during this write, which reaches the disk either whole or not at all.
             if Bool.random(using: &random) { host.disk.apply(records) }
-            trace.note(now, host.index, "crashes during a write")
+            trace.record(now, host.index, "crashes during a write")
             return crash(host)
         }
         let isWritten = !happens(rates.diskRefusals) && host.disk.apply(records)

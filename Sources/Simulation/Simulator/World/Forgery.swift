@@ -42,7 +42,7 @@ extension Simulation {
     /// datagrams and links.
     func forge(from host: Host, using random: inout SplitMix64) {
         guard host.isRunning, let process = host.process else { return }
-        trace.note(now, host.index, "forges claims")
+        trace.record(now, host.index, "forges claims")
         for _ in 0..<5 {
             guard let entry = forged(by: host, process.state, &random) else { return }
             multicast(.entries([entry]), from: host)

@@ -37,7 +37,7 @@ extension Simulation {
                 memory: verifierOfHost == nil
                     ? memory(of: host.newsroom) : VerifiedStatements()))
         host.process = process
-        trace.note(now, host.index, "starts run \(host.runs)")
+        trace.record(now, host.index, "starts run \(host.runs)")
         observe(.starts(host, boot))
         dispatch(.started(boot), to: host)
         for other in hosts { breakDeadConnections(of: other) }
@@ -51,7 +51,7 @@ extension Simulation {
     /// Kills a host's daemon without a goodbye message. The kernel closes its connections.
     func crash(_ host: Host) {
         guard let process = host.process else { return }
-        trace.note(now, host.index, "crashes")
+        trace.record(now, host.index, "crashes")
         end(process, of: host)
         for link in process.ends.keys.sorted() {
             if let (connection, side) = process.ends[link] { finish(connection, side) }
@@ -61,7 +61,7 @@ extension Simulation {
     /// Cuts a machine's power. Its peers are not notified.
     func cutPower(_ host: Host) {
         guard let process = host.process else { return }
-        trace.note(now, host.index, "loses power")
+        trace.record(now, host.index, "loses power")
         host.isOn = false
         end(process, of: host)
         connectivityChanged()
@@ -97,7 +97,7 @@ extension Simulation {
 
     func sleep(_ host: Host) {
         guard host.isRunning else { return }
-        trace.note(now, host.index, "falls asleep")
+        trace.record(now, host.index, "falls asleep")
         host.isAsleep = true
         connectivityChanged()
     }
@@ -105,7 +105,7 @@ extension Simulation {
     /// - Parameter leap: The extra milliseconds that the sleep lasted by the host's own clocks.
     func wake(_ host: Host, leap: Int64 = 0) {
         guard host.isAsleep else { return }
-        trace.note(now, host.index, "wakes up, \(leap) ms later")
+        trace.record(now, host.index, "wakes up, \(leap) ms later")
         host.isAsleep = false
         host.clock.leap += leap
         host.clock.wallOffset += leap

@@ -165,11 +165,13 @@ public final class Simulation {
         process.store.dispatch(withTime(action, on: host)) { timed, effects in
             actions += 1
             process.updateCodec()
-            trace.note(now, host.index, TraceText.line(timed.action, effects))
+            trace.record(now, host.index, TraceText.line(timed.action, effects))
             observe(.reduced(host, timed.action, effects))
             carryOut(effects, of: host, process)
             guard host.process === process else { return }
-            switch process.ticks.note(timed, effects, beaconDue: process.state.peers.beaconDue) {
+            switch process.ticks.advance(
+                after: timed, effects, beaconDue: process.state.peers.beaconDue)
+            {
             case nil: break
             case .tick: process.store.enqueue(withTime(.tick, on: host))
             case .setTimer(let delay):

@@ -23,7 +23,7 @@ struct Trace {
     }
 
     /// Records an event. `line` is evaluated only if there is a sink, and is not hashed.
-    mutating func note(_ at: Instant, _ host: Int?, _ line: @autoclosure () -> String) {
+    mutating func record(_ at: Instant, _ host: Int?, _ line: @autoclosure () -> String) {
         mixer.mix(at.microseconds)
         mixer.mix(host ?? -1)
         show(at, host: host, line())

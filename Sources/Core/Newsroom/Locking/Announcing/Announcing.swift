@@ -8,7 +8,7 @@ extension LockLayer {
             let line = line(of: article).map {
                 LastAnnounced.Place(member: $0.member, asks: $0.ask != nil, agent: $0.agent)
             }
-            if lastAnnounced.note(line: line, for: article) { out.add(.notify(.line(article))) }
+            if lastAnnounced.setLine(line, for: article) { out.add(.notify(.line(article))) }
         }
         announceTrust(&out)
         announceMembers(&out)
@@ -20,7 +20,7 @@ extension LockLayer {
         guard lockTable.vanished[article] == nil || before?.claim.member == member else { return }
         let after = lockTable.lock(of: article)
         let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
-        lastAnnounced.note(
+        lastAnnounced.setLock(
             after.map { AnnouncedLock(claim: $0, isOrphaned: isOrphaned) }, of: article)
         switch (before, after) {
         case (nil, nil): return
@@ -106,7 +106,7 @@ extension LockLayer {
     private mutating func announcePending(_ article: ArticleID, _ out: inout Outbox) {
         var after: [MemberID: Claim] = [:]
         for claim in lockTable.contests[article]?.pending ?? [] { after[claim.member] = claim }
-        let before = lastAnnounced.note(pending: after, of: article)
+        let before = lastAnnounced.setPending(after, of: article)
         guard !before.isEmpty || !after.isEmpty else { return }
         let holder = lockTable.lock(of: article)?.member
         for claimant in Set(before.keys).union(after.keys).sorted() {
@@ -129,9 +129,9 @@ extension LockLayer {
         guard !out.touchedMembers.isEmpty else { return }
         for other in out.touchedMembers.sorted() where other != member && roster.includes(other) {
             let status = peers[other]?.status ?? .gone
-            if status == .here && lastAnnounced.note(arrivalOf: other) {
+            if status == .here && lastAnnounced.markHere(other) {
                 out.add(.notify(.memberHere(other)))
-            } else if status == .gone && lastAnnounced.note(departureOf: other) {
+            } else if status == .gone && lastAnnounced.markGone(other) {
                 out.add(.notify(.memberGone(other)))
             }
         }
@@ -141,7 +141,7 @@ extension LockLayer {
     mutating func markLastKnownLocksAnnounced() {
         for article in lockTable.contests.keys.sorted() {
             guard let lock = lockTable.lock(of: article), lock.member != member else { continue }
-            lastAnnounced.note(AnnouncedLock(claim: lock, isOrphaned: false), of: article)
+            lastAnnounced.setLock(AnnouncedLock(claim: lock, isOrphaned: false), of: article)
         }
     }
 
@@ -151,7 +151,7 @@ extension LockLayer {
             node.mark(.ownClaimUnwritten)
             // Peers agree that this member holds the article, but a restart would lose the claim,
             // so it must not be relied on.
-            guard log.noteUnsaved(claim), isTrusted, let lock = lockTable.lock(of: article),
+            guard log.markWriteFailed(claim), isTrusted, let lock = lockTable.lock(of: article),
                 lock.id == claim
             else { continue }
             out.add(.notify(.unverified(lock)))

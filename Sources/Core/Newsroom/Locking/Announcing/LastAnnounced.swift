@@ -23,30 +23,30 @@ public struct LastAnnounced: Hashable, Sendable {
     private var trust = Trust(isTrusted: true, exceptions: [])
     private var here: Set<MemberID> = []
 
-    mutating func note(_ lock: AnnouncedLock?, of article: ArticleID) { locks[article] = lock }
+    mutating func setLock(_ lock: AnnouncedLock?, of article: ArticleID) { locks[article] = lock }
 
     /// Records an article's pending claims, and returns the previous ones by claimant.
-    mutating func note(
-        pending claims: [MemberID: Claim], of article: ArticleID
+    mutating func setPending(
+        _ claims: [MemberID: Claim], of article: ArticleID
     ) -> [MemberID: Claim] {
         defer { pending[article] = claims.isEmpty ? nil : claims }
         return pending[article] ?? [:]
     }
 
-    mutating func note(line: [Place], for article: ArticleID) -> Bool {
+    mutating func setLine(_ line: [Place], for article: ArticleID) -> Bool {
         defer { lines[article] = line.isEmpty ? nil : line }
         return lines[article] ?? [] != line
     }
 
     /// Records which of this member's locks are trusted. Returns the previous value if it differs.
-    mutating func note(_ trust: Trust) -> Trust? {
+    mutating func setTrust(_ trust: Trust) -> Trust? {
         defer { self.trust = trust }
         return self.trust == trust ? nil : self.trust
     }
 
-    mutating func note(arrivalOf member: MemberID) -> Bool { here.insert(member).inserted }
+    mutating func markHere(_ member: MemberID) -> Bool { here.insert(member).inserted }
 
-    mutating func note(departureOf member: MemberID) -> Bool { here.remove(member) != nil }
+    mutating func markGone(_ member: MemberID) -> Bool { here.remove(member) != nil }
 
     /// Returns the articles of this holder that were announced as orphaned.
     func orphans(of holder: MemberID) -> [ArticleID] {

@@ -122,7 +122,7 @@ extension LockLayer {
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
         guard sessionTable.hasOpen(article, report.session) else { return out.answer(.superseded) }
-        if report.state == .unsaved, !report.cannotSave { noteSaving(of: article) }
+        if report.state == .unsaved, !report.cannotSave { recordSaveActivity(of: article) }
         if track(report, in: &mine) { amend(mine, &out) }
         out.answer(.reported(mine))
     }

@@ -13,6 +13,6 @@ extension LockLayer {
         if let token = details.above, mine.id.lamport <= token {
             claimAgain(mine, naming: [mine.id], &out)
         }
-        noteWorkingCopy(details.revision, of: article)
+        recordWorkingCopy(details.revision, of: article)
     }
 }

@@ -27,7 +27,7 @@ struct ClaimVerification: Hashable, Sendable {
 
     mutating func forgetClaimTimes() { claimTimes = [:] }
 
-    mutating func noteColleagues(arePresent: Bool) { departure.colleaguesPresent = arePresent }
+    mutating func recordColleagues(arePresent: Bool) { departure.colleaguesPresent = arePresent }
 
     /// Records that the node has caught up, which verifies all of its claims that are still
     /// deciding.
@@ -66,7 +66,7 @@ extension LockLayer {
     }
 
     /// Records that this node started, woke, changed networks or has been cut off for a long time.
-    package mutating func noteAbsence() {
+    package mutating func markClaimsUnverified() {
         let articles = verification.departure.colleaguesPresent ? heldArticles : []
         verification.leave(holding: articles)
     }
@@ -76,15 +76,15 @@ extension LockLayer {
         case .connected:
             guard !peers.detector.hasNetworkChanged else { break }
             verification.verifyAll()
-            verification.noteColleagues(arePresent: !peers.haveAllLeft)
+            verification.recordColleagues(arePresent: !peers.haveAllLeft)
         case .alone:
             if !roster.hasPeers(of: member) { verification.verifyAll() }
-            verification.noteColleagues(arePresent: false)
+            verification.recordColleagues(arePresent: false)
         case .cutOff(.sleeping), .cutOff(.awaitingGateway): break
         case .cutOff:
             // Before the grace period ends, no ordinary claim can have taken a lock.
             guard moment - peers.cutOffSince >= NewsroomLimits.orphanGrace else { break }
-            noteAbsence()
+            markClaimsUnverified()
             verification.forgetClaimTimes()
         }
         // Under the policy `quorum` a node is never alone.

@@ -14,7 +14,7 @@ extension LockLayer {
                 if case .wish(let held) = log.replica.entry(member, key)?.payload.body {
                     wish = held
                 }
-                waitQueue.note(wish, of: member, for: article)
+                waitQueue.setEntry(wish, of: member, for: article)
                 out.touched.insert(article)
             }
             if case .claim(let article) = key { claimed.append(article) }

@@ -134,7 +134,7 @@ extension LockLayer {
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
         verification.beginTenure(of: article, at: moment)
         workingCopies[article] = nil
-        noteWorkingCopy(details.revision, of: article)
+        recordWorkingCopy(details.revision, of: article)
         answerNewClaim(claim, &out)
         commitClaim(claim, entry, &out)
     }
@@ -262,7 +262,7 @@ extension LockLayer {
         let released = withdraw(lost, leavingTo: heir, &out)
         log.publish(
             [released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
-        noteLoss(of: mine, to: winner, reason, &out)
+        reportLoss(of: mine, to: winner, reason, &out)
     }
 
     private mutating func withdraw(

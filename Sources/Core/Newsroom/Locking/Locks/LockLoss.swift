@@ -2,14 +2,14 @@ internal import Replication
 
 /// Notices of lost locks and of answers. They are kept until the editor marks them as seen.
 extension LockLayer {
-    mutating func noteLoss(
+    mutating func reportLoss(
         of mine: Claim, to winner: Claim?, _ reason: LossReason, _ out: inout Outbox
     ) {
         let notice = Notice(
             claim: mine.id, article: mine.article, winner: winner, reason: reason, at: now.wall)
         inbox.store(notice)
         // Mark the loss as reported, even if peers still remember the claim.
-        log.noteRecalled(mine.id)
+        log.ignoreReminders(of: mine.id)
         sessionTable.lose(mine)
         out.write([.notice(notice)])
         out.add(.notify(.lost(notice)), barrier: .onAllWrites)
@@ -20,7 +20,7 @@ extension LockLayer {
     mutating func drop(_ claims: [Claim], _ out: inout Outbox) {
         log.dropPastClaims()
         out.write(claims.map { .forgetOwnClaim($0.article) })
-        for claim in claims where claim.isHeld { noteLoss(of: claim, to: nil, .expired, &out) }
+        for claim in claims where claim.isHeld { reportLoss(of: claim, to: nil, .expired, &out) }
     }
 
     /// Marks notices as seen. Replies once that is durable, so that no later run shows them again.
@@ -31,7 +31,7 @@ extension LockLayer {
                 sessionTable.markLossSeen(of: id)
                 out.write([.noticeSeen(id)])
             } else if peers.markCloneSeen(id) {
-                peers.noteClone(of: id.member, &out)
+                peers.updateCloneNotice(of: id.member, &out)
             } else if id.member == member, inbox.markSeen(answerTo: id.lamport) {
                 out.write([.answerSeen(id.lamport)])
             } else if let fact = unseenFacts.first(where: { $0.notice == id }) {
@@ -85,7 +85,7 @@ extension LockLayer {
     /// it.
     package mutating func recall(_ entry: NewsroomEntry, _ out: inout Outbox) {
         guard entry.instance < node.instance, membership.isActive, !peers.isCloned(member),
-            case .claim(let stored) = entry.payload.body, log.noteRecalled(stored.id)
+            case .claim(let stored) = entry.payload.body, log.ignoreReminders(of: stored.id)
         else { return }
         let mine = lockTable.claim(of: stored.article, by: member)
         if let mine, mine.isHeld, mine.id <= stored.id {
@@ -101,7 +101,7 @@ extension LockLayer {
             stored.since.isWithin(NewsroomLimits.horizon, after: now.wall)
         {
             node.mark(.claimRecalled)
-            noteLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)
+            reportLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)
         }
     }
 }

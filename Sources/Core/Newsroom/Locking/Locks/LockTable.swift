@@ -191,7 +191,7 @@ public struct LockTable: Hashable, Sendable {
         if pendingTallies[article]?.isEmpty == true { pendingTallies[article] = nil }
     }
 
-    mutating func note(_ refusal: AckRefusal) -> Bool {
+    mutating func addRefusal(_ refusal: AckRefusal) -> Bool {
         pendingTallies[refusal.article]?[refusal.claim.member]?.refusers.insert(refusal.member)
             .inserted == true
     }
@@ -244,7 +244,7 @@ public struct LockTable: Hashable, Sendable {
         for article in articles.sorted() {
             releases[article] = nil
             if let mine = contests[article]?.contenders[member]?.claim {
-                noteForgotten(mine.id, mine.term)
+                raiseForgottenStamp(mine.id, mine.term)
             }
         }
         return [.forgotten(forgotten)] + articles.sorted().map { .forgetOwnClaim($0) }
@@ -259,7 +259,7 @@ public struct LockTable: Hashable, Sendable {
         for article in articles {
             // order-free: a maximum
             for (term, claim) in promises.removeValue(forKey: article) ?? [:] {
-                noteForgotten(claim, term)
+                raiseForgottenStamp(claim, term)
                 promisesTo[claim.member, default: 0] -= 1
             }
         }
@@ -267,7 +267,7 @@ public struct LockTable: Hashable, Sendable {
             ? [] : [.forgotten(forgotten)] + articles.map { .forgetPromises($0) }
     }
 
-    private mutating func noteForgotten(_ claim: StampID, _ term: Term) {
+    private mutating func raiseForgottenStamp(_ claim: StampID, _ term: Term) {
         forgotten = max(forgotten, claim.lamport, LamportStamp(clamping: term.number))
     }
 

@@ -120,7 +120,7 @@ extension LockLayer {
             node.drop(.strayRefusal)
             return false
         }
-        guard lockTable.note(refusal) else { return false }
+        guard lockTable.addRefusal(refusal) else { return false }
         guard claimant == member else {
             out.send(
                 .ackRefusal(refusal),

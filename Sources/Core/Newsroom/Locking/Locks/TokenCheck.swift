@@ -133,7 +133,7 @@ extension LockLayer {
     /// Emits an event when one of this member's locks becomes unverified or is verified again.
     mutating func announceTrust(_ out: inout Outbox) {
         let trust = LastAnnounced.Trust(isTrusted: isTrusted, exceptions: unconfirmedArticles)
-        guard let before = lastAnnounced.note(trust) else { return }
+        guard let before = lastAnnounced.setTrust(trust) else { return }
         for article in lockTable.contests.keys.sorted() {
             guard let claim = lockTable.lock(of: article), claim.member == member,
                 !log.gate.unsaved.contains(claim.id)

@@ -109,7 +109,7 @@ extension LockLayer {
             article: wish.article, asker: wish.member, ask: ask.lamport, word: word,
             message: message)
         log.push([write(answer, &out)], except: nil, &out)
-        waitQueue.note(answer)
+        waitQueue.recordAnswer(answer)
         out.write([.ownAnswer(answer)])
     }
 

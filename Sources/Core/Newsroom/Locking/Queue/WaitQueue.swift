@@ -19,10 +19,10 @@ public struct WaitQueue: Hashable, Sendable {
 
     init(waits: [Wait] = [], ownAnswers: [Answer] = []) {
         for wait in waits { self.waits[wait.wish.article] = wait }
-        for answer in ownAnswers { note(answer) }
+        for answer in ownAnswers { recordAnswer(answer) }
     }
 
-    mutating func note(_ wish: WaitEntry?, of wisher: MemberID, for article: ArticleID) {
+    mutating func setEntry(_ wish: WaitEntry?, of wisher: MemberID, for article: ArticleID) {
         lines[article, default: [:]][wisher] = wish
         if lines[article]?.isEmpty == true { lines[article] = nil }
     }
@@ -117,7 +117,7 @@ public struct WaitQueue: Hashable, Sendable {
         hasRoom(for: .answer(wish.article, wish.member))
     }
 
-    mutating func note(_ answer: Answer) {
+    mutating func recordAnswer(_ answer: Answer) {
         ownAnswers[answer.article, default: [:]][answer.asker] = answer
         asked[answer.article]?[answer.asker] = nil
     }

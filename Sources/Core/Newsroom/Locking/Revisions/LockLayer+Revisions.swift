@@ -75,7 +75,7 @@ extension LockLayer {
     // MARK: The working copy
 
     /// Records the revision that the holder reports it is working from, unless that is outdated.
-    package mutating func noteWorkingCopy(_ copy: Text?, of article: ArticleID) {
+    package mutating func recordWorkingCopy(_ copy: Text?, of article: ArticleID) {
         guard let copy, lockTable.claim(of: article, by: member)?.isHeld == true else { return }
         let status = status(ofCopy: copy, of: article)
         if case .superseded = status { return }

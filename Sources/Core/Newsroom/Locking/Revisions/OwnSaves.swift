@@ -26,7 +26,7 @@ extension LockLayer {
             }
         }
         if mine.isHeld, sessionTable.hasOpen(article, report.changes.session) {
-            noteSaving(of: article)
+            recordSaveActivity(of: article)
             let saved = ChangeReport(
                 .saved, session: report.changes.session, sequence: report.changes.sequence)
             track(saved, revision: report.revision, in: &mine)

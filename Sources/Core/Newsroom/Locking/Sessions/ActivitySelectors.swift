@@ -3,7 +3,7 @@ public import Replication
 extension LockLayer {
     /// Counts a save check as user activity, because a save is about to follow. An agent's lock
     /// does not count.
-    package mutating func noteSaving(of article: ArticleID) {
+    package mutating func recordSaveActivity(of article: ArticleID) {
         guard let lock = lockTable.lock(of: article), lock.member == member,
             !isAgentClaim(lock)
         else { return }

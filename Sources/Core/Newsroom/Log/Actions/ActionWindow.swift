@@ -75,7 +75,7 @@ public struct ActionWindow: Hashable, Sendable {
 
     /// Queues the actions among an author's changed keys. Returns whether any are ready for
     /// delivery.
-    mutating func note(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
+    mutating func enqueue(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
             (inboxes[author], delivered[author]) = (nil, nil)
             return false

@@ -31,7 +31,7 @@ extension LogLayer {
 
     /// Ignores further reminders of a claim. Returns false if they were ignored already.
     @discardableResult
-    package mutating func noteRecalled(_ claim: StampID) -> Bool { pastRuns.recall(claim) }
+    package mutating func ignoreReminders(of claim: StampID) -> Bool { pastRuns.recall(claim) }
 
     /// Ignores reminders of all claims that this member has made so far.
     package mutating func dropPastClaims() { pastRuns.drop(through: node.clock.now) }

@@ -21,7 +21,7 @@ extension LogLayer {
         }
         let changed = merge(from: delta.member, at: delta.instance) { $0.merge(delta) }
         if let log = replica.namespaces[delta.member]?.newest {
-            syncTable.note(delta, of: log, on: source)
+            syncTable.recordDelivery(delta, of: log, on: source)
         }
         return noting(changed, of: delta.member, &out)
     }
@@ -34,6 +34,6 @@ extension LogLayer {
             syncTable.resetDigestRateLimit(on: source)
         }
         countUnknown(fresh)
-        noteSynced(with: source, &out)
+        finishSync(with: source, &out)
     }
 }

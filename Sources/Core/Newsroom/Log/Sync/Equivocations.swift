@@ -11,7 +11,7 @@ struct Equivocations: Hashable, Sendable {
     private var seen: [MemberID: Moment] = [:]
 
     /// Records an equivocation. Returns true if the member was not already being reported.
-    mutating func note(_ member: MemberID, at now: Moment) -> Bool {
+    mutating func record(_ member: MemberID, at now: Moment) -> Bool {
         let isNews = !isReported(member, at: now)
         seen[member] = now
         return isNews
@@ -32,7 +32,7 @@ extension LogLayer {
 
     /// Checks whether an entry that is about to be merged contradicts a stored one, and reports it.
     mutating func detectEquivocation(by entry: NewsroomEntry, _ out: inout Outbox) {
-        guard replica.contradicts(entry), equivocations.note(entry.member, at: moment) else {
+        guard replica.contradicts(entry), equivocations.record(entry.member, at: moment) else {
             return
         }
         out.add(.notify(.forked(entry.member)))

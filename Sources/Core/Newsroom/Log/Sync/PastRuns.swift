@@ -60,5 +60,5 @@ public struct PastRuns: Hashable, Sendable {
         aliveNoted.map { now - $0 >= NewsroomLimits.alivePeriod } ?? true
     }
 
-    mutating func noteAlive(at now: Moment) { aliveNoted = now }
+    mutating func recordAlive(at now: Moment) { aliveNoted = now }
 }

@@ -26,7 +26,7 @@ struct SyncStall: Hashable, Sendable {
 
 extension SyncTable {
     /// Records which entries of third members the peer lacked, according to its digest.
-    mutating func noteLacking(
+    mutating func recordPeerStalls(
         _ deltas: [NewsroomDelta], by peer: MemberID, on id: LinkID, at now: Moment
     ) {
         let link = self[id]
@@ -43,8 +43,9 @@ extension SyncTable {
     }
 
     /// Records this node's progress with the peer's own entries; nil if it has them all.
-    mutating func noteBehind(at progress: Progress?, of peer: MemberID, on id: LinkID, now: Moment)
-    {
+    mutating func recordOwnStall(
+        at progress: Progress?, of peer: MemberID, on id: LinkID, now: Moment
+    ) {
         change(id) { link in
             link.syncStalls[peer] = progress.map {
                 SyncStall(at: $0, after: link.syncStalls[peer], now: now)

@@ -38,7 +38,7 @@ struct SyncTable: Hashable, Sendable {
 
     /// Records the range that a delta claims to cover, up to the newest version that a signed entry
     /// proves to exist.
-    mutating func note(
+    mutating func recordDelivery(
         _ delta: NewsroomDelta, of log: InstanceLog<EntryKey, NewsroomPayload>, on id: LinkID
     ) {
         guard log.instance == delta.instance else { return }

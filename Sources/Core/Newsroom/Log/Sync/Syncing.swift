@@ -14,17 +14,17 @@ extension LogLayer {
             ? replica.deltas(for: digest, showing: different, from: node.random.next())
             : replica.deltas(for: digest)
         if !deltas.isEmpty { out.send(.deltas(deltas), to: [id]) }
-        syncTable.noteLacking(deltas, by: peer, on: id, at: moment)
+        syncTable.recordPeerStalls(deltas, by: peer, on: id, at: moment)
         syncTable.expect(digest, on: id)
         let isLacking = replica.lacks(
             digest, besides: syncTable[id].deliveredProgress)
-        noteSynced(with: id, &out)
+        finishSync(with: id, &out)
         if isLacking || !deltas.isEmpty { requestSync(on: id, &out) }
     }
 
     /// Marks the node as synced once it has everything in the peer's digest. Its claims that are
     /// still deciding are then verified.
-    mutating func noteSynced(with id: LinkID, _ out: inout Outbox) {
+    mutating func finishSync(with id: LinkID, _ out: inout Outbox) {
         guard let link = peers.linkTable.links[id], let awaited = syncTable[id].awaited else {
             return
         }
@@ -40,7 +40,7 @@ extension LogLayer {
         } else {
             syncTable.expect(nil, on: id)
             // An empty digest proves nothing, because every member has written at least one entry.
-            if !link.isEnding && !awaited.members.isEmpty { peers.noteSync(with: link.member) }
+            if !link.isEnding && !awaited.members.isEmpty { peers.recordSync(with: link.member) }
         }
     }
 
@@ -79,10 +79,10 @@ extension LogLayer {
             } ?? false)
         let isAlike = beacon.digestHint == digestHint
         // Equal hints imply equal state, just like a digest that shows nothing new.
-        if isNew && !isBehind && isAlike { peers.noteSync(with: beacon.member) }
-        if let link = peers.note(isBehind: isBehind, beacon.member, &out) {
+        if isNew && !isBehind && isAlike { peers.recordSync(with: beacon.member) }
+        if let link = peers.setBehind(isBehind, with: beacon.member, &out) {
             let progress = replica.namespaces[beacon.member]?.progress ?? .zero
-            syncTable.noteBehind(
+            syncTable.recordOwnStall(
                 at: isBehind ? progress : nil, of: beacon.member, on: link, now: moment)
             if isBehind { syncTable.oweDigest(on: link) }
             if isBehind || !isAlike { requestSync(on: link, &out) }

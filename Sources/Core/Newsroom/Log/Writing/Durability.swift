@@ -28,14 +28,14 @@ extension LogLayer {
     }
 
     /// Records that the write of a claim has failed. Returns false if that was known.
-    package mutating func noteUnsaved(_ claim: StampID) -> Bool { gate.noteUnsaved(claim) }
+    package mutating func markWriteFailed(_ claim: StampID) -> Bool { gate.markWriteFailed(claim) }
 
     /// Retries failed writes, and periodically persists the time at which the daemon was running.
     package mutating func keepDurable(_ out: inout Outbox) {
         let isRetry = gate.retry.map { moment >= $0 } ?? false
         if isRetry { gate.endPause() }
         guard isRetry || pastRuns.isAliveDue(at: moment) else { return }
-        pastRuns.noteAlive(at: moment)
+        pastRuns.recordAlive(at: moment)
         saveLiveness(&out)
     }
 

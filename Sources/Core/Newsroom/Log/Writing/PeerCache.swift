@@ -23,9 +23,9 @@ struct PeerCache: Hashable, Sendable {
         lastKnown.insert(member)
     }
 
-    mutating func noteRefreshed() { if !lastKnown.isEmpty { lastKnown = [] } }
+    mutating func clearLastKnown() { if !lastKnown.isEmpty { lastKnown = [] } }
 
-    mutating func note(_ keys: Set<EntryKey>, of member: MemberID) {
+    mutating func markChanged(_ keys: Set<EntryKey>, of member: MemberID) {
         guard !keys.isEmpty else { return }
         changed[member, default: []].formUnion(keys)
         // Bounds the set while the disk is full. The next write stores the whole namespace.
@@ -34,7 +34,7 @@ struct PeerCache: Hashable, Sendable {
         }
     }
 
-    mutating func notePresenceChange() { hasPresenceChanged = true }
+    mutating func recordPresenceChange() { hasPresenceChanged = true }
 
     func isDue(every period: Span, at now: Moment) -> Bool {
         (hasPresenceChanged || !changed.isEmpty) && now >= lastWrite + period
@@ -128,7 +128,7 @@ extension LogLayer {
         peerCache.lastKnown.contains(other) && !peers.detector.ownSeats.contains(other)
     }
 
-    package mutating func noteRefreshed() { peerCache.noteRefreshed() }
+    package mutating func clearLastKnown() { peerCache.clearLastKnown() }
 
-    package mutating func notePresenceChange() { peerCache.notePresenceChange() }
+    package mutating func recordPresenceChange() { peerCache.recordPresenceChange() }
 }

@@ -113,7 +113,7 @@ package struct WriteGate: Hashable, Sendable {
         } + due.commands.map { .answer($0.request, .diskRefused(isDone: false)) }
     }
 
-    mutating func noteUnsaved(_ claim: StampID) -> Bool { unsaved.insert(claim).inserted }
+    mutating func markWriteFailed(_ claim: StampID) -> Bool { unsaved.insert(claim).inserted }
 
     mutating func endPause() { retry = nil }
 

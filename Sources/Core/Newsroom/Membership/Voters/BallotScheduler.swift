@@ -31,7 +31,7 @@ struct BallotScheduler: Hashable, Sendable {
     }
 
     /// Records that a ballot started, by this voter or another, and allows it `pause` to finish.
-    mutating func note(pause: Span, at now: Moment) {
+    mutating func startRound(pause: Span, at now: Moment) {
         next = now + pause
         round += 1
     }
@@ -42,7 +42,7 @@ struct BallotScheduler: Hashable, Sendable {
         joined[owner].map { now >= $0.until } ?? true
     }
 
-    mutating func noteJoined(_ owner: MemberID, at now: Moment) {
+    mutating func recordJoinedBallot(_ owner: MemberID, at now: Moment) {
         let count = joined[owner]?.count ?? 0
         let pause = NewsroomLimits.leastBallotPause * (1 << Int64(min(count, 5)))
         joined[owner] = Joined(count: count + 1, until: now + pause)
@@ -52,5 +52,5 @@ struct BallotScheduler: Hashable, Sendable {
         needless.map { now - $0 >= NewsroomLimits.needlessBallotPause } ?? true
     }
 
-    mutating func noteNeedless(at now: Moment) { needless = now }
+    mutating func recordNeedlessBallot(at now: Moment) { needless = now }
 }

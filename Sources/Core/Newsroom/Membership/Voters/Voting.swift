@@ -54,14 +54,14 @@ extension MembershipLayer {
         -> [Fact]
     {
         guard let current = facts.voters.current else { return [] }
-        ballots.note(pause: node.random.attemptPause(round: ballots.round), at: moment)
+        ballots.startRound(pause: node.random.attemptPause(round: ballots.round), at: moment)
         guard open.size <= NewsroomLimits.openClaimBytes else { return [] }
         if ballots.round > 1 { node.mark(.ballotRepeated) }
         if !open.isEmpty { node.mark(.openClaimsHandedOn) }
         if !facts.voters.isSealed(by: member), !facts.voters.isChangeDue {
-            ballots.noteNeedless(at: moment)
+            ballots.recordNeedlessBallot(at: moment)
         }
-        ballots.noteJoined(ballot.member, at: moment)
+        ballots.recordJoinedBallot(ballot.member, at: moment)
         let seal = Seal(
             configuration: current.id, ballot: ballot, open: open,
             accepted: facts.voters.acceptances[member])

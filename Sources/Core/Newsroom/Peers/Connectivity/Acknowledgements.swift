@@ -18,7 +18,7 @@ struct Acknowledgements: Hashable, Sendable {
     private var lastChallenge = Moment.distantPast
 
     /// Records evidence. Returns true if no peer was hearing this node before.
-    mutating func note(_ peer: MemberID, at time: Moment) -> Bool {
+    mutating func record(_ peer: MemberID, at time: Moment) -> Bool {
         times[peer] = max(times[peer] ?? time, time)
         newest = max(newest, time)
         if !isHeardByMajority { countValid = .distantPast }

@@ -46,16 +46,16 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         suspectsPartition = nil
     }
 
-    mutating func noteContact(at time: Moment) {
+    mutating func recordContact(at time: Moment) {
         lastHeard = max(lastHeard ?? time, time)
         suspectsPartition = nil
     }
 
-    mutating func noteArrival(of peer: MemberID, at time: Moment) {
+    mutating func recordArrival(of peer: MemberID, at time: Moment) {
         arrivals[peer] = arrivals[peer] ?? time
     }
 
-    mutating func noteUnprovenBeacon(at now: Moment) { lastUnprovenBeacon = now }
+    mutating func recordUnprovenBeacon(at now: Moment) { lastUnprovenBeacon = now }
 
     func hasUnprovenBeacon(since oldest: Moment) -> Bool { lastUnprovenBeacon >= oldest }
 

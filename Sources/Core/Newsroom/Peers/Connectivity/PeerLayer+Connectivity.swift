@@ -130,14 +130,14 @@ extension PeerLayer {
     // MARK: Being heard
 
     /// Records that a peer proved, at `received`, that it heard a message this node sent at `sent`.
-    package mutating func noteAcknowledgement(by peer: MemberID, sent: Moment, received: Moment) {
+    package mutating func recordAcknowledgement(by peer: MemberID, sent: Moment, received: Moment) {
         // A peer echoes this node's beacon in its next one. Later echoes of it prove nothing new.
         let time = min(received, sent + roster.beaconPeriod * 6 / 5)
         guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter,
             !detector.ownSeats.contains(peer)
         else { return }
         // While no peer heard this node, none sent it the entries that it missed.
-        if monitor.acknowledgements.note(peer, at: time) { detector.expectSync() }
+        if monitor.acknowledgements.record(peer, at: time) { detector.expectSync() }
     }
 
     /// Returns the peers to challenge, because multicast brings no evidence that they hear.
@@ -224,7 +224,7 @@ extension PeerLayer {
         return detector.changeNetwork(roster, at: moment)
     }
 
-    package mutating func noteSleep() { monitor.announceSleep(at: moment) }
+    package mutating func announceSleep() { monitor.announceSleep(at: moment) }
 
     /// When this node said goodbye before a suspend that has not ended yet.
     package var sleepAnnounced: Moment? { monitor.sleepAnnounced }

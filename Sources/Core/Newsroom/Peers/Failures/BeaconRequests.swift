@@ -26,7 +26,7 @@ extension FailureDetector {
             let asked = isFirst ? known.flatMap { greeted.contains($0) ? $0 : nil } : nil
             guard let link = asked ?? greeted.randomElement(using: &random) else { continue }
             wanted[link, default: []].append(other)
-            noteAsked(for: other, at: now)
+            recordRequest(for: other, at: now)
         }
         var requests = following(wanted)
         if isRoundDue { requests += absenceRequests(about: absent, greeted, links, using: &random) }
@@ -90,7 +90,7 @@ extension FailureDetector {
             for link in direct + others.prefix(NewsroomLimits.probedThrough) {
                 wanted[link, default: []].append(other)
             }
-            noteAsked(for: other, isProbe: true, at: now)
+            recordRequest(for: other, isProbe: true, at: now)
         }
         return following(wanted)
     }

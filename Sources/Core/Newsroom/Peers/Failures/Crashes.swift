@@ -33,7 +33,7 @@ extension PeerLayer {
     }
 
     /// Handles the probe that followed a refused dial. Returns nil if nobody has come or gone.
-    package mutating func noteProbe(of endpoint: Endpoint, isSent: Bool, _ out: inout Outbox)
+    package mutating func handleProbe(of endpoint: Endpoint, isSent: Bool, _ out: inout Outbox)
         -> FailureDetector.Changes?
     {
         guard let other = linkTable.addresses.addresses[endpoint]?.member,

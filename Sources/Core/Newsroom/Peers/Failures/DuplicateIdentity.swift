@@ -54,7 +54,7 @@ extension PeerLayer {
 
     /// Notifies admins and both machines, once, that a member's key is in use on two machines. The
     /// notice is removed when the duplicate is gone and the notice has been seen.
-    package mutating func noteClone(of other: MemberID, _ out: inout Outbox) {
+    package mutating func updateCloneNotice(of other: MemberID, _ out: inout Outbox) {
         guard isCloned(other) else { return cloneWatch.endClone(of: other) }
         guard !cloneWatch.hasNotice(of: other), other == member || membership.isAdmin else {
             return
@@ -66,7 +66,7 @@ extension PeerLayer {
     }
 
     /// Takes a beacon that this member's key has signed. Returns whether two machines use the key.
-    package mutating func noteDuplicate(
+    package mutating func handleDuplicate(
         _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, _ content: BeaconContent,
         _ out: inout Outbox
     ) -> Bool {
@@ -76,13 +76,13 @@ extension PeerLayer {
         let isUnseen = !detector.echoes.holds(beacon.mark)
         let date = detector.logDuplicateBeacon(
             beacon, since: max(node.started, moment - roster.goneAfter))
-        noteDuplicate(beacon.instance, content, &out)
+        handleDuplicate(beacon.instance, content, &out)
         let isNews = cloneWatch.hear(
             beacon, signedAfter: date, host: endpoint?.reportedHost,
             goneAfter: roster.goneAfter, at: moment)
         if isNews {
             sendBeacon(content, &out)
-            noteClone(of: member, &out)
+            updateCloneNotice(of: member, &out)
         }
         // A colleague that is linked only to this machine ignores its older instance.
         if isUnseen, date != nil, source != nil, cloneWatch.isYielding {
@@ -92,7 +92,7 @@ extension PeerLayer {
     }
 
     /// Records that another instance of this member's key exists or existed.
-    package mutating func noteDuplicate(
+    package mutating func handleDuplicate(
         _ run: Instance, _ content: BeaconContent, _ out: inout Outbox
     ) {
         node.advanceClock(run.start, from: member, under: out.clockRule)

@@ -22,11 +22,11 @@ struct EchoLog: Hashable, Sendable {
     private var log: [Heard] = []
     private var lastOwn: Moment?
 
-    mutating func note(_ mark: BeaconMark, notBefore: Moment?, echoed: Moment? = nil) {
+    mutating func record(_ mark: BeaconMark, notBefore: Moment?, echoed: Moment? = nil) {
         append(Heard(mark: mark, isOwn: false, notBefore: notBefore, echoed: echoed))
     }
 
-    mutating func noteOwn(_ mark: BeaconMark, at now: Moment) {
+    mutating func recordOwn(_ mark: BeaconMark, at now: Moment) {
         append(Heard(mark: mark, isOwn: true, notBefore: now, echoed: now))
     }
 

@@ -50,8 +50,8 @@ public struct FailureDetector: Hashable, Sendable {
         lastRound = moment
     }
 
-    mutating func noteOwn(_ beacon: Beacon, at now: Moment) {
-        echoes.noteOwn(beacon.mark, at: now)
+    mutating func recordOwn(_ beacon: Beacon, at now: Moment) {
+        echoes.recordOwn(beacon.mark, at: now)
     }
 
     // MARK: Receiving
@@ -69,10 +69,10 @@ public struct FailureDetector: Hashable, Sendable {
             let isNews = isNewForDuplicate(beacon)
             // Echo it like any other beacon, or its sender could never tell which beacons are
             // recent.
-            if isNews { echoes.note(beacon.mark, notBefore: signed) }
+            if isNews { echoes.record(beacon.mark, notBefore: signed) }
             return .outdated(isNews: isNews)
         }
-        echoes.note(beacon.mark, notBefore: signed, echoed: echoed)
+        echoes.record(beacon.mark, notBefore: signed, echoed: echoed)
         if beacon.instance == known { return .newestRun(isRecent: signed != nil) }
         if let signed { return .newRun(signed) }
         watch.update(beacon.member) { $0.unproven = max($0.unproven ?? .lowest, beacon.instance) }
@@ -83,7 +83,7 @@ public struct FailureDetector: Hashable, Sendable {
     /// time, if that is known and after `start`.
     mutating func logDuplicateBeacon(_ beacon: Beacon, since start: Moment) -> Moment? {
         let signed = echoes.date(of: beacon.echoes, since: start)
-        echoes.note(beacon.mark, notBefore: signed)
+        echoes.record(beacon.mark, notBefore: signed)
         return signed
     }
 
@@ -159,7 +159,7 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// Records whether this node lacks entries of a member to which it has no link.
-    mutating func note(_ other: MemberID, isMissed: Bool, at now: Moment) {
+    mutating func mark(_ other: MemberID, isMissed: Bool, at now: Moment) {
         watch.update(other) { $0.behindSince = isMissed ? $0.behindSince ?? now : nil }
     }
 
@@ -313,7 +313,7 @@ public struct FailureDetector: Hashable, Sendable {
     mutating func verify() { isVerified = true }
 
     /// Records a completed sync, which verifies this member's claims that are still deciding.
-    mutating func noteSync() {
+    mutating func recordSync() {
         (isVerified, hasSynced, isSynced) = (true, true, true)
     }
 
@@ -334,7 +334,7 @@ public struct FailureDetector: Hashable, Sendable {
 
     // MARK: Beacon requests
 
-    mutating func noteAsked(for other: MemberID, isProbe: Bool = false, at now: Moment) {
+    mutating func recordRequest(for other: MemberID, isProbe: Bool = false, at now: Moment) {
         watch.update(other) { peer in
             if isProbe { peer.feed.probed = now }
             peer.feed.asked = now

@@ -24,7 +24,7 @@ extension PeerLayer {
             let address = Endpoint(host: endpoint.host, port: beacon.port)
             linkTable.addresses.learn(address, member: beacon.member, at: moment)
         }
-        pathTable.note(beacon, from: endpoint, gap: roster.goneAfter, at: moment)
+        pathTable.record(beacon, from: endpoint, gap: roster.goneAfter, at: moment)
         let isDirect = source.flatMap { linkTable.links[$0]?.member } == beacon.member
         let heard = moment - ago
         let echoed = detector.echoes.newestOwnBeacon(
@@ -37,7 +37,7 @@ extension PeerLayer {
             // The beacon may be a replay, so dial the member: a link can prove it alive.
             node.drop(.unprovenBeacon)
             if !beacon.isGoodbye, !detector.ownSeats.contains(beacon.member) {
-                monitor.noteUnprovenBeacon(at: moment)
+                monitor.recordUnprovenBeacon(at: moment)
             }
             redial(beacon.member, &out)
             return .nothing(isNews: false)
@@ -102,8 +102,8 @@ extension PeerLayer {
     {
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         let isArrival = changes.members.contains(other)
-        if !detector.ownSeats.contains(other) { monitor.noteContact(at: heard) }
-        if isArrival { monitor.noteArrival(of: other, at: heard) }
+        if !detector.ownSeats.contains(other) { monitor.recordContact(at: heard) }
+        if isArrival { monitor.recordArrival(of: other, at: heard) }
         if isArrival { format1Peers.remove(other) }
         return changes
     }

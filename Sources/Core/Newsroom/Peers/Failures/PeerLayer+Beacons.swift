@@ -36,7 +36,7 @@ extension PeerLayer {
             echoes: detector.echoes.newest(since: moment - roster.goneAfter),
             twin: cloneWatch.report, wall: now.wall, activity: content.activity,
             paths: pathReport)
-        detector.noteOwn(beacon, at: moment)
+        detector.recordOwn(beacon, at: moment)
         return beacon
     }
 

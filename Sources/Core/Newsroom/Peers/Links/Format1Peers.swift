@@ -4,7 +4,7 @@ public import Replication
 extension PeerLayer {
     /// Records a member whose daemon still uses format 1. Its greeting has the newsroom's 32-byte
     /// id in place of a tag.
-    mutating func noteFormat1Greeting(_ hello: Hello, from other: MemberID) {
+    mutating func recordFormat1Greeting(_ hello: Hello, from other: MemberID) {
         guard roster.includes(other),
             hello.tag == membership.newsroom.genesis(among: facts.facts)?.id.digest
         else { return }

@@ -76,7 +76,7 @@ extension PeerLayer {
                 known.roster.members[invite.author]?.role == .admin
             else { return nil }
             guard now.wall <= terms.expires else {
-                linkTable.note(.inviteExpired, on: id, at: now)
+                linkTable.recordRejection(.inviteExpired, on: id, at: now)
                 refuse(id, .inviteExpired, &out)
                 return nil
             }
@@ -106,7 +106,7 @@ extension PeerLayer {
             return true
         }
         if let source {
-            linkTable.note(.factsMissing, on: source, at: now)
+            linkTable.recordRejection(.factsMissing, on: source, at: now)
             refuse(source, .factsMissing, &out)
         }
         return false

@@ -55,13 +55,13 @@ public struct LinkTable: Hashable, Sendable {
         let hasTwin = greeted(except: id).contains { links[$0]?.member == link.member }
         if !hasTwin { addresses.failed(link.endpoint, at: now.monotonic) }
         if refusal != .enoughLinks, link.hello != nil || roster.includes(link.member) {
-            note(refusal, on: id, at: now)
+            recordRejection(refusal, on: id, at: now)
         }
     }
 
     /// Records why a newcomer was refused on a link. A refusal from a peer that lacks information
     /// does not replace a final one.
-    mutating func note(_ refusal: Refusal, on id: LinkID, at now: Time) {
+    mutating func recordRejection(_ refusal: Refusal, on id: LinkID, at now: Time) {
         guard let link = links[id], refusal.isFinal || lastJoinRejection?.refusal.isFinal != true
         else {
             return

@@ -10,7 +10,7 @@ extension PeerLayer {
             linkTable.addresses.forget(endpoint)
             return out.add(.close(id))
         }
-        if isDialled { pathTable.noteDial(of: other) }
+        if isDialled { pathTable.clearFailedDials(of: other) }
         // Links of non-members do not reduce the number available to members.
         let beside = roster.includes(other) ? NewsroomLimits.strangersLinks : 0
         guard linkTable.links.count < NewsroomLimits.links + beside else {
@@ -66,7 +66,7 @@ extension PeerLayer {
         let address = linkTable.addresses.addresses[endpoint]
         linkTable.addresses.failed(endpoint, at: moment, most: longestDialPause(address))
         guard let other = address?.member else { return }
-        pathTable.noteFailedDial(to: endpoint, of: other, at: moment)
+        pathTable.recordFailedDial(to: endpoint, of: other, at: moment)
         if isRefused, mayHaveCrashed(other, at: endpoint) { out.add(.probePath(endpoint)) }
         guard let peer = detector.peers[other], peer.isSuspect, peer.status == .quiet else {
             return
@@ -111,7 +111,7 @@ extension PeerLayer {
         let tag = Hello.tag(
             of: membership.newsroom, from: link.member, to: member, hash: out.signing.hash)
         guard hello.tag == tag else {
-            noteFormat1Greeting(hello, from: link.member)
+            recordFormat1Greeting(hello, from: link.member)
             node.drop(.otherNewsroom)
             refuse(id, .otherNewsroom, &out)
             return false

@@ -10,8 +10,8 @@ struct PathTable: Hashable, Sendable {
 
     /// Records a beacon, which came by multicast if it has an `endpoint`. A silence longer than
     /// `gap` starts a new record, so that an absence does not count as multicast loss.
-    mutating func note(_ beacon: Beacon, from endpoint: Endpoint?, gap: Span, at now: Moment) {
-        func note(_ reception: inout Reception) {
+    mutating func record(_ beacon: Beacon, from endpoint: Endpoint?, gap: Span, at now: Moment) {
+        func update(_ reception: inout Reception) {
             let known = reception.beacon
             let isAfterGap = now - reception.heard > gap
             // An older instance may be the survivor of two machines with one key.
@@ -21,18 +21,18 @@ struct PathTable: Hashable, Sendable {
                 : isAfterGap || beacon.instance > known.instance
             if isNew { reception = Reception(beacon, at: now) }
             guard beacon.instance == reception.beacon.instance else { return }
-            reception.note(beacon, from: endpoint, at: now)
+            reception.record(beacon, from: endpoint, at: now)
         }
-        note(&receptions[beacon.member, default: Reception(beacon, at: now)])
+        update(&receptions[beacon.member, default: Reception(beacon, at: now)])
     }
 
     /// Records a failed dial. Other addresses than the one in use may be outdated, and are ignored.
-    mutating func noteFailedDial(to endpoint: Endpoint, of member: MemberID, at now: Moment) {
+    mutating func recordFailedDial(to endpoint: Endpoint, of member: MemberID, at now: Moment) {
         guard receptions[member]?.source ?? endpoint == endpoint else { return }
-        receptions[member]?.noteFailedDial(at: now)
+        receptions[member]?.recordFailedDial(at: now)
     }
 
-    mutating func noteDial(of member: MemberID) { receptions[member]?.noteDial() }
+    mutating func clearFailedDials(of member: MemberID) { receptions[member]?.clearFailedDials() }
 
     mutating func forget(_ member: MemberID) { receptions[member] = nil }
 }

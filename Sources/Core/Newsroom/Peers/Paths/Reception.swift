@@ -27,7 +27,7 @@ struct Reception: Hashable, Sendable {
     }
 
     /// Records a beacon of the same instance. Older beacons are ignored, as they may be replays.
-    mutating func note(_ next: Beacon, from endpoint: Endpoint?, at now: Moment) {
+    mutating func record(_ next: Beacon, from endpoint: Endpoint?, at now: Moment) {
         if next.counter > beacon.counter {
             let steps = next.sequence - min(next.sequence, beacon.sequence)
             window <<= steps
@@ -59,12 +59,12 @@ struct Reception: Hashable, Sendable {
     }
 
     /// Records a failed dial, unless it may have begun while the member was still away.
-    mutating func noteFailedDial(at now: Moment) {
+    mutating func recordFailedDial(at now: Moment) {
         guard now - since > NewsroomLimits.dialDuration else { return }
         failedDials = (failedDials?.lowerBound ?? now)...now
     }
 
-    mutating func noteDial() { failedDials = nil }
+    mutating func clearFailedDials() { failedDials = nil }
 
     /// Returns whether dials fail although the member was heard afterwards, and so is running.
     func isDialFailing(at now: Moment) -> Bool {

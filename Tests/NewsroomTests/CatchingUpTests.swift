@@ -21,7 +21,7 @@ import Wire
     }
 
     /// No time passes, so a request that waited for a pause would never be sent.
-    @Test func `a node that is behind requests more after each delta with new entries`() {
+    @Test func `a node that lacks entries requests more after each reply that brings new ones`() {
         let store = founding.startedStore(of: founding.identities[0], at: time)
         let (other, author) = (founding.identities[1].member, founding.identities[2].member)
         func asks(on action: Action) -> Bool {

@@ -40,7 +40,7 @@ import Testing
             goneAfter: NewsroomLimits.goneAfter, at: start)
     }
 
-    @Test("The machine with the lower rank acts for the member, with a newer instance")
+    @Test("Of two machines with one key, the lower-ranked one acts for the member")
     func theLowerRankSpeaks() {
         for (rank, isYielding) in [(UInt64(1), true), (1_000, false)] {
             var watch = met()
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test("An old instance has time to answer before it is superseded, at a limited rate")
+    @Test("A daemon waits for a possible clone's answer before superseding it, and between tries")
     func anOldRunIsOutlived() {
         var watch = met()
         let answerTime = Span.seconds(2)

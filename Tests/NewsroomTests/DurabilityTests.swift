@@ -36,14 +36,14 @@ import Wire
         dispatch(try #require(effects.outcome(isWritten: isWritten)), at: milliseconds)
     }
 
-    @Test func `a starting daemon sends nothing until its clock's ceiling is on disk`() throws {
+    @Test func `a starting daemon sends nothing until it has reserved Lamport stamps on disk`() throws {
         #expect(started.dropLast() == [.surveyNetwork] && !started.records.isEmpty)
         let released = try told(started, isWritten: true, at: 5)
         #expect(released.contains { if case .multicast = $0 { true } else { false } })
     }
 
     @Test
-    func `a claim fails and is not retried if the clock's ceiling cannot be written`() throws {
+    func `a claim fails and is not retried if no Lamport stamps can be reserved on disk`() throws {
         let request = RequestID(1)
         #expect(dispatch(.command(request, claim), at: 10).isEmpty, "it waits for its stamps")
         let refused = try told(started, isWritten: false, at: 20)
@@ -66,7 +66,7 @@ import Wire
     }
 
     @Test
-    func `commands that wait for the clock's ceiling to be written keep their order`() throws {
+    func `commands that wait for Lamport stamps to be reserved on disk keep their order`() throws {
         #expect(dispatch(.command(RequestID(1), claim), at: 10).isEmpty)
         #expect(dispatch(.command(RequestID(2), .release(article)), at: 10).isEmpty)
         let replies = try told(started, isWritten: true, at: 20).compactMap { effect in

@@ -46,7 +46,7 @@ import Wire
         #expect(set.roster.orderedIDs == [1, 2, 5].map(FactBook.key))
     }
 
-    @Test func `all nodes keep the same facts of an editor who exceeds the quota`() {
+    @Test func `if an editor signs more facts than allowed, all nodes keep the same ones`() {
         var first = book.roster(book.facts)
         var second = first
         for start in stride(from: 0, to: 600, by: 50) {
@@ -85,7 +85,7 @@ import Wire
         #expect(take(Array(rotations.dropLast()), into: &set).isEmpty)
     }
 
-    @Test func `an invite keeps its admitted redemptions and a limited number of others`() throws {
+    @Test func `a flood of attempts to use one invite is capped, and its admitted member stays`() throws {
         var longer = book
         longer.invite(40, by: 1)
         try longer.redeem(41, of: 40, by: 5, at: 9)
@@ -96,7 +96,7 @@ import Wire
         #expect(set.roster.includes(FactBook.key(5)))
     }
 
-    @Test func `an editor who exceeds the quota is told the editors' limit`() {
+    @Test func `an editor's fact beyond her quota is refused with the size of the quota`() {
         let editor = Founding.shared.identities[1]
         let time = Time(monotonic: Moment(milliseconds: 0), wall: .unknown)
         let store = Founding.shared.startedStore(of: editor, at: time)

@@ -39,7 +39,7 @@ import Wire
         detector.updateStatuses(roster, at: time(milliseconds).monotonic)
     }
 
-    @Test("A silent member becomes quiet, then gone, then lapsed, until it is heard again")
+    @Test("A silent member becomes quiet, then gone, then its locks lapse, until it is heard")
     func silenceIsJudged() {
         var detector = FailureDetector(of: members[0], at: start)
         let silent = Changes(members: [members[1]])

@@ -55,7 +55,7 @@ import Wire
         records.compactMap { if case .promise(_, let term, _) = $0 { term } else { nil } }
     }
 
-    @Test func `a claim gets no ack in a term whose promise was already deleted`() {
+    @Test func `a claim gets no ack in a term so old that the promise for it was deleted`() {
         let last = UInt64(NewsroomLimits.promisedTerms + 2)
         for term in 1...last {
             #expect(promises(hear(1, term * 10, claims: term)) == [Term(clamping: term)])

@@ -110,7 +110,7 @@ import Wire
         #expect(tick() == [.journal(.recall(members[1]))])
     }
 
-    @Test func `a comparison ends when the peer times out or disconnects`() throws {
+    @Test func `a comparison of journals ends when the peer times out or disconnects`() throws {
         let asked = try begin()
         #expect(tick(after: .milliseconds(9_999)).isEmpty)
         #expect(conclusion(tick(after: .milliseconds(1)))?.cursor == asked)
@@ -146,7 +146,7 @@ import Wire
         #expect(conclusion(take(.failed))?.cursor == asked)
     }
 
-    @Test func `an invalid answer ends the comparison as incomplete`() throws {
+    @Test func `an invalid answer ends a comparison of journals as incomplete`() throws {
         for answer in [
             page([], isLast: false), .changes(journal: 9, []),
             .marks(
@@ -169,7 +169,7 @@ import Wire
 
     // MARK: Clocks
 
-    @Test func `a comparison starts over after a clock that was years ahead is corrected`() throws {
+    @Test func `a comparison of journals starts over once a clock that was years ahead is corrected`() throws {
         let right = wall
         wall = WallTime(millisecondsSinceEpoch: right.millisecondsSinceEpoch + 4_000 * day)
         _ = try begin()
@@ -182,7 +182,7 @@ import Wire
                 == JournalCursor(journal: 0, after: 0, since: days(ago: 90)))
     }
 
-    @Test func `a comparison keeps its position after the clock is corrected by an hour`() throws {
+    @Test func `a comparison of journals resumes where it was after a clock correction of an hour`() throws {
         let hourAhead = WallTime(
             millisecondsSinceEpoch: days(ago: 90).millisecondsSinceEpoch + 3_600_000)
         let cursor = JournalCursor(journal: 9, after: 70, since: hourAhead)
@@ -190,7 +190,7 @@ import Wire
     }
 
     @Test
-    func `with a clock far ahead, the retention period counts from the journal's date`() throws {
+    func `with a clock far ahead, the age of fetched history counts from the journal's date`() throws {
         let date = days(ago: 300)
         #expect(try begin(date: date).since == days(ago: 390))
         _ = hear(page([4, 5]))

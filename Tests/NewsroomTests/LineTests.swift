@@ -173,7 +173,7 @@ import Wire
         }
     }
 
-    @Test func `an unclaimed gift is reserved for each member in line, and then is free`() {
+    @Test func `if its recipient does not claim an article, each in line gets a turn, then anybody`() {
         heldByAnother(at: 10)
         hear(wish(2, stamp: 20), wish(3, stamp: 30), at: 20)
         let offer = Offer(to: member(4), wish: nil)
@@ -293,7 +293,7 @@ import Wire
         #expect(store.state.locking.heir(of: article) == nil)
     }
 
-    @Test func `a wait over the limit is refused, and nothing is sent`() throws {
+    @Test func `waiting for more articles than allowed is refused, and nothing is sent`() throws {
         for number in 0..<NewsroomLimits.waitEntries {
             let other = try ArticleID("story-\(number)")
             hear(

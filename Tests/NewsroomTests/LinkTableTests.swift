@@ -77,7 +77,7 @@ import Wire
         #expect(table.direct(to: member(1)) == LinkID(2))
     }
 
-    @Test("A new link over the limit is closed, but replaces another if a sync needs it")
+    @Test("With too many links, the newest is closed, or an older one if it was needed to sync")
     func fewDialledLinksStay() {
         var table = LinkTable()
         var random = SplitMix64(seed: 1)

@@ -21,7 +21,7 @@ import Testing
             term: Term(clamping: number))
     }
 
-    @Test("Over the limit the oldest promise is deleted, but never a claimant's newest")
+    @Test("With too many promises, the oldest is deleted, but never a claimant's newest")
     func cappedPromises() {
         var table = LockTable()
         let count = UInt64(NewsroomLimits.promisedTerms)
@@ -33,7 +33,7 @@ import Testing
         #expect(!table.mayHavePromised(Term(clamping: count + 2), of: article))
     }
 
-    @Test("Promises are deleted once all their claims have ended, and one stamp is kept")
+    @Test("Promises are deleted once all their claims have ended, and the top stamp is kept")
     func forgottenPromises() {
         var table = LockTable()
         for number in 1...2 { table.promise(claim(Int(number) - 1, UInt64(number))) }

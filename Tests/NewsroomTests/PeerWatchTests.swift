@@ -18,7 +18,7 @@ import Testing
         return watch
     }
 
-    @Test("A scan that found nothing is not repeated before its deadline")
+    @Test("After a check of the peers finds nothing to do, the next waits for its deadline")
     func walksRest() {
         let watch = barrier()
         for walk in PeerWatch.Scan.allCases {

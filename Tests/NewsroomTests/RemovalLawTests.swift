@@ -247,7 +247,7 @@ extension FactBook {
     }
 
     @Test
-    func `an invitee of a chain of removed admins stays only if each removal allows it`() throws {
+    func `if an admin and its remover are removed, only invitees that the removals spare stay`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 2, role: .admin)
@@ -264,7 +264,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 3, 4, 5))
     }
 
-    @Test func `an invitee of an admin who is removed twice stays only if both list it`() throws {
+    @Test func `if two admins remove a third, its invitee stays only if both removals spare it`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         try book.join(12, 3, by: 1, at: 2, role: .admin)
@@ -325,7 +325,7 @@ extension FactBook {
         #expect(book.roster(book.facts).needsRotation)
     }
 
-    @Test func `a key rotation is due until one covers all removals`() throws {
+    @Test func `after each removal of a member, the newsroom key is due to be replaced`() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)
         #expect(!book.roster(book.facts).needsRotation)

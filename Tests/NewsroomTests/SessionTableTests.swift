@@ -14,7 +14,7 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    @Test("An article moves to the newest session, moves back, and ends with the last one")
+    @Test("A shared claim belongs to the newest open session, and ends with the last one")
     func sharedArticle() {
         var sessionTable = SessionTable(at: start)
         sessionTable.own(article, in: outer)

@@ -166,7 +166,7 @@ import Wire
         #expect(claimed.records.contains(.claimOwners(article, ofTab)))
     }
 
-    @Test func `a new session over the limit is refused, and an existing one can reconnect`() {
+    @Test func `with too many sessions, a new one is refused, but an existing one can reconnect`() {
         let cap = NewsroomLimits.sessions
         for number in 0..<cap {
             _ = ask(.openSession(SessionID(high: 9, low: UInt64(number))), at: 10)

@@ -29,13 +29,13 @@ import Testing
         #expect(step(claim, at: 7_190) == nil)
     }
 
-    @Test mutating func `a colleague's beacon runs a tick that is due soon`() {
+    @Test mutating func `a colleague's beacon triggers the periodic tick early if it is almost due`() {
         _ = step(.tick, at: 7_000)
         #expect(step(beacon, at: 7_200) == nil)
         #expect(step(beacon, at: 7_300) == .tick)
     }
 
-    @Test mutating func `an idle node's own beacon is at most one short tick late`() {
+    @Test mutating func `an idle node's timer delays its own beacon by at most 250 milliseconds`() {
         #expect(step(.tick, at: 7_000, beaconDue: 7_050) == .setTimer(.milliseconds(250)))
         #expect(step(beacon, at: 7_060, beaconDue: 7_050) == .tick)
     }

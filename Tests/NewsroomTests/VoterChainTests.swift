@@ -27,7 +27,7 @@ import Testing
         #expect(assembly.chain(1).decided.count == 2)
     }
 
-    @Test func `open promises carry over to the next configuration of voters`() throws {
+    @Test func `promises to claims that have not ended carry over when the voters change`() throws {
         var assembly = try Assembly(members: 5, voting: 3)
         assembly.promise(try claim("a", 2), by: 2)
         assembly.promise(try claim("b", 3), by: 3)
@@ -56,7 +56,7 @@ import Testing
         #expect(assembly.chain(1) == assembly.chain(4))
     }
 
-    @Test func `a proposal that omits a promise or has wrong voters or floor is rejected`() throws {
+    @Test func `a change of voters is rejected if it misstates the voters or their earlier promises`() throws {
         var sound = try Assembly(members: 4, voting: 3)
         sound.promise(try claim("a", 2), by: 2)
         sound.begin(1)
@@ -95,7 +95,7 @@ import Testing
         }
     }
 
-    @Test func `an invalid proposal that a voter claims to have accepted is not repeated`() throws {
+    @Test func `an invalid change of voters is not adopted because one voter claims it accepted it`() throws {
         var assembly = try Assembly(members: 4, voting: 3)
         let current = try #require(assembly.chain(1).current).id
         assembly.begin(1)
@@ -115,7 +115,7 @@ import Testing
     /// Voter 2 knows the decision. Voter 1 does not, and begins a new ballot with voter 3, which
     /// has received nothing.
     @Test(arguments: [false, true])
-    func `a new ballot repeats a proposal that may already be decided`(isForgetful: Bool) throws {
+    func `a new ballot proposes the same change of voters if it may already be decided`(isForgetful: Bool) throws {
         var assembly = try Assembly(members: 4, voting: 3)
         assembly.isForgetful = isForgetful
         assembly.begin(1)
@@ -164,7 +164,7 @@ import Testing
 }
 
 @Suite struct VoterChainLawTests {
-    @Test func `every order of the facts gives the same chain of voters`() throws {
+    @Test func `every order of the facts gives the same sequence of changes to the voters`() throws {
         var assembly = try Assembly(members: 3, voting: 1)
         let before = assembly.sets[1]
         assembly.begin(1)
@@ -261,7 +261,7 @@ import Testing
     }
 
     @Test(.slow)
-    func `competing ballots never decide two configurations, and finally settle`() throws {
+    func `concurrent attempts to change the voters never give two outcomes, and reach one`() throws {
         var changes = 0
         for seed in UInt64(1)...24 {
             let duel = try duel(seed: seed)

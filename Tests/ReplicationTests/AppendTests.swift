@@ -19,7 +19,7 @@ import Testing
         }
     }
 
-    @Test func `appending an entry that lowers the garbage collection floor traps`() async {
+    @Test func `appending an entry that lowers the garbage-collected version traps`() async {
         await #expect(processExitsWith: .failure) {
             var replica = NoteReplica()
             _ = replica.append(note(member(1), 1, "presence", base: 1))

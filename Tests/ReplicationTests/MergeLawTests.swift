@@ -246,7 +246,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 }
 
 @Suite struct NamespaceTests {
-    @Test func `a new instance replaces the old one only once its first batch is complete`() {
+    @Test func `a restarted member's entries replace its old ones only once all have arrived`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), run: 1, 1, "presence", base: 1))
         _ = replica.merge(note(member(1), run: 1, 2, "a", "old"))
@@ -266,7 +266,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
             replica.knows(note(member(1), run: 1, 9, "a")))
     }
 
-    @Test func `a delta without entries starts no instance and raises no version`() {
+    @Test func `an update without entries changes nothing, whatever run or version it names`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))
         let known = replica
@@ -289,7 +289,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replica.digest.members[member(1)]?.version == Version(3))
     }
 
-    @Test func `raising the floor deletes the entries up to it, and keeps later ones`() {
+    @Test func `garbage collection up to a version deletes those entries, and keeps later ones`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))
         _ = replica.merge(note(member(1), 2, "dead"))
@@ -362,7 +362,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(next.tick() > clock.now)
     }
 
-    @Test func `the stored ceiling is raised early, so only the first stamp waits for disk`() {
+    @Test func `stamps are reserved on disk in advance, so only the first one waits for a write`() {
         var clock = LamportClock(restartingFrom: .zero)
         var waits = 0
         for _ in 0..<20_000 {

@@ -38,7 +38,7 @@ import Testing
     private var entry: Command { .wait(article, ClaimDetails(), isLasting: true) }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func `a request reports each place in line once, and ends with the lock`(policy: LockPolicy)
+    func `a request for a lock reports each place in line once, and ends with the lock`(policy: LockPolicy)
         throws
     {
         let cluster = newsroom(policy)
@@ -61,7 +61,7 @@ import Testing
     }
 
     @Test
-    func `a request ends when it leaves the line, or names the holder at its timeout`() throws {
+    func `a request for a lock ends on leaving the line, or times out naming the holder`() throws {
         let cluster = newsroom(.advisory)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
@@ -80,7 +80,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `a request follows a pending claim instead of claiming again`() throws {
+    @Test func `a request for a lock awaits the member's pending claim instead of claiming again`() throws {
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
@@ -168,7 +168,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `declining ends a request, and postponing keeps it open`() throws {
+    @Test func `a request for a lock ends if the holder declines, and stays open if she postpones`() throws {
         for (word, isOver) in [(Answer.AnswerKind.declined, true), (.later(.seconds(60)), false)] {
             let cluster = newsroom(.advisory)
             cluster.leaveNoticesUnseen()

@@ -222,7 +222,7 @@ import Testing
     }
 
     @Test(.slow)
-    func `after a full window of actions expires, a newcomer receives only new ones`() throws {
+    func `after all retained actions expire, a newcomer receives only new ones`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         let count = NewsroomLimits.actionWindow + 50

@@ -324,7 +324,7 @@ import Testing
         #expect(cluster[0].lock(article) == nil, "a released lock rose again")
     }
 
-    @Test func `a slow disk delays no claim once the clock's ceiling is written`() throws {
+    @Test func `a slow disk delays no claim once Lamport stamps are reserved on it`() throws {
         let cluster = Cluster(3)
         cluster.setDiskDelay(.milliseconds(600))
         for index in 0..<3 { cluster.crash(index) }

@@ -45,7 +45,7 @@ import Wire
         #expect(cluster[0].announcements.count == announced)
     }
 
-    @Test func `a refusal at the port of an earlier run proves no crash`() throws {
+    @Test func `a refused connection to a port that a member used before is no proof of a crash`() throws {
         cluster.run(.seconds(20))
         let (id, link) = try #require(
             cluster[0].state.peers.linkTable.links.min { $0.key < $1.key })
@@ -82,7 +82,7 @@ import Wire
         }
     }
 
-    @Test func `a report about an earlier instance is ignored`() throws {
+    @Test func `a crash report about an earlier run of a member's daemon is ignored`() throws {
         cluster.run(.seconds(20))
         let accused = try unlinked()
         _ = cluster.takeTraffic()

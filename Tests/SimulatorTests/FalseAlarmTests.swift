@@ -10,7 +10,7 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    @Test func `an ask that times out just before the convergence check is no violation`() {
+    @Test func `the simulator reports no violation if an ask times out just before its final check`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster[0].claim(article)
@@ -49,7 +49,7 @@ import Testing
         #expect(cluster.violation == nil)
     }
 
-    @Test func `links resume when adding a machine to the simulation ends a partition`() {
+    @Test func `a claim crosses stalled links once adding a simulated machine ends a partition`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster.rates.isMulticastOn = false

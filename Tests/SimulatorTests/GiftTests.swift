@@ -34,7 +34,7 @@ import Wire
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
-    func `gifts over the limit are refused until the recipient releases some`(
+    func `giving a member too many articles is refused until it releases some`(
         _ founded: TestNewsroom
     ) {
         let cluster = Cluster(3, founded: founded)
@@ -136,7 +136,7 @@ import Wire
     }
 
     /// A dishonest daemon ignores the giver's limit.
-    @Test func `a recipient ignores gifts over the limit, and reports the giver`() throws {
+    @Test func `a member that is given too many articles ignores the excess, and reports the giver`() throws {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
         shower(cluster, 1, by: giver, articles[...], from: cluster[1].state.node.clock.now)

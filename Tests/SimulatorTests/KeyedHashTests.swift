@@ -35,7 +35,7 @@ import Wire
         #expect(seen.count == content.count * 8 + 1)
     }
 
-    @Test func `a sealed secret opens only with the same context`() {
+    @Test func `an encrypted secret decrypts only with the same associated data`() {
         let secret = TestNewsroom.foreign.identities[0].member.key
         let sealed = KeyedHash().seal(secret, context: [1], to: .zero) ?? []
         #expect(KeyedHash().open(sealed, context: [1]) == secret)

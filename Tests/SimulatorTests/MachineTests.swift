@@ -86,7 +86,7 @@ import Wire
 
     /// An instance sends a hello and ends before its first beacon. Its machine restarts with an
     /// older disk.
-    @Test func `an instance that sent only a hello is forgotten after its link closes`() {
+    @Test func `a daemon run known only from its hello is forgotten after its link closes`() {
         let link = LinkID(99)
         let member = cluster[2].member
         let run = Instance(start: LamportStamp(clamping: 50_000), nonce: 1)

@@ -6,7 +6,7 @@ import Testing
 @Suite struct PacketSampleTests {
     private let endpoint = Endpoint(host: "10.0.0.1", port: 1)
 
-    @Test func `a disabled sample records no packet and uses no random number`() {
+    @Test func `with packet sampling off, no packet is recorded and no random number is used`() {
         var sample = PacketSample()
         var random = SplitMix64(seed: 1)
         for _ in 0..<1_000 { sample.record([1], from: endpoint, using: &random) }
@@ -14,7 +14,7 @@ import Testing
         #expect(random == SplitMix64(seed: 1))
     }
 
-    @Test func `a full sample is spread evenly over all packets that were sent`() {
+    @Test func `the 256 sampled packets are spread evenly over all packets that were sent`() {
         var sample = PacketSample()
         sample.isOn = true
         var random = SplitMix64(seed: 2)

@@ -52,7 +52,7 @@ import Testing
             path(from: 1, to: 0)?.kind == .multicast && path(from: 1, to: 0)?.multicastLoss == 0)
     }
 
-    @Test func `beacons before the first datagram do not count as loss`() {
+    @Test func `beacons missed before multicast first works do not count as multicast loss`() {
         cluster.rates.isMulticastOn = false
         start(for: .seconds(2))
         cluster.rates.isMulticastOn = true

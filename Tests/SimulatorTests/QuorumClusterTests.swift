@@ -211,7 +211,7 @@ import Testing
     /// A promised claim ends without an entry about its article: its member starts an instance that
     /// does not know of it, which only other entries and beacons show.
     @Test
-    func `a claim that the claimant's own promise blocks succeeds once the rival expires`() throws {
+    func `a claim blocked by its member's ack of a rival succeeds once the rival expires`() throws {
         let cluster = try newsroom(5)
         cluster.partition([0, 1], [2, 3, 4])
         cluster.run(.seconds(8))

@@ -136,7 +136,7 @@ extension Node {
         #expect(end.way == .takenOver && end.revision?.description == "r1")
     }
 
-    @Test func `a session resumes an article that nobody has held since`() throws {
+    @Test func `a session can reclaim a released article if nobody has held it since`() throws {
         let (cluster, first) = try cluster()
         cluster[0].ask(.endSession(tab))
         claim(on: cluster[0], in: tab, resuming: first)
@@ -146,7 +146,7 @@ extension Node {
         #expect(claim(on: cluster[0], in: tab, resuming: first) == .held(second))
     }
 
-    @Test func `a session does not resume after another tenure, not even its editor's`() throws {
+    @Test func `a session cannot resume its claim if anybody, even its editor, has held it since`() throws {
         let (cluster, first) = try cluster()
         cluster[1].take(article)
         cluster.run(.seconds(1))

@@ -90,7 +90,7 @@ extension Cluster {
     }
 
     @Test(arguments: policies)
-    func `a take-over waits until the deadline, or less if the holder cannot save`(
+    func `a take-over waits five seconds for a save, or less if the holder cannot save`(
         policy: LockPolicy
     ) {
         let cluster = Cluster.typing(in: article, under: policy)
@@ -109,7 +109,7 @@ extension Cluster {
             cluster[2].holds(article) && cluster[2].handover(article)?.changes?.state == .unsaved)
     }
 
-    @Test func `a take-over does not wait if it is told not to, or nothing is reported`() {
+    @Test func `a take-over waits for no save if told not to, or if no changes were reported`() {
         let cluster = Cluster.typing(in: article)
         var details = ClaimDetails()
         details.skipsYield = true
@@ -150,7 +150,7 @@ extension Cluster {
     }
 
     @Test(arguments: [true, false])
-    func `an unanswered ask gets the article only if the yield ends in a save`(saves: Bool) throws {
+    func `an unanswered ask gets an unsaved article only if the holder's program saves it`(saves: Bool) throws {
         let cluster = Cluster.typing(in: article)
         cluster.run(.seconds(130))
         cluster[1].ask(for: article, within: .seconds(30))

@@ -53,7 +53,7 @@ import Wire
         try bytes.write(to: URL(fileURLWithPath: home.database))
     }
 
-    @Test func `a flipped bit in the stored Lamport ceiling does not push the clock far ahead`()
+    @Test func `a flipped bit in the stored Lamport clock does not push the clock far ahead`()
         throws
     {
         let home = try TestHome()

@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `a date at the lower end of the range expires nothing`() throws {
+    @Test func `journal rows with an extremely early date cause no history to be deleted`() throws {
         #expect(try prune(changes: 3, member: "zeroblob(32)", date: "\(Int64.min + 1)") == 3)
     }
 }

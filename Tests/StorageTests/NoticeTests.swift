@@ -46,7 +46,7 @@ import Wire
             try home.rebooted(after: [.notice(young), .notice(old)]).notices == [waiting, old])
     }
 
-    @Test func `when notices exceed the limit, the oldest are deleted`() throws {
+    @Test func `when too many notices are stored, the oldest are deleted`() throws {
         let home = try TestHome()
         let count = UInt64(NewsroomLimits.notices)
         let notices = try (1...count + 2).map {

@@ -119,7 +119,7 @@ import Wire
         #expect(full.answers.count == NewsroomLimits.notices && full.answers.first == heard(10))
     }
 
-    @Test func `writing a lower Lamport ceiling keeps the higher one`() throws {
+    @Test func `writing a lower value of the Lamport clock keeps the higher one`() throws {
         let home = try TestHome()
         let high = LamportStamp(clamping: 8_192)
         _ = try home.rebooted(after: [.ceiling(high)])

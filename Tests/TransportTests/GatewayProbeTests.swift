@@ -125,7 +125,7 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `a replaced router is left out, and then its successor is reported`() async throws {
+    @Test func `when the router is replaced, the old one stops being reported and the new one is`() async throws {
         try await routed { machine, router in
             #expect(try survey(machine).map(\.network) == [office])
             var watch = GatewayWatch()
@@ -143,7 +143,7 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `an absent gateway, and one without a carrier, are left out`() async throws {
+    @Test func `a router that does not exist, or whose cable is unplugged, is not reported`() async throws {
         try await routed { machine, router in
             try machine.ip("route add default via 10.77.0.253 metric 5")
             #expect(try survey(machine).map(\.network) == [office])

@@ -8,7 +8,7 @@ import Testing
 @Suite(.timed, .needsNetworkNamespaces)
 struct MembershipReportTests {
     @Test(arguments: [false, true])
-    func `a repeated report restores a group that the switch has pruned`(isIPv6: Bool) async throws
+    func `repeating the IGMP or MLD report makes a switch forward a dropped group again`(isIPv6: Bool) async throws
     {
         try await NetworkNamespace.pair { machine, bridge in
             try bridge.ip("link add br0 up type bridge mcast_snooping 1")

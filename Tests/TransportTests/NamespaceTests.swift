@@ -38,7 +38,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `an interface that goes down and comes back is followed`() async throws {
+    @Test func `multicast resumes after an interface goes down and comes back`() async throws {
         try await pair { left, right, ada, ben in
             try await hears(ben, ada, [1]) { $0.contains("10.77.0.1") }
             try left.ip("link set lan0 down")
@@ -54,7 +54,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `an interface that is deleted and recreated is followed`() async throws {
+    @Test func `multicast resumes after an interface is deleted and recreated`() async throws {
         try await pair { left, right, ada, ben in
             try await hears(ben, ada, [1]) { $0.contains("10.77.0.1") }
             try left.ip("link delete lan0")
@@ -66,7 +66,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `a change of address is followed`() async throws {
+    @Test func `after a change of address, multicast is sent from the new one`() async throws {
         try await pair { left, right, ada, ben in
             try await hears(ben, ada, [1]) { $0.contains("10.77.0.1") }
             try left.ip("address delete 10.77.0.1/24 dev lan0")

@@ -57,7 +57,7 @@ struct StrangersTests {
     }
 
     @Test(.timed)
-    func `a non-member's frames after the first few are held until it is a member`()
+    func `a non-member's frames after the first few are delayed until it is a member`()
         async throws
     {
         let ada = try Node()
@@ -80,7 +80,7 @@ struct StrangersTests {
     }
 
     @Test(.timed)
-    func `frames and the close of a held link are delayed`() async throws {
+    func `a paused link delivers its frames and its close only after it is resumed`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let link = try await ben.link(to: ada.endpoint)
@@ -119,7 +119,7 @@ struct StrangersTests {
         }
     }
 
-    @Test func `a new link evicts one of the busiest host, if that has at least two more`() {
+    @Test func `a new link displaces one from the host with the most, if that host has two more`() {
         #expect(FairShare.displaced(by: "b", among: ["a", "a", "a"]) == 0)
         #expect(FairShare.displaced(by: "b", among: ["b", "a", "a", "a"]) == 1)
         #expect(FairShare.displaced(by: "a", among: ["a", "a", "a"]) == nil)
@@ -127,7 +127,7 @@ struct StrangersTests {
         #expect(FairShare.displaced(by: "d", among: ["a", "b", "c"]) == nil)
     }
 
-    @Test func `non-members wait once the verification budget for a second is spent`() {
+    @Test func `non-members must wait once they have used up a second's quota of signature checks`() {
         let start = NIODeadline.uptimeNanoseconds(60_000_000_000)
         var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications, on: "a", at: start)
@@ -141,7 +141,7 @@ struct StrangersTests {
         #expect(budget.wait(at: later) == .seconds(1))
     }
 
-    @Test func `the waiting non-member whose host has cost least goes first`() {
+    @Test func `of waiting non-members, the one whose host caused the least work is served first`() {
         let now = NIODeadline.uptimeNanoseconds(60_000_000_000)
         var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications + 1, on: "a", at: now)

@@ -13,7 +13,7 @@ struct ActionTests {
         house = try House()
     }
 
-    @Test("An action survives a round trip in its slot, and so does an expired one")
+    @Test("An action survives encoding and decoding, and so does an expired one")
     func roundTrip() throws {
         let bodies: [EntryBody] = [.action(try house.action(payload: 0)), .expiredAction]
         for slot: UInt16 in [0, 1, 255, 256, 999] {
@@ -45,7 +45,7 @@ struct ActionTests {
         #expect(try frames.map { try house.decode($0) } == [message])
     }
 
-    @Test("A slot outside the window, or a malformed key, is rejected")
+    @Test("An action whose key is out of range or malformed is rejected")
     func slots() throws {
         let letter = UInt8(ascii: "a")
         let keys: [[UInt8]] = [
@@ -71,7 +71,7 @@ struct ActionTests {
         #expect(throws: WireError.malformed) { try house.decode(entries: [bodiless]) }
     }
 
-    @Test("An action may be older than its entry, but not newer")
+    @Test("An action is rejected if its stamp is above that of the entry that carries it")
     func stamps() throws {
         let field = ActionCodec.field(try house.action(at: 5_000))
         for stamp: UInt64 in [5_000, 5_001] {

@@ -49,7 +49,7 @@ struct CertificateTests {
         #expect(throws: WireError.malformed) { try decode(appending: [0x2a, 0x00]) }
     }
 
-    @Test("Votes count only for their own claim and roster, and only if complete")
+    @Test("A certificate is discarded if its claim or roster is changed, or it is truncated")
     func movedVotes() throws {
         var reader = CertificateReader(newsroom: house.newsroom)
         let good = try field(of: [house.ack(claim, by: 0), house.ack(claim, by: 1)])

@@ -87,7 +87,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("Other kinds of code are recognized")
+    @Test("A recovery code entered as an invite code, or the reverse, is reported as such")
     func otherKinds() {
         #expect(throws: CodeError.recovery) { try JoinCode(parsing: house.founded.recovery) }
         #expect(throws: CodeError.invite) { try CodeText.decode(text, as: .recovery) }
@@ -99,7 +99,7 @@ struct JoinCodeTests {
         #expect(Set(keys).count == 20)
     }
 
-    @Test("A greeting's invite proof is valid only with its own tag")
+    @Test("A proof of an invite is rejected if it is copied into another greeting")
     func proof() throws {
         let hello = house.hello()
         let proof = try #require(hello.proof)

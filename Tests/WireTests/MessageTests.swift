@@ -44,7 +44,7 @@ struct MessageTests {
         }
     }
 
-    @Test("A delta whose entries are known keeps its range")
+    @Test("Decoding an update skips known entries, but keeps its range of versions")
     func knownDelta() throws {
         let delta = NewsroomDelta(
             member: house.members[0].member, instance: house.instance, from: Version(1),
@@ -85,7 +85,7 @@ struct MessageTests {
         }
     }
 
-    @Test("A non-member's facts beyond a credential are rejected before any is verified")
+    @Test("A non-member's message with too many facts is rejected before any is verified")
     func strangersFacts() throws {
         let forged = try #require(house.facts().last).statement.withBadSignature.field
         func facts(_ count: Int) -> [UInt8] {
@@ -145,7 +145,7 @@ struct MessageTests {
         #expect(throws: WireError.malformed) { try house.decode([0xff, 0xff, 0xff]) }
     }
 
-    @Test("More parts than the limits allow are rejected")
+    @Test("A message with too many bytes, acks, updates or members is rejected")
     func caps() throws {
         let tooLong = [UInt8](repeating: 0, count: NewsroomLimits.frameBytes + 1)
         #expect(throws: WireError.tooLarge) { try house.decode(tooLong) }
@@ -168,7 +168,7 @@ struct MessageTests {
         }
     }
 
-    @Test("Unsigned parts with wrong sizes or duplicate members are rejected")
+    @Test("A message with a malformed unsigned field or a duplicate member is rejected")
     func unsignedParts() throws {
         let doubled = Byline_V1_Envelope.filled { envelope in
             envelope.digest.factsDigest = Bytes32.zero.field

@@ -84,7 +84,7 @@ struct PartsTests {
         #expect(told == acks)
     }
 
-    @Test("Only an entry that fits no datagram is left to the links")
+    @Test("An entry too large for a datagram is left out of them, and the others are not")
     func oversized() throws {
         let large = Largest.entry(
             try Largest.claim(article: house.article, by: house.members[0].member),
@@ -124,7 +124,7 @@ struct PartsTests {
         #expect(joined.digest.members[delta.member]?.version == delta.upTo)
     }
 
-    @Test("Slices are ranges without gap or overlap, and every one holds its entries")
+    @Test("An update split into frames keeps every entry, with no gap or overlap in versions")
     func ranges() throws {
         let delta = try largeDelta()
         var from = delta.from

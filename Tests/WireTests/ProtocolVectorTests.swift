@@ -24,11 +24,11 @@ struct ProtocolVectorTests {
         #expect(Set(names) == ProtocolVectors.inputs.union(computed.map(\.name)))
     }
 
-    @Test func `the founder signed the genesis`() {
+    @Test func `the published example of a founding fact has the founder as its author`() {
         #expect(newsroom.genesis.author == newsroom.founder.member)
     }
 
-    @Test func `the key box contains the secret`() throws {
+    @Test func `the published example of an encrypted newsroom key decrypts to its secret`() throws {
         let box = KeyBox(member: newsroom.member.member, sealed: try vectors.bytes("key_box"))
         let key = newsroom.signer.openKey(box, generation: 2, by: newsroom.founder.member)
         #expect(key?.secret == newsroom.key.secret)

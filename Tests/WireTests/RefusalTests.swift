@@ -26,7 +26,7 @@ struct RefusalTests {
         return try house.decode(field.wireBytes)
     }
 
-    @Test("A refusal's limits are enforced")
+    @Test("A refusal to acknowledge is rejected if it is oversized or has an invalid field")
     func caps() throws {
         _ = try refusal { _ in }
         let named = StampID(lamport: .zero, member: house.members[2].member).field

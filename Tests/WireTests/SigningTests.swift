@@ -39,7 +39,7 @@ struct SigningTests {
         }
     }
 
-    @Test("A recorded key reproduces the recorded signatures and decryptions, and no others")
+    @Test("A replay without the private key repeats only recorded signatures and decryptions")
     func recorded() throws {
         let member = house.members[0]
         let secret = Bytes32(sha256: [1])

@@ -112,7 +112,7 @@ struct StatementTests {
         }
     }
 
-    @Test("A claim cannot supersede a stamp above its entry's")
+    @Test("A claim is rejected if it supersedes a claim with a later stamp than its entry")
     func supersededStamps() throws {
         func statement(superseding stamp: UInt64) throws -> SignedStatement {
             var claim = ClaimCodec.field(try house.claim(at: 5_000))
@@ -128,7 +128,7 @@ struct StatementTests {
         #expect(throws: WireError.malformed) { try house.decode(entries: [ahead]) }
     }
 
-    @Test("A claim may be older than its entry, but not newer")
+    @Test("A claim is rejected if its stamp is above that of the entry that carries it")
     func claimStamps() throws {
         let claim = ClaimCodec.field(try house.claim(at: 5_000))
         func statement(at stamp: UInt64) -> SignedStatement {

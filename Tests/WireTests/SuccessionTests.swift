@@ -54,7 +54,7 @@ struct SuccessionTests {
         }
     }
 
-    @Test("Each recipient can decrypt its own box and no other")
+    @Test("In a key rotation, each member can decrypt only its own copy of the new key")
     func boxes() throws {
         let fact = KeyMaker(identity: house.members[0], newsroom: house.newsroom)
             .rotation(order([house.members[0], house.members[1]]))

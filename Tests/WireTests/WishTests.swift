@@ -109,7 +109,7 @@ struct WishTests {
         #expect(throws: WireError.malformed) { try house.decode(entries: [bodiless]) }
     }
 
-    @Test("An offer travels with a release, and only with one")
+    @Test("A released claim can name the next holder, and a held claim that does is rejected")
     func offers() throws {
         for wish in [nil, LamportStamp(clamping: 77)] {
             var claim = try house.claim()

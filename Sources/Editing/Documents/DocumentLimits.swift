@@ -1,4 +1,4 @@
-/// The timeouts, intervals and size limits of the document model, each with its reason.
+/// The timeouts, intervals and size limits that apply to documents, each with its reason.
 package enum DocumentLimits {
     /// A file's revision is this many hexadecimal digits of its SHA-256.
     package static let revisionDigits = 16
@@ -36,7 +36,7 @@ package enum DocumentLimits {
     package static let lastSave = Duration.seconds(3)
     /// The editor is warned only if the daemon is unreachable for longer than this.
     package static let briefAbsence = Duration.milliseconds(1_500)
-    /// How long a window's save waits for its claim to be decided. After that it is allowed.
+    /// How long a window's save waits for its claim to be decided, before the save is allowed.
     package static let savePermission = Duration.milliseconds(2_500)
     /// A window that has saved for a hand-over stays read-only for this long, until the lock moves.
     static let handover = Duration.seconds(6)
@@ -55,21 +55,23 @@ package enum DocumentLimits {
     static let windowRevisionDelay = Duration.seconds(15)
     /// How long a daemon needs to catch up with a colleague who has reconnected.
     static let catchUp = Duration.seconds(3)
-    /// A planted marker stays this long after a release, unless the last revision arrives.
+    /// How long a marker that Byline created to show a colleague's lock outlasts that lock, if her
+    /// last save has not arrived.
     static let linger = Duration.seconds(300)
-    /// How long planted markers stay while the daemon is unreachable: enough for a restart.
+    /// How long the markers that Byline created stay while the daemon is unreachable. This is
+    /// enough for a restart.
     package static let daemonRestart = Duration.seconds(10)
     /// How long a notification's buttons work, and so how long their session stays open.
     static let buttons = Duration.seconds(600)
-    /// An article that was waited for is released if its file is not opened in this time.
+    /// An article that the editor got by waiting in line is released unless she opens it this soon.
     static let reservation = Duration.seconds(300)
     /// How long the watcher waits for a colleague's missing save, to announce its arrival.
     static let arrival = Duration.seconds(3_600)
     /// A save that has not arrived after this time no longer makes a copy stale.
     package static let staleness = Duration.seconds(7 * 86_400)
     /// For how long after a guest's save an older local copy is reported as stale: a long weekend.
-    /// It is shorter than ``staleness``, because the warning is false if she saved before her
-    /// claim.
+    /// This is shorter than ``staleness``, because the warning can be false: she may have written
+    /// the file before she claimed it.
     static let guestSave = Duration.seconds(3 * 86_400)
     /// If an old text reappears after the last save, it counts as a delayed sync for this long, and
     /// afterwards as a deliberate revert.

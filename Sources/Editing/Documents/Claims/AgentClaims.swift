@@ -2,8 +2,8 @@ package import BylineClient
 
 /// The rules by which an agent recognizes, continues and gives up its claims.
 ///
-/// An agent may use the MCP server and the guard together. Both put the agent's process into the
-/// context of their claims, by which each recognizes the other's claims as the same agent's.
+/// An agent may use the MCP server and the guard (a hook that runs before its edits) together. Both
+/// put the agent's process id into their claims, and so recognize each other's claims.
 package struct AgentClaims: Sendable {
     package enum Program: String, Sendable {
         case mcp = "byline mcp"
@@ -26,7 +26,7 @@ package struct AgentClaims: Sendable {
 
     package init(process: String, name: String?) { (self.process, self.name) = (process, name) }
 
-    /// Returns the context of a claim.
+    /// Returns the JSON data to attach to a claim, which identifies the agent and its program.
     ///
     /// - Parameter mainSession: for a sub-agent, the session of its conversation's main agent.
     package func context(_ program: Program, session: String, mainSession: String? = nil)
@@ -66,7 +66,7 @@ package struct AgentClaims: Sendable {
 }
 
 extension Lock {
-    /// The program through which an agent holds it.
+    /// The program through which an agent holds this lock; nil if no agent made the claim.
     var agentProgram: AgentClaims.Program? {
         contextField("program").flatMap(AgentClaims.Program.init)
     }

@@ -3,7 +3,7 @@ internal import BylineClient
 /// A save by this editor that the daemon has not recorded yet. A save made without the lock is
 /// stored on disk, because it may be days before it can be reported.
 package struct Save: Codable, Hashable, Sendable {
-    /// Nil where the file cannot be read.
+    /// The saved text's revision; nil if the file cannot be read.
     package let revision: String?
     /// The revision that the text was made from.
     package var base: String?
@@ -11,7 +11,7 @@ package struct Save: Codable, Hashable, Sendable {
     package var claim: String?
     /// The file's size, which stands in for a missing revision.
     var bytes: Int64?
-    /// When it was made, in milliseconds since 1970.
+    /// When the save was made, in milliseconds since 1970.
     let time: Int64
     /// Whether the save came from the editor's program, rather than an unknown local process.
     var isByProgram = true
@@ -25,7 +25,7 @@ package struct Save: Codable, Hashable, Sendable {
 
 /// Records saves, whether made under the lock, just after it ended, or without it.
 extension Document {
-    /// - Parameter claimID: the claim under which it was made; nil if there was none.
+    /// - Parameter claimID: the claim under which the save was made; nil if there was none.
     mutating func queueSave(
         of revision: String?, from base: String?, under claimID: String?, isKept: Bool,
         isByProgram: Bool = true

@@ -61,7 +61,7 @@ package struct SessionClaim: Sendable {
     var inTouchSince: Duration?
     var nextClaim = Duration.zero
     var nextReport = Duration.zero
-    /// When the claim first failed, and the latest reason.
+    /// When attempts to claim began to fail, and the reason for the latest failure.
     var failure: (since: Duration, cause: String)?
 
     /// The claim of a holder who could not be reached at the last attempt to take it over.
@@ -143,8 +143,8 @@ extension Document {
 
     private func needsClaim(_ demand: SessionClaim.Demand) -> Bool {
         if claim.isHeld {
-            // If the watcher claimed at the same moment, the lock has the watcher's context. Claim
-            // again, so that the context says that this program reports its own saves.
+            // If the watcher claimed at the same moment, the lock carries the watcher's data. Claim
+            // again, so that the lock shows that this program reports its own saves.
             let isUnknown =
                 buffer != nil && lock?.claim == claim.held?.claim && lock?.isInferred == true
             return claim.isPending || isUnknown
@@ -169,7 +169,7 @@ extension Document {
             save.claim = nil
             return send(.save(save, remaining: changes.isUnsaved ? changes : nil))
         }
-        // A pending claim cannot record a save, so its text stays unsaved until then.
+        // A pending claim cannot record a save, so report the text as unsaved in the meantime.
         let changes = claim.save == nil ? changes : .unsaved
         guard claim.reported != changes || claim.owesYieldAnswer else { return .done }
         return send(.changes(changes, cannotSave: exchange(&claim.owesYieldAnswer, with: false)))
@@ -243,7 +243,7 @@ extension Document {
 
     private mutating func lose(because cause: String) {
         endTenure()
-        // The daemon itself notifies the desktop.
+        // The watcher raises no alert for a lost lock, because the daemon notifies the desktop.
         guard buffer != nil else {
             if newsroom.obstacle == nil {
                 watch.notices.markReported(.loss)

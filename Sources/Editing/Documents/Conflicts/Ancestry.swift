@@ -2,7 +2,7 @@ internal import BylineClient
 
 /// The records of which save was made from which. ``SaveGraph`` answers questions about them.
 struct Ancestry: Codable, Hashable, Sendable {
-    /// One save. It has no stamp if no daemon has recorded it.
+    /// One save and its base. The save has no Lamport stamp until a daemon records it.
     struct Record: Codable, Hashable, Sendable {
         let save: Revision.Reference
         var base: Revision.Reference?
@@ -10,7 +10,7 @@ struct Ancestry: Codable, Hashable, Sendable {
         var origin: Revision.Reference?
     }
 
-    /// Oldest first.
+    /// The known saves, oldest first.
     private(set) var records: [Record] = []
 
     init(_ saves: [Revision] = []) {

@@ -19,8 +19,8 @@ package struct ConflictText: Codable, Hashable, Sendable {
     var ancestry: Ancestry?
     /// The label to show while the author is unknown.
     var name: String?
-    /// Whether the text is listed only because the article contained it when a conflict file
-    /// appeared.
+    /// Whether this text is in the conflict only because the article's file contained it when a
+    /// sync tool created a conflict file.
     var isBesideFile: Bool?
 
     package init(_ revision: String?, author: String? = nil, at: Timestamp? = nil) {
@@ -36,7 +36,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
     /// Creates the text with this revision, and takes its author and ancestors from the recorded
     /// saves.
     ///
-    /// - Parameter base: what it was made from, if its own save is not recorded.
+    /// - Parameter base: the revision that the text was made from, if its save is not recorded.
     package init(_ revision: String?, madeFrom base: String? = nil, among saves: [Revision]) {
         self = saves.last { $0.revision == revision }.map(Self.init) ?? Self(revision)
         var ancestry = Ancestry(saves)
@@ -57,7 +57,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         members.first { $0.isSelf ? isOwn : author == "\($0.editor) on \($0.device)" }
     }
 
-    /// Such as "your text (09:12)".
+    /// Returns the text's name for messages, such as "your text (09:12)".
     package func label(now: Timestamp) -> String { label(Wording(terminalAbout: "", now: now)) }
 
     func label(_ wording: Wording) -> String {
@@ -77,7 +77,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         if !other.isOnlyTheFile { isBesideFile = nil }
     }
 
-    /// Takes its lineage from a graph, if that shows more ancestors.
+    /// Replaces this text's list of ancestors with the graph's, if the graph knows more of them.
     mutating func extendLineage(from graph: SaveGraph) {
         let found = graph.lineage(of: key)
         if found.count > ancestors.count { lineage = found }
@@ -89,7 +89,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
             index + earlier.ancestors.count >= ancestors.count
         else { return }
         let all = ancestors[...index] + earlier.ancestors
-        // The oldest revisions are those that another text may share.
+        // If the list is too long, keep the oldest ancestors: a common base is likely among them.
         lineage = Array(all.suffix(DocumentLimits.lineage))
     }
 }
@@ -99,8 +99,8 @@ extension Document {
     /// one.
     ///
     /// - Parameters:
-    ///   - base: what it was made from, if a program's marker or report has shown that.
-    ///   - name: what it is called if its author is unknown.
+    ///   - base: the revision that the text was made from, if a marker or a report has shown it.
+    ///   - name: the text's label if its author is unknown.
     func text(
         _ revision: String?, by author: String? = nil, from base: String? = nil,
         called name: String? = nil

@@ -14,7 +14,7 @@ package struct ConflictView: Sendable {
     private let graph: SaveGraph
 
     /// - Parameters:
-    ///   - revision: that of the file.
+    ///   - revision: the file's current revision.
     ///   - saves: the article's recorded saves.
     package init(_ conflict: OpenConflict, revision: String?, saves: [Revision]) {
         let graph = conflict.graph(with: saves)
@@ -35,8 +35,8 @@ package struct ConflictView: Sendable {
         self.current = current
         others = texts.filter { $0.key != revision && !conflict.endedTexts.contains($0.key) }
         let open = others.filter(isRival)
-        // If a script overwrites Ada's text, the records show the new text as based on hers, and no
-        // rival remains. List her text anyway, because she must still merge or discard it.
+        // If a script overwrites a text, the recorded saves show the new text as based on it, and
+        // no rival remains. List the overwritten text anyway: it must still be merged or discarded.
         let all = open.isEmpty ? others.suffix(1) : open
         rivals = all.filter(\.isOwn) + all.filter { !$0.isOwn }
     }
@@ -65,7 +65,8 @@ package struct ConflictView: Sendable {
         (others + [current]).contains { conflict.hasLed(text, to: $0) }
     }
 
-    /// Whether the file has an unrecorded text that is assumed to continue the listed one.
+    /// Whether an unrecorded save has changed the file. The file is then assumed to continue the
+    /// only listed text that has no conflict file.
     ///
     /// For example, Ada's text is in the file, and Grace's in a conflict file. A program without a
     /// marker then changes the file. It probably began with Ada's text, which is therefore no
@@ -79,8 +80,8 @@ package struct ConflictView: Sendable {
 
     /// The revision of the last save that both the file and a rival descend from.
     ///
-    /// Returns nil if the records name the rival itself as the base. Then the texts would not
-    /// compete, so the records are wrong, and such a merge would drop all the rival's changes.
+    /// Returns nil if the recorded saves name the rival itself as the base. The texts would then
+    /// not compete, so the record is wrong, and a merge would drop all the rival's changes.
     package func base(of rival: ConflictText) -> String? {
         let base = graph.commonBase(of: current.key, and: rival.key)
         // A conflict file proves that both sides changed the article. So if the file equals the
@@ -89,7 +90,7 @@ package struct ConflictView: Sendable {
         return base == rival.key ? nil : base
     }
 
-    /// Such as "1 of 2"; nil for the only rival.
+    /// Returns a rival's position in the list, such as "1 of 2"; nil if it is the only rival.
     package func position(of rival: ConflictText) -> String? {
         guard rivals.count > 1, let index = rivals.firstIndex(where: { $0.key == rival.key }) else {
             return nil
@@ -134,10 +135,11 @@ package struct ConflictView: Sendable {
 }
 
 extension OpenConflict {
-    /// Whether a text is known to be made from another one.
+    /// Whether `later` is known to be made from `text`.
     ///
-    /// Grace's program leaves no marker, and saves her text over Ada's. The records then take Ada's
-    /// text for its base. So they are not believed while Grace has another text in the conflict.
+    /// The recorded ancestry is not trusted if `later` has a different author, who also has an
+    /// unrelated text in the conflict. For example, if Grace saves over Ada's text in a program
+    /// without a marker, Ada's text is wrongly recorded as the base.
     func hasLed(_ text: ConflictText, to later: ConflictText) -> Bool {
         let hasOtherStart = texts.contains {
             $0.author == later.author && $0.author != text.author && $0.key != later.key

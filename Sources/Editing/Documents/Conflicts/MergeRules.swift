@@ -30,12 +30,12 @@ extension ConflictView {
         return kept.contains(text.key) ? .version : .colleague
     }
 
-    /// The rival to resolve next. One that is on this machine comes first.
+    /// The rival to resolve next, preferring a text that is available on this machine.
     package func nextRival(kept: Set<String>) -> ConflictText? {
         rivals.first { place(of: $0, kept: kept) != .colleague } ?? rivals.first
     }
 
-    /// The revision from which a rival can be merged on this machine.
+    /// Returns the common base for merging a rival. Throws if it is unknown or not on this machine.
     package func mergeBase(of rival: ConflictText, kept: Set<String>) throws(MissingBase) -> String
     {
         guard let base = base(of: rival) else { throw .unknown }
@@ -66,8 +66,8 @@ extension ConflictView {
         }
     }
 
-    /// Refuses if the file has changed. For example, Grace's next save arrives while Ada reads the
-    /// merged text, which then lacks that save.
+    /// Throws if the file's revision has changed. For example, Grace's next save may arrive while
+    /// Ada reads the merged text, which then lacks that save.
     ///
     /// - Parameter revision: the file's revision at another moment, or a prefix of it.
     package func checkFile(is revision: String) throws(ReplacementRefusal) {

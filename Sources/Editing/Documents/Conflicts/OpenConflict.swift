@@ -87,8 +87,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     /// Removes the article's former text from the list, unless a save has overwritten it.
     ///
-    /// Ada's text displaces Grace's. Grace's window still has her own text, and she saves it again.
-    /// No file has Ada's text now, so the list must keep it.
+    /// For example, a sync tool replaces Grace's text with Ada's, and Grace saves again from her
+    /// open window. No file has Ada's text now, so the list must keep it.
     private mutating func removeUnlessOverwritten(_ former: ConflictText, by new: [ConflictText]) {
         guard let index = texts.firstIndex(of: former) else { return }
         let isOverwritten = new.contains { current in
@@ -99,7 +99,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         if isOverwritten { texts[index].isBesideFile = nil } else { texts.remove(at: index) }
     }
 
-    /// Stores the ancestry and the authors of texts. The daemon keeps only the latest saves.
+    /// Stores the texts' ancestry and authors, because the daemon keeps only the latest saves.
     private mutating func remember(_ new: [ConflictText]) {
         var all = ancestry
         for text in new {
@@ -118,8 +118,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         authors = Self.limited((authors ?? []) + named, to: DocumentLimits.lineage)
     }
 
-    /// Records a merge. This machine does so before it writes the result, so that its watcher
-    /// recognizes the new text.
+    /// Records a merge. Call this before writing the merged file, so that the watcher recognizes
+    /// the new text.
     package mutating func record(_ merge: Merge, by author: String) {
         var result = ConflictText(merge.result, author: author)
         result.lineage = [merge.file]
@@ -181,8 +181,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         return own.isEmpty ? nil : AncestryReport(article: article, texts: own, ancestry: ancestry)
     }
 
-    /// Stores the ancestry in a colleague's report, and names her as the author of its texts. This
-    /// opens no conflict.
+    /// Stores the save history that a colleague has sent, without opening a conflict. Reported
+    /// texts that have no known author are attributed to the sender.
     package mutating func apply(_ report: AncestryReport, by sender: String) {
         remember(
             report.texts.map { text in
@@ -197,7 +197,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     // MARK: Texts that end
 
-    /// Ends the texts whose conflict file has been deleted.
+    /// Removes from the conflict each text whose conflict file has been deleted.
     package mutating func keepFiles(where exists: (ConflictText) -> Bool) {
         let gone = texts.filter { $0.file != nil && !exists($0) }
         guard !gone.isEmpty else { return }
@@ -229,7 +229,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     /// After a rename, moves the texts to the conflict stored under the article's new name.
     ///
-    /// - Parameter directory: where the article was.
+    /// - Parameter directory: the article's directory before the rename.
     package mutating func move(to other: inout OpenConflict, from directory: String) {
         other.end(endedTexts)
         other.forget(resolved)

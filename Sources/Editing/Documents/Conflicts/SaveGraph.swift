@@ -53,7 +53,7 @@ struct SaveGraph {
     func lineage(of revision: String) -> [String] {
         var found: [String] = []
         var link = latestSaves(of: revision)
-        // A faulty record could close a cycle.
+        // Limit the number of steps, because a faulty record could create a cycle.
         for _ in saves.indices {
             guard link.count == 1, let base = parents[link[0]].first else { break }
             link = base
@@ -144,7 +144,7 @@ struct SaveGraph {
 
     /// Links each child to every save with its parent's revision, except its own descendants.
     ///
-    /// - Parameter unexplained: saves without a record, which may be such descendants.
+    /// - Parameter unexplained: saves without a record. They are skipped: they may be descendants.
     private mutating func link(_ named: [NamedParent], except unexplained: Set<Int>) {
         let exact = parents
         var links: [Link] = []

@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// The state of the file that a writer's text was made from. It is set when the writer loads or
+/// The state of the file that a program's text was made from. It is set when the program loads or
 /// saves the file, and is stored so that it outlasts a restart of Byline.
 package struct Base: Codable, Hashable, Sendable {
     package var revision: String?
@@ -20,7 +20,8 @@ struct ListedCopy: Codable, Hashable, Sendable {
         (size, modified, taken) = (stamp?.size, stamp?.modified, time.wall)
     }
 
-    /// Updates the stored time if only that has changed: an SMB server sets it late after a save.
+    /// Accepts a new modification time if the size is unchanged and this record is recent, because
+    /// an SMB server may set the time seconds after a save.
     mutating func follow(_ new: FileStamp?, at time: ClockReading) {
         if new?.size == size, time.wall < taken + DocumentLimits.lateTime {
             modified = new?.modified
@@ -33,7 +34,7 @@ struct ListedCopy: Codable, Hashable, Sendable {
 }
 
 extension Document {
-    /// The base of a writer that reads the file now.
+    /// The base that a program's text would have if the program loaded the file now.
     package var currentBase: Base {
         Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(file.stamp, at: now))
     }
@@ -56,8 +57,8 @@ extension Document {
     /// revision.
     ///
     /// - Parameters:
-    ///   - save: nil where the file cannot be read.
-    ///   - base: what the saved text was made from.
+    ///   - save: the overwritten save; nil if the file cannot be read.
+    ///   - base: the revision that this editor's text was made from.
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
         // A save under somebody else's lock is reported as `savedWithoutLock` instead.
         guard newsroom.obstacle == nil else { return }

@@ -43,7 +43,7 @@ package enum EditorProgram: String, CaseIterable, Sendable {
             case none
         }
 
-        /// How its marker shows unsaved changes.
+        /// How the program's marker shows unsaved changes.
         package enum Changes: Sendable {
             case hidden, flag
             /// The first change recreates the marker with a flag, which stays set after a save.

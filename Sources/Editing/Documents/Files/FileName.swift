@@ -1,6 +1,6 @@
 /// Classifies files by name: documents, partial downloads and conflict files.
 package enum FileName {
-    /// Whether it is a document, and not a hidden, temporary or backup file.
+    /// Whether a file name is that of a document, and not of a hidden, temporary or backup file.
     package static func isDocument(_ name: String) -> Bool {
         guard let first = name.utf8.first, let last = name.utf8.last else { return false }
         if first == UInt8(ascii: ".") || last == UInt8(ascii: "~") { return false }
@@ -19,14 +19,14 @@ package enum FileName {
 
     /// The document that a conflict file of Syncthing, Nextcloud or Dropbox belongs to.
     package static func original(ofConflict name: String) -> String? {
-        // Most names fail this test, which is much faster than a search.
+        // Skip the slower search for names that are too short to be a conflict file's.
         guard name.utf8.count > 24 else { return nil }
         if let mark = name.firstRange(of: ".sync-conflict-"),
             name[mark.upperBound...].first?.isNumber == true
         {
             return String(name[..<mark.lowerBound] + name[mark.upperBound...].drop { $0 != "." })
         }
-        // Dropbox translates the words, and keeps the parentheses and the date.
+        // Dropbox translates "conflicted copy", but always puts it in parentheses with a date.
         guard name.utf8.contains(UInt8(ascii: ")")) else { return nil }
         for start in name.ranges(of: " (").reversed() {
             guard let date = name[start.upperBound...].firstRange(of: /\d{4}-\d\d-\d\d/),

@@ -12,9 +12,9 @@ package struct FileStamp: Hashable, Sendable {
 
     package let identity: Identity
     package var size: Int64
-    /// When its bytes were written, since 1970. Sync tools carry this time over.
+    /// The file's modification time (mtime), since 1970. Sync tools preserve this time.
     package var modified: Duration
-    /// When it last changed in any way on this file system, since 1970.
+    /// When the file's content or metadata last changed (ctime), since 1970.
     package var changed: Duration
     package var owner: UInt32 = 0
     package var mode: UInt32 = 0
@@ -37,11 +37,11 @@ package struct FileStamp: Hashable, Sendable {
 
 /// What can be learned about a file without opening it.
 package struct FileSigns: Sendable {
-    /// Nil if there is no such file.
+    /// The file's metadata; nil if the file does not exist.
     package var stamp: FileStamp?
     /// What the kernel has reported since the last scan.
     package var activity = FileActivity()
-    /// Whether the kernel reports exactly this machine's changes, as on a network share.
+    /// Whether inotify reports all local changes and no remote ones, as on a network share.
     package var tellsLocalChanges = false
     /// The marker of a program that has the file open without using Byline, if there is one.
     package var outside: FolderReport.OpenOutside?
@@ -85,9 +85,9 @@ package struct FileActivity: Sendable {
 
 /// A file as it was read at one moment.
 package struct FileContent: Hashable, Sendable {
-    /// Its SHA-256.
+    /// The SHA-256 hash of the file's content.
     package let digest: String
-    /// Its stamp after the read.
+    /// The file's metadata just after the read.
     package var stamp: FileStamp?
     /// Why the content could not be copied for keeping as a version.
     package var problem: String?

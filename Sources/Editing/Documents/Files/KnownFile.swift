@@ -1,12 +1,12 @@
-/// The state of the file after the last change that the model has processed.
+/// The state of the file after the last change that ``Document`` has processed.
 struct KnownFile: Sendable {
     /// The file's metadata and markers at the last scan; nil while the folder is unavailable.
     var signs: FileSigns?
-    /// Nil if the file did not exist.
+    /// The file's metadata; nil if the file did not exist.
     var stamp: FileStamp?
-    /// Nil if the file is missing, unreadable, or must not be opened.
+    /// The result of the last read; nil if the file is missing, unreadable, or must not be opened.
     var content: FileContent?
-    /// When the model last found that the file had changed.
+    /// When a change of the file was last detected.
     var written: Duration?
 }
 

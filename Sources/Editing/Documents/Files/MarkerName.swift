@@ -8,7 +8,7 @@ package struct MarkerName: Hashable, Sendable {
         (self.kind, self.document) = (kind, document)
     }
 
-    /// Nil for the name of any other file.
+    /// Parses a file name; returns nil if it is not the name of a marker.
     package init?(_ name: String) {
         guard name.utf8.first == UInt8(ascii: ".") || name.utf8.first == UInt8(ascii: "~") else {
             return nil

@@ -1,15 +1,14 @@
 package import BylineClient
 
-/// What the model knows of the article's recorded saves.
+/// This process's cached knowledge of the article's recorded saves.
 struct SaveHistory: Sendable {
     /// The result of the last lookup; nil if the daemon was unreachable.
     var records: Records?
     var isCurrent = false
     /// The latest of the colleagues' revisions that has arrived on this machine.
     var arrived: String?
-    /// Set if the editor has restored an earlier text on purpose, such as a template. A save from
-    /// that text (`base`) is reported as based on the then latest revision (`last`), so it is no
-    /// fork.
+    /// Set if the editor has deliberately restored an earlier text (`base`), such as a template.
+    /// Her next save is reported as based on the latest revision (`last`), to avoid a false fork.
     var restart: (base: String, last: String)?
 }
 
@@ -70,8 +69,8 @@ extension Document {
         }
         // The file has the last save again, so a save from the restored text would be stale.
         if revision == last.revision { history.restart = nil }
-        // Detect an earlier text restored on purpose. The stamp must be current, because the last
-        // save may have replaced the file since it was read.
+        // Detect an earlier text restored on purpose. The file must be unchanged since it was read,
+        // because the last save may have arrived in the meantime.
         if let revision, revision != last.revision, revisions.known.contains(revision),
             file.signs?.stamp == file.stamp, conflicts.isEmpty, !isCheckout,
             saveThatMayArrive == nil
@@ -96,7 +95,7 @@ extension RevisionList {
         guard let last, last.revision != revision, !last.by.isSelf, last.isOfFile,
             now - last.at.since1970 < DocumentLimits.staleness
         else { return nil }
-        // The save is recorded a moment after the file was written.
+        // Allow for the delay between writing a file and recording the save.
         let saved = last.at.since1970 - DocumentLimits.settle
         guard stamp.changed >= saved else { return last }
         guard known.contains(revision) else { return nil }

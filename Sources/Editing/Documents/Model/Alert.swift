@@ -9,7 +9,8 @@ package enum Alert: Hashable, Sendable {
         case outside(String)
         /// The colleague's watcher has confirmed that the colleague made the change.
         case colleague(Holder)
-        /// A colleague's copy has changed, but a sync tool or a script may have changed it.
+        /// The change was seen in a colleague's copy. Unlike with `colleague`, she may not have
+        /// made it herself: it may come from a sync tool or a script.
         case copy(Holder)
     }
 

@@ -2,9 +2,9 @@ package import BylineClient
 
 /// One file in a folder, as one process on this machine knows it. See Architecture.md, Documents.
 ///
-/// ``reduce(_:at:)`` is the only way to change it. The shell (the calling code, which does all I/O)
-/// performs the returned effects in order and passes back their results. The model reconciles
-/// actual and desired state after every observation, so a missed one only causes a delay.
+/// ``reduce(_:at:)`` is the only way to change a document. The caller does all I/O: it performs the
+/// returned effects in order and passes back their results. The document reconciles actual and
+/// desired state after every observation, so a missed observation only causes a delay.
 package struct Document: Sendable {
     /// How the process learns what the editor's program does.
     package enum Role: Sendable {
@@ -28,7 +28,7 @@ package struct Document: Sendable {
     package struct Setup: Sendable {
         package var role: Role
         package var access: Access
-        /// Whether every editor has a separate copy of the file. Only the watcher knows.
+        /// Whether each editor has her own copy of the file, not a share. Only the watcher knows.
         package var isCopy = true
         /// Whether every write by a sync tool is recognized as a download or a checkout.
         package var recognizesArrivals = false
@@ -39,7 +39,7 @@ package struct Document: Sendable {
         package init(_ role: Role, access: Access) { (self.role, self.access) = (role, access) }
     }
 
-    /// The kind of read or search whose result the model is waiting for.
+    /// The kind of read or search whose result the document is waiting for.
     enum Question: Hashable, Sendable {
         case content, change, lastSave, newName, git
     }
@@ -57,7 +57,7 @@ package struct Document: Sendable {
     var watch: Watch
     var writer = Writer()
     var question: Question?
-    /// The request to the daemon whose answer the model is waiting for.
+    /// The request to the daemon whose answer the document is waiting for.
     var request: Request?
     private var effects: [Effect] = []
 
@@ -147,7 +147,7 @@ package struct Document: Sendable {
 
     mutating func scanAgain(within limit: Duration) { pause = min(pause, limit) }
 
-    /// Emits an effect, and pauses the model until the shell has passed back its result.
+    /// Emits an effect, and suspends further steps until the caller has passed back its result.
     mutating func ask(_ question: Question, _ effect: Effect) -> Progress {
         self.question = question
         emit(effect)
@@ -169,7 +169,7 @@ package struct Document: Sendable {
     }
 }
 
-/// Whether a step of the model has finished, or is waiting for the result of an effect.
+/// Whether a processing step has finished, or is waiting for the result of an effect.
 enum Progress {
     case done
     /// The step has emitted an effect, and runs again when the result arrives.
@@ -178,7 +178,7 @@ enum Progress {
 
 /// The time of an observation.
 package struct ClockReading: Hashable, Sendable {
-    /// Monotonic time from an arbitrary start. The model uses it for timeouts and ages.
+    /// Monotonic time from an arbitrary start, used for timeouts and ages.
     package let monotonic: Duration
     /// The time since 1970, as in files and locks.
     package let wall: Duration

@@ -1,11 +1,11 @@
 package import BylineClient
 
-/// What the model asks a shell to do. Only ``yield(saves:)`` can change a document.
+/// I/O that a ``Document`` asks its caller to perform. Only ``yield(saves:)`` can change the file.
 package enum Effect: Hashable, Sendable {
     /// Reads the file; the result arrives as ``Observation/read(_:)``. `isIdle` says that the
     /// editor's program is known not to be saving, so that a read is safe even on SMB.
     case read(isIdle: Bool)
-    /// Searches the folder for the file with this stamp, to tell a rename from a deletion.
+    /// Searches the folder for a file with this metadata, to tell a rename from a deletion.
     case findName(FileStamp)
     /// Asks whether a checkout or merge wrote the file, in a folder that is synced only by git.
     case askGit
@@ -21,7 +21,7 @@ package enum Effect: Hashable, Sendable {
     /// Adds texts to the article's open conflict.
     case storeConflict([ConflictText])
     case transfer(Transfer)
-    /// Writes a colleague's name into a program's marker, which stops its save.
+    /// Writes a colleague's name into a program's marker, so that the program refuses to save.
     case blockSave(program: Int, revision: String, holder: Holder, since: Timestamp)
     case unblockSave(program: Int)
     case openSession
@@ -40,7 +40,7 @@ package enum Effect: Hashable, Sendable {
     case yield(saves: Bool)
 }
 
-/// A request to the daemon. The model waits until the shell has passed back the result.
+/// A request to the daemon. The ``Document`` waits until its caller has passed back the result.
 package enum Request: Hashable, Sendable {
     case lookUp
     case check(claim: String, revision: String?)
@@ -64,12 +64,12 @@ package enum KeptText: Hashable, Sendable {
 public enum VersionReason: String, Codable, Sendable {
     /// This editor opened or claimed the file in this state.
     case opened
-    /// This editor saved it.
+    /// This editor saved the text.
     case saved
-    /// An overwrite or a deletion replaced it.
+    /// The text was overwritten, or its file was deleted.
     case replaced
-    /// It was written while somebody else held the file, or by another program.
+    /// The text was written while somebody else held the file, or by another program.
     case conflicting
-    /// It is the text of an editor program that has not saved it to the file.
+    /// An editor program had this text, but had not saved it to the file.
     case unsaved
 }

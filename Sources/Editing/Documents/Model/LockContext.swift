@@ -24,10 +24,10 @@ extension Lock {
     /// Whether an ordinary claim by somebody else would be refused.
     package var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
 
-    /// Whether the editor of this machine holds it, and not a colleague or a local agent.
+    /// Whether this machine's editor holds the lock, and not a colleague or a local agent.
     package var isEditorsOwn: Bool { holder.isSelf && holder.agent == nil }
 
-    /// Whether this machine holds it without a program that would report its saves.
+    /// Whether this machine holds the lock by a manual claim, so that no program reports its saves.
     package var isClaimedByHand: Bool { holder.isSelf && lasting == true && context == nil }
 
     /// Whether the folder watcher made the claim, after it found a program's marker.

@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// An input to the document model: a scan, an event, or the result of an effect.
+/// An input to a ``Document``: a scan, an event, or the result of an effect.
 package enum Observation: Sendable {
     case scan(Scan)
     /// A program has opened, changed, saved or closed its text. The file's state is nil while its
@@ -8,7 +8,7 @@ package enum Observation: Sendable {
     case buffer(Buffer.Event, BufferText, FileSigns?)
     case writer(WriterEvent, FileSigns?)
     case session(SessionEvent)
-    /// The editor has chosen an action, which the shell has performed.
+    /// The editor has chosen an action on the lock, and the caller has performed it.
     case chose(Choice)
     /// A program that creates no marker, such as a read-only viewer, has opened the file.
     case readerFound
@@ -43,7 +43,7 @@ package struct Scan: Sendable {
     /// Whether the recorded saves may have changed since the last scan.
     package var hasNews = true
     package var programs: [ProgramSigns] = []
-    /// Whether this machine holds ``Document/formerArticle``.
+    /// Whether this machine still holds the lock on the id that the file had before a rename.
     package var holdsFormerArticle = false
 
     package init(_ newsroom: ArticleView, _ file: FileSigns?) {
@@ -120,7 +120,7 @@ package enum SessionEvent: Hashable, Sendable {
     /// The editor has released the article, or given it away, in another program.
     case released
 
-    /// Nil for an event that does not concern the session's claim.
+    /// Converts a daemon's event; returns nil if the event does not concern the session's claim.
     package init?(_ event: Event) {
         switch event.name {
         case .session: self = .connected(hasArticle: event.articles?.isEmpty == false)

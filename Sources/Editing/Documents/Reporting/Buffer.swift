@@ -11,7 +11,7 @@ package struct TextID: Codable, Hashable, Sendable {
 
 /// The text that a program has reported.
 package struct BufferText: Sendable {
-    /// Nil if a message was missed.
+    /// The text's hash; nil if the text is unknown because a message from the program was missed.
     package var id: TextID?
     /// The text's revision, if the text and the file have the same size. It stands in for the
     /// file's revision where the file must not be opened, as on SMB.
@@ -28,7 +28,7 @@ package struct BufferText: Sendable {
 /// A program's buffer, and how it relates to the file.
 package struct Buffer: Sendable {
     package enum Event: Sendable {
-        /// The file was opened or reloaded, or a restarted server was sent the unsaved text.
+        /// The file was opened or reloaded, or its text was resent to a restarted language server.
         case opened
         case changed
         /// The program reports a save. It may have written another file, so this needs verifying.

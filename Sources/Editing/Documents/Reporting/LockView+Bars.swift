@@ -11,7 +11,7 @@ extension LockView {
             + askers.map(bar)
     }
 
-    /// Why the window must not save.
+    /// Why the window must not save; nil if it may.
     package var saveRefusal: String? { document.refusal(naming: name)?.withoutControls }
 
     private func name(_ holder: Holder) -> String {

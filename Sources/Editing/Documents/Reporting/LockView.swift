@@ -50,7 +50,7 @@ package struct LockView {
     package var note: String?
     /// The messages of colleagues' requests, by member id.
     package var messages: [String: String] = [:]
-    /// The names of the editors who are at more than one machine.
+    /// The names of the editors who use more than one machine.
     package var namesakes: Set<String> = []
 
     package init(of document: Document) { self.document = document }

@@ -9,13 +9,13 @@ package enum WindowEvent: Sendable {
         case base(Base)
     }
 
-    /// - Parameter isViewOnly: the editor, and not Byline, has opened it read-only.
+    /// - Parameter isViewOnly: the editor, and not Byline, chose to open the file read-only.
     case willLoad(isViewOnly: Bool)
     case loaded(Source, isReadOnly: Bool, isModified: Bool, isViewOnly: Bool)
     /// The window has closed the file and removed its marker, without a reload.
     case detached
     case modified(Bool)
-    /// Answered by ``Effect/permitSave(refusal:)``.
+    /// The window is about to save, and waits for ``Effect/permitSave(refusal:)``.
     case willSave
     case saved(isWritten: Bool)
     /// Another document has been saved under this name.
@@ -54,7 +54,7 @@ struct Window: Sendable {
     var saving = Saving.idle
     var yield = Yield.none
     var isViewOnly = false
-    /// Whether the editor wants to edit in spite of a marker or a missing version.
+    /// Whether the editor wants to edit despite another program's marker or a missing save.
     var ignoresWarnings = false
     /// The colleagues who had the document open first; nil until the daemon has answered.
     var earlierViewers: Set<String>?
@@ -115,7 +115,8 @@ extension Document {
                 return .yielded
             }
             if missingSave != nil, !window.ignoresWarnings { return .missingSave }
-            // On a share only one window can be editable, and it is the one that was opened last.
+            // On a share, only one window can be editable. Give way to a colleague who opened
+            // later.
             if !isMine, window.earlierViewers?.isSuperset(of: newsroom.viewers) == false {
                 return .laterViewer
             }
@@ -196,7 +197,7 @@ extension Document {
             isKept: keep(file.content, because: .saved))
     }
 
-    /// Asks a changed window to save its text, or to copy it.
+    /// Asks a window with unsaved changes to save them or, if it must not save, to write a copy.
     mutating func yieldWindow() {
         if case .asked? = window?.yield { return }
         guard buffer?.isDirty == true, buffer?.isClosed == false else { return }
@@ -236,14 +237,14 @@ extension Document {
             emit(.permitSave(refusal: refusal))
         }
         self.window = window
-        // Keep any changes that were typed while the lock moved, or while no server was running.
+        // Secure changes typed while the lock moved, or while no language server was running.
         if newsroom.obstacle != nil, !claim.isHeld, window.yield == .none { yieldWindow() }
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             closeBuffer(isDiscarded: true)
         }
     }
 
-    /// Why the window must not save.
+    /// Why the window must not save; nil if it may.
     private var refusal: String? { refusal { "\($0)" } }
 
     func refusal(naming name: (Holder) -> String) -> String? {

@@ -1,7 +1,7 @@
 package import BylineClient
 
-/// What an agent, or the command of `byline edit`, is doing. `isIdle` says that it is known not to
-/// be writing the file, so that a read is safe even on SMB.
+/// An action of an agent, or of the command that `byline edit` runs. `isIdle` means that the
+/// program is known not to be writing the file, so that a read is safe even on SMB.
 package enum WriterEvent: Sendable {
     /// An agent has got the lock, and is about to read the file.
     case claimed
@@ -9,7 +9,7 @@ package enum WriterEvent: Sendable {
     case asksToWrite(claim: String, revision: String?)
     /// An agent's hook asks for permission to write. The agent itself checks that it read the file.
     case hookAsks(claim: String)
-    /// The agent continues a claim of its guard hook, with the base that the hook stored.
+    /// The agent takes over a claim that its `byline guard` hook made, with the hook's stored base.
     case inherits(Base)
     /// An agent reports that it has written the file, and is waiting for the reply.
     case saved(isIdle: Bool)
@@ -117,7 +117,7 @@ extension Document {
     private mutating func recordCommandsSave() {
         guard let copy = writer.copy else { return }
         if let revision, copy.revision != nil || isSafeToRead {
-            // An earlier revision may have arrived by sync meanwhile.
+            // Ignore an unchanged file, and a known revision that a sync tool may have delivered.
             guard revision != copy.revision, revisions?.known.contains(revision) == false else {
                 return
             }

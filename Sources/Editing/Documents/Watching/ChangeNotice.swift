@@ -9,15 +9,15 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
 
     package let article: String
     package let kind: Kind
-    /// The new content's revision, if it was written.
+    /// The new content's revision, if the file was written.
     package var revision: String?
-    /// The new content's size, if it was written on a share where it cannot be read.
+    /// The new content's size, if the file was written on a share where it cannot be read.
     var bytes: Int64?
-    /// The new article, if it was renamed.
+    /// The article's new id, if the file was renamed.
     package var to: String?
     /// Whether the sender knows that its editor made the change, and not a sync tool.
     var byEditor: Bool?
-    /// The revision that the sender's editor has saved over, from an older text.
+    /// The newer revision that the sender's editor overwrote by saving an outdated text.
     package var replaced: String?
     /// The revision that the new content was made from, if the sender knows that.
     package var base: String?
@@ -25,7 +25,7 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
     /// Identifies the change by its result, so that each change is reported only once.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }
 
-    /// "was overwritten", "was deleted" or "was renamed to X".
+    /// The change as a phrase for messages: "was overwritten", "was deleted" or "was renamed to X".
     var passive: String {
         switch kind {
         case .written: "was overwritten"

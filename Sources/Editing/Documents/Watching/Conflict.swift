@@ -3,9 +3,9 @@ package import BylineClient
 /// A file in which a sync tool has put one of two competing texts.
 package struct ConflictFile: Hashable, Sendable {
     package let name: String
-    /// Nil if it cannot be read.
+    /// The revision of the conflict file's text; nil if the file cannot be read.
     package let revision: String?
-    /// When its text was written.
+    /// The conflict file's modification time.
     package var modified: Timestamp?
 
     package init(name: String, revision: String?) { (self.name, self.revision) = (name, revision) }

@@ -2,7 +2,7 @@ internal import BylineClient
 
 /// The watcher's record of the file's writes, renames and sync conflicts.
 struct FileWrites: Sendable {
-    /// The file's stamp when watching began; nil once that content is known to come from Save As.
+    /// The file's metadata when watching began; nil once that content is known to be a Save As.
     private(set) var firstStamp: FileStamp?
     private(set) var change: PendingChange?
     /// The inotify events for the file since its last change was classified.
@@ -78,14 +78,14 @@ struct FileWrites: Sendable {
 /// A change of the file that has not yet been classified as a save or an overwrite.
 struct PendingChange: Sendable {
     let stamp: FileStamp?
-    /// When the stamp last changed.
+    /// When the file's metadata last changed.
     let at: Duration
     /// The article's lock when the change was first seen. It is stored because the lock may end
     /// right after a save, before the change is classified.
     let newsroom: ArticleView
     /// The id of this editor's claim when the change was seen, if she had one.
     let ownClaim: String?
-    /// When the first write was seen, if more followed before it could be classified.
+    /// When the first write was seen, if more writes followed before it could be classified.
     var unexplainedSince: Duration?
     var content: FileContent?
     /// Whether a read since the last scan has found the file changing again.

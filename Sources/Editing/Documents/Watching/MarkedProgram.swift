@@ -26,7 +26,8 @@ package struct ProgramSigns: Hashable, Sendable {
     package var hasFileOpen = false
     /// The total number of bytes that the process has written, to any file.
     package var bytesWritten: Int64?
-    /// Whether inotify misses the program's saves, because it spells the directory differently.
+    /// Whether inotify misses the program's saves, because the program uses another spelling of the
+    /// directory's path.
     package var bypassesWatch = false
     /// Whether the document was written on this machine after the marker had appeared.
     package var hasWritten = false
@@ -34,7 +35,7 @@ package struct ProgramSigns: Hashable, Sendable {
     package var isWriting = false
     /// The file to which Vim moves the document at the start of a save.
     package var backup: FileStamp?
-    /// Whether LibreOffice was in the middle of a save when it was found.
+    /// Whether LibreOffice was in the middle of a save when the watcher first found it.
     package var wasSaving = false
     /// The program's base revision, if the watcher stored one before it restarted.
     package var storedBase: String?
@@ -50,20 +51,21 @@ package struct ProgramSigns: Hashable, Sendable {
 package struct MarkedProgram: Hashable, Sendable {
     package var id: Int { signs.id }
     private(set) var signs: ProgramSigns
-    /// The revision that its text was made from; nil until the file has been read.
+    /// The revision that the program's text was made from; nil until the file has been read.
     private(set) var base: String?
     private var storedBase: String?
     /// Whether the program loaded the file after the pending change, and so has the new text.
     private var hasLoadedChange = false
-    /// Where the file cannot be read: whether another machine has written it since it was loaded.
+    /// For an unreadable file: whether another machine has written it since the program loaded it.
     private(set) var hasMissedWrite = false
     /// The file's stamp when the editor was last warned that the program's text is outdated.
     private(set) var announcedFile: FileStamp?
-    /// Whether the model has handled the program's opening of the document.
+    /// Whether the watcher has already reacted to this program opening the file, by requesting a
+    /// claim and scheduling the checks for warnings.
     private var isKnown = false
     /// Since when the document has seemed closed. The program may reopen it a moment later.
     private(set) var closed: Duration?
-    /// Whether it has ended and left its marker behind.
+    /// Whether the program has exited and left its marker behind.
     private(set) var hasCrashed = false
     /// Events not handled yet: any activity by the editor, and the first unsaved change.
     private var wasUsed = true
@@ -73,7 +75,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private var hasSaved = false
     /// Whether the file's next change is the Save As that gave the document this name.
     private var isSavingAs: Bool
-    /// When the marker last stopped showing unsaved changes, since 1970.
+    /// The wall-clock time at which the marker last stopped showing unsaved changes.
     private var becameClean: Duration?
     /// When the marker last changed. Cleared once that change has been used as evidence of a save.
     private var markerChanged: Duration?
@@ -96,7 +98,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     var program: EditorProgram { signs.program }
     var rules: EditorProgram.Rules { program.rules }
-    /// LibreOffice deletes its marker before it closes the file.
+    /// Whether the document is closed or about to be: LibreOffice deletes its marker first.
     var isClosing: Bool { closed != nil || rules.opensDocument && signs.marker == nil }
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
@@ -152,7 +154,7 @@ package struct MarkedProgram: Hashable, Sendable {
         closed = new.isRunning && isOpen(at: now, quietTime) ? nil : closed ?? now
     }
 
-    /// While the folder is unavailable, only the end of the process closes the document.
+    /// Updates the program while the folder is unavailable. Only its exit then counts as a close.
     mutating func updateWithoutFolder(isRunning: Bool, at now: Duration) {
         lastSeenOpen = now
         if !isRunning { (hasCrashed, closed) = (true, closed ?? now) }
@@ -196,7 +198,7 @@ package struct MarkedProgram: Hashable, Sendable {
     ///
     /// - Parameters:
     ///   - stamp: the file's current stamp.
-    ///   - known: the file's state after the last change that the model has processed.
+    ///   - known: the file's state after the last change that the watcher has processed.
     mutating func findBase(at stamp: FileStamp?, _ known: KnownFile) {
         guard base == nil else { return }
         if let stored = signs.storedBase, stamp.map(seemsToHaveRead) != true {
@@ -207,7 +209,7 @@ package struct MarkedProgram: Hashable, Sendable {
         }
     }
 
-    /// Returns whether the base to store has changed, and which one it is.
+    /// Returns the base to store on disk, and whether it differs from the one stored before.
     mutating func updateStoredBase() -> (isNew: Bool, base: String?) {
         // If a marker exists only during unsaved changes, no base is stored while it is absent: the
         // next change starts from the file's current text.
@@ -242,7 +244,7 @@ package struct MarkedProgram: Hashable, Sendable {
             return true
         }
         guard let markerChanged, seemsToHaveRead(file) else { return false }
-        // LibreOffice also renews its marker just before it saves.
+        // Wait before assuming a reload: LibreOffice also rewrites its marker just before a save.
         return rules.saves == .documentTime || now - markerChanged > DocumentLimits.reopening
     }
 
@@ -261,30 +263,32 @@ package struct MarkedProgram: Hashable, Sendable {
         signs.markerStamp.map { $0.changed > file.changed } ?? false
     }
 
-    /// Whether a change of the file is its unfinished save. Vim waits for the disk after it has
-    /// moved the old file aside, and again before its marker shows the save.
+    /// Whether a change of the file is part of this program's unfinished save. Vim waits for the
+    /// disk after it has moved the old file aside, and again before its marker shows the save.
     func isSaving(_ new: FileStamp?, over old: FileStamp?, at now: Duration) -> Bool {
         guard closed == nil else { return false }
         guard new != nil else { return signs.backup?.hasSizeAndTime(of: old) == true }
         return lastSeenWriting.map { now - $0 < DocumentLimits.settle } ?? false
     }
 
-    /// Whether this program can have written the file that now has this stamp.
+    /// Whether this program may have made the write that left the file with this metadata.
     func mayHaveSaved(_ file: FileStamp, at now: Duration) -> Bool {
         if isSavingAs { return true }
-        // A large document takes LibreOffice a while, after it has renewed its marker.
+        // Allow more time for LibreOffice, which may save a large file long after updating its
+        // marker.
         let window = Duration.seconds(rules.saves == .renewedMarker ? 60 : 5)
         let isMarked = markerChanged.map { now - $0 < window } ?? false
         switch rules.saves {
         case .renewedMarker: return isMarked
         case .documentTime:
-            // Vim writes its swap file after the document, or deletes it on exit.
-            // It also writes it while the editor types, but then with the old time in it.
+            // Vim writes its swap file after the document, or deletes it on exit. Typing also
+            // updates the swap file, but leaves the document's old modification time in it.
             let time = file.vimTime
             return isMarked && signs.markerStamp?.changed ?? file.changed >= file.changed
                 && (!isDirty || signs.marker == .own(isDirty: true, documentTime: time))
         case .output:
-            // Polling can miss a marker that lives only from one keystroke to the save.
+            // Judge by bytes written: polling can miss a marker that exists only briefly before a
+            // save.
             return hasWrittenEnough(for: file)
         }
     }
@@ -304,7 +308,7 @@ package struct MarkedProgram: Hashable, Sendable {
         !isDirty && becameClean.map { file.changed - $0 < DocumentLimits.formatting } == true
     }
 
-    /// Clears the evidence of a save after a verdict, so that it is not applied to the next change.
+    /// Clears the evidence of a save once a change is classified, so that it is not used again.
     mutating func resetSignsOfSave(_ revision: String?, isOwnSave: Bool, at now: Duration) {
         if hasLoadedChange { (base, hasMissedWrite) = (revision, false) }
         (hasLoadedChange, isSavingAs) = (false, false)

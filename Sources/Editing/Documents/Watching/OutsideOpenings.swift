@@ -1,7 +1,7 @@
 package import BylineClient
 
-/// Decides when to warn an article's holder that somebody else may have opened it on a share. Each
-/// value covers one tenure.
+/// Decides when to warn an article's holder that somebody else may have opened it on a share. A new
+/// instance is used for each tenure.
 package struct OutsideOpenings: Sendable {
     /// The program and user of each marker at the last scan; nil before the first scan.
     private var known: Set<String>?
@@ -10,7 +10,7 @@ package struct OutsideOpenings: Sendable {
 
     package init() {}
 
-    /// - Parameter markers: those of other users and machines.
+    /// - Parameter markers: the file's markers that belong to other users or machines.
     package mutating func alert(about markers: [FolderReport.OpenOutside], isGuest: Bool) -> Alert?
     {
         // Ignore the markers of the first scan: the answer to the claim has already warned of them.
@@ -25,7 +25,7 @@ package struct OutsideOpenings: Sendable {
             .map(Alert.openedElsewhere)
         }
         guard let marker = new.last else { return nil }
-        // Word's marker names no user until Word has finished writing it.
+        // Replace a remembered marker that names no user: Word may not have finished writing it.
         let own = explained.flatMap { $0.user == nil ? nil : $0 } ?? marker
         explained = own
         let isAnotherUser = marker.program == own.program && marker.user ?? own.user != own.user

@@ -19,7 +19,7 @@ struct OwnDocument: Sendable {
     private var work = Work.reported(nil)
     /// Whether the language server also tracks these programs, and so reports their closing.
     private(set) var wasReportedOn = false
-    /// Whether a blocked save may be allowed again, once the editor holds the article.
+    /// Whether a program whose saves were blocked may save again, once the editor holds the lock.
     private(set) var mayResume = false
     /// The article's id before a rename, while another local program still holds the lock on that
     /// id. The watcher holds the new id until that lock ends.

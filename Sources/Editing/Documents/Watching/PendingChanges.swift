@@ -53,7 +53,8 @@ extension Document {
         } else if content.digest != file.content?.digest {
             watch.writes.updateChange(content: content)
         } else {
-            // Only its times have changed, possibly in the middle of a save.
+            // The content is unchanged, so update only the metadata. A save may still be in
+            // progress.
             file.stamp = content.stamp
             watch.writes.conclude()
         }

@@ -7,7 +7,7 @@ extension Document {
     mutating func detectSaveAs() {
         guard let first = watch.writes.firstStamp, first == file.stamp,
             let stamp = file.signs?.stamp,
-            // The save may have gone on between the first scan and the read, or after the read.
+            // Accept a file that was only renamed since the read, as the last step of the save.
             stamp == first || file.content?.stamp?.isRename(of: stamp) == true,
             let index = watch.own.programs.firstIndex(where: \.signs.hasWritten)
         else { return }

@@ -4,7 +4,7 @@ internal import BylineClient
 package struct NewName: Hashable, Sendable {
     package let path: String
     package let article: String
-    /// Whether it differs from the old one only in letter case, on a file system that ignores that.
+    /// Whether the name differs from the old one only in case, on a case-insensitive file system.
     package let isRespelled: Bool
 
     package init(path: String, article: String, isRespelled: Bool = false) {
@@ -66,7 +66,8 @@ extension Document {
         var transfer = Transfer(
             name: name, programs: watch.own.programs.filter { $0.closed == nil })
         transfer.isOwnText = watch.writes.isOwnText || name.isRespelled
-        // An agent claims the new name itself, and any other claim would keep it out.
+        // Do not move an agent's lock: it claims the new name itself, and a claim here would block
+        // it.
         if let lock = history.records?.lock, lock.holder.isSelf, lock.agentProgram == nil {
             if lock.lasting == true {
                 emit(.moveClaim(lock, to: name.article))
@@ -87,7 +88,8 @@ extension Document {
             guard let name = program.signs.oldName, let stamp = program.signs.oldNameStamp else {
                 continue
             }
-            // The file may also have been renamed back.
+            // An unchanged file under the old name means that the rename was undone, not a new
+            // save.
             let isRenamedBack = stamp.hasSizeAndTime(of: file.stamp)
             watch.own.removePrograms { $0.id == program.id }
             emit(

@@ -1,7 +1,7 @@
 internal import BylineClient
 
-/// Follows a file that must not be opened while anybody may save it, as on SMB. Its size and time
-/// stand in for its hash, and the kernel's reports tell this machine's saves from the others'.
+/// Tracks a file that must not be opened while anybody may save it, as on SMB. Its size and time
+/// stand in for its hash, and inotify events distinguish local saves from remote ones.
 extension Document {
     /// Whether inotify has reported a write since the file's last change was classified.
     var wasWrittenHere: Bool { watch.writes.activity.wasDownloaded != nil }
@@ -17,7 +17,7 @@ extension Document {
         }
         let notice = ChangeNotice(article: article, kind: .written, bytes: stamp.size)
         let (origin, age) = (origin, age(of: change.at))
-        // The lock may have ended right after the save.
+        // Count a local write as made under the lock even if the lock ended right after it.
         let wasMine = isMine || origin == .local && change.ownClaim != nil
         var facts = WriteFacts(
             holder: wasMine ? .me : newsroom.obstacle == nil ? .nobody : .colleague, origin: origin,
@@ -63,8 +63,8 @@ extension Document {
         return .done
     }
 
-    /// Accepts the file's state when this editor gets the lock. Without a hash, the previous
-    /// holder's last save would look like an overwrite.
+    /// Takes the file's current state as known when this editor gets the lock. For an unreadable
+    /// file, the previous holder's last save would otherwise look like an overwrite.
     mutating func acceptPredecessorsSave() {
         guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
         if signs.stamp?.size != file.stamp?.size { markUnreadWrite(isMissed: true) }

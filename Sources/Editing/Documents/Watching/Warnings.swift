@@ -43,8 +43,8 @@ extension Document {
         return .done
     }
 
-    /// Chooses the lock that planted markers show. A colleague's lock is shown until it has ended
-    /// and her last save has arrived.
+    /// Chooses the lock to show in the markers that Byline creates to warn local programs. A
+    /// colleague's lock is shown until it has ended and her last save has arrived.
     mutating func updateShownLock() -> Progress {
         if let lock = newsroom.colleaguesLock {
             watch.lock.show(.held(lock))
@@ -59,8 +59,8 @@ extension Document {
         watch.lock.show(.ended(shown, since: ended))
         scanAgain(within: DocumentLimits.pollPause)
         guard lookUp() == .done else { return .waiting }
-        // Remove the markers unless the article is free and its last save is still on its way. Any
-        // lock here is this editor's, orphaned, or impossible to confirm.
+        // Remove the markers unless the article is free and its last save is still on its way. A
+        // lock that exists at this point needs no marker: it is local, orphaned or unconfirmed.
         if lock != nil || missingSave == nil
             || age(of: ended) > DocumentLimits.linger
         {

@@ -35,7 +35,8 @@ struct Watch: Sendable {
     mutating func abandon() { phase = .abandoned }
 }
 
-/// The properties that the folder watcher reads to schedule scans, plant markers and report status.
+/// The properties that the folder watcher reads to schedule scans, create markers and report
+/// status.
 extension Document {
     /// Whether the watcher can stop tracking this document.
     package var isFinished: Bool {
@@ -51,11 +52,11 @@ extension Document {
             && (watch.writes.change != nil || watch.own.programs.contains(where: \.isClosing))
     }
 
-    /// The lock that planted markers must show.
+    /// The colleague's lock for which Byline creates markers, so that local programs warn of it.
     package var shownLock: Lock? { file.stamp == nil ? nil : watch.lock.shown.lock }
     package var formerArticle: String? { watch.own.formerArticle }
 
-    /// The programs that the model still tracks, and whether each has the document open.
+    /// The programs that the watcher still tracks, and whether each has the document open.
     package var programs: [(id: Int, isOpen: Bool)] {
         watch.own.programs.map { ($0.id, $0.closed == nil) }
     }
@@ -138,7 +139,8 @@ extension Document {
             recoverQuickSave()
         }
         guard earlier.member != lock?.holder.member else { return }
-        // Keep the reported changes while one is pending: it is classified under the previous lock.
+        // Remember which changes were reported until a pending change is classified, because that
+        // change belongs to the previous lock.
         if watch.writes.change == nil { watch.notices.forgetChanges() }
         watch.notices.forgetHolder()
         if earlier.member != nil { watch.writes.takeMove() }
@@ -162,7 +164,7 @@ extension Document {
             let revision, revision != lock.lastRevision?.revision
         else { return }
         let start = lock.since.since1970 - DocumentLimits.fileClockLag
-        // After a take-over, the write may be the last holder's.
+        // After a take-over, the write may be the previous holder's, so do not record it.
         let followsColleague = lock.handover.map { !$0.from.isSelf && $0.state.isUnsaved } == true
         guard stamp.modified >= start, stamp.changed >= start,
             stamp.changed - start < DocumentLimits.quickSave, !followsColleague

@@ -19,7 +19,7 @@ struct WatchedLock: Sendable {
         }
     }
 
-    /// The colleague's lock that planted markers show.
+    /// The colleague's lock that Byline shows to local programs by creating markers.
     enum Shown {
         case nothing
         case held(Lock)
@@ -82,7 +82,8 @@ struct WatchedLock: Sendable {
     {
         wasOpenWithoutLock = false
         guard let own = lock, own.holder.isSelf, own.since != endedTenure else {
-            // Between the holder's release and this member's claim, the article has no lock.
+            // Keep the session while in line: the article is briefly free before this member gets
+            // it.
             if lock?.line.contains(where: \.who.isSelf) == true {
                 buttonsUntil = max(buttonsUntil, now + DocumentLimits.abandonedMarker)
             }

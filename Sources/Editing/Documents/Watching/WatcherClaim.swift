@@ -41,7 +41,7 @@ extension Document {
         }
         watch.lock.restartReservation()
         guard hold(demand) == .done else { return .waiting }
-        // The editor may have got the lock by other means since the refusal.
+        // Do not warn of a failed claim if the editor has since got the lock by other means.
         let isProtected = lock?.isEditorsOwn == true && lock?.state == .held
         if let failure = claim.failure, isOpen, !isProtected {
             if age(of: failure.since) > DocumentLimits.failingClaim,

@@ -7,13 +7,13 @@ enum ChangeOrigin: Hashable, Sendable {
     case unknown
 }
 
-/// What is known about new content in a watched file. Linux does not tell an ordinary user which
-/// process wrote a file, so the verdict rests on these signs.
+/// The evidence about a write to a watched file. Linux does not tell an ordinary user which process
+/// wrote a file, so the author must be inferred.
 struct WriteFacts: Hashable, Sendable {
     enum Holder: Sendable { case me, colleague, nobody }
 
     enum Verdict: Sendable {
-        /// This editor saved it.
+        /// The write is this editor's save.
         case ownSave
         /// The write is a recorded save, or there is no evidence that it ignored a lock.
         case expected

@@ -14,8 +14,8 @@ extension Document {
         let old = file.content
         let bases = watch.own.programs.map(\.base)
         accept(new, isOwnSave: facts.isSaveByOwnProgram)
-        // The holder has saved, so an overwrite with a text that was reported before is a new
-        // event.
+        // After a save by the holder, forget the reported overwrites, so that a repetition of the
+        // same overwrite raises a new alert.
         if facts.isLastRevision { watch.notices.forgetChanges() }
         let isRecordedOwnSave = facts.isLastRevision && lastSave?.by.isSelf == true
         warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
@@ -30,7 +30,7 @@ extension Document {
 
     // MARK: Before the verdict
 
-    /// Whether to delay the verdict, because a report may still explain the write.
+    /// Whether to delay classifying a write, because a report of a save may still explain it.
     ///
     /// For example, Grace holds the article on a share, and saves. Ada's watcher sees the write
     /// before the record of that save, so it waits for the record instead of raising an alarm.
@@ -39,14 +39,14 @@ extension Document {
         if facts.verdict == .expected || isKnownLocalWrite { return false }
         let waited = age(of: startOfWait(for: change))
         if facts.holder == .colleague || facts.hasReporter { return waited < revisionDelay }
-        // The editor's own program updates its marker a moment after the file.
+        // Wait briefly, because the editor's program updates its marker a moment after the file.
         return facts.verdict == .overwrite && waited < DocumentLimits.flicker
     }
 
-    /// Returns when the delay of the verdict began.
+    /// Returns when the wait for a report that explains the write began.
     ///
-    /// If Ada's script writes Grace's article every second, the delay must count from the first
-    /// write, or it would never end. It restarts with each write only if those may be the holder's.
+    /// The wait counts from the first write, unless the writes may be the holder's saves. For
+    /// example, a script that writes every second would otherwise delay the alert forever.
     private func startOfWait(for change: PendingChange) -> Duration {
         let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != lastSave?.revision
         let holderWritesThisFile = isMine || !setup.isCopy
@@ -54,19 +54,19 @@ extension Document {
             ? change.at : change.unexplainedSince ?? change.at
     }
 
-    /// Whether to ask git about the write. If Ada runs `git pull` while Grace holds the article,
-    /// only git can tell that from an overwrite.
+    /// Whether to ask git if it made the write. For example, a `git pull` while a colleague holds
+    /// the article looks like an overwrite.
     private func mayBeCheckout(_ change: PendingChange, _ facts: WriteFacts) -> Bool {
         let ignoresLock = facts.verdict == .overwrite && facts.holder == .colleague
         return (ignoresLock || facts.bypassesLastKnownLock) && setup.isCopy
             && change.isCheckout == nil
     }
 
-    /// Records in the pending change whether one of the editor's programs may have made it.
+    /// Records whether one of the editor's programs may have made the pending change.
     private mutating func attribute(_ stamp: FileStamp) {
         guard !watch.own.programs.isEmpty else { return }
         let time = now.monotonic
-        // On a share, a colleague's write may look like that of a formatter.
+        // On a share, assume a formatter only for a local write: a colleague's may look the same.
         let isHere = setup.isCopy || origin == .local
         let isByOwnProgram = watch.own.programs.contains {
             $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
@@ -97,7 +97,7 @@ extension Document {
         queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
     }
 
-    /// Keeps both texts, and raises the alarm.
+    /// Keeps the old and the new text as versions, and alerts the editor to the overwrite.
     private mutating func handleOverwrite(of old: FileContent?, _ facts: WriteFacts) {
         let isKept = keep(old, because: .replaced)
         keep(file.content, because: .conflicting)
@@ -114,8 +114,8 @@ extension Document {
 
     /// Whether an overwrite is a conflict between two editors.
     ///
-    /// If Ada holds the article in Vim and runs `sed` on it, she is warned, but both texts are
-    /// hers. The same write from Grace's machine is a conflict.
+    /// An overwrite from the holder's own machine is not. For example, if Ada holds the article in
+    /// Vim and runs `sed` on it, she is warned, but both texts are hers.
     private func isByAnotherEditor(_ facts: WriteFacts) -> Bool {
         if facts.holder == .me { return facts.origin == .remote || facts.isReported }
         return facts.origin == .local || setup.isCopy
@@ -166,20 +166,21 @@ extension Document {
 
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
         let change = watch.writes.change
-        // The lock may have ended right after the save, as under `byline edit`.
+        // Count the write as made under the lock even if that has just ended, as with `byline
+        // edit`.
         let wasMine = isMine || change?.ownClaim != nil
         var facts = WriteFacts(
             holder: wasMine ? .me : newsroom.colleaguesLock == nil ? .nobody : .colleague)
         (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
         // An agent leaves no marker, so a write that no marker explains may be the agent's save.
         if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
-        // An editor can return to a text that was reported earlier. That is a new save.
+        // A local save is new even if its text equals one that was reported as an overwrite.
         let isSavedHere =
             setup.recognizesArrivals && watch.writes.activity.wasDownloaded == false
             && facts.isByOwnProgram == true
         facts.isReported = !isSavedHere && watch.notices.has(.change(new.revision))
         let isKnown = revisions?.known.contains(new.revision) == true
-        // A merge records its save a moment after it has written the file.
+        // Treat a merge's result as the last save, although it is recorded only after the write.
         let isNewMerge = !isKnown && merge(into: new.revision) != nil
         facts.isLastRevision = lastSave?.revision == new.revision || isNewMerge
         guard !wasMine, let lock = newsroom.colleaguesLock else {

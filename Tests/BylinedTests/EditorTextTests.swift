@@ -79,7 +79,7 @@ import Testing
             wording.text(of: event) == #"Grace declines to hand over a.md, "the daemon; `ls`"."#)
     }
 
-    @Test func `a folder and a machine are named only if there are two`() {
+    @Test func `a message names the folder or the editor's machine only if there are several`() {
         let event = Event(.asked, "") { $0.by = grace }
         #expect(wording.text(of: event) == "Grace would like a.md. You keep it unless you give it.")
         let larger = Wording(

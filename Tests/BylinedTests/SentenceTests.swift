@@ -235,7 +235,7 @@ import Testing
         #expect(lifted.computedStates.suffix(2).map(\.state.locks.count) == [1, 0])
     }
 
-    @Test func `a message reports the position of its timestamp, whatever else it contains`() throws
+    @Test func `a client can reformat the time in a message, even if a note has the same time`() throws
     {
         var unsaved = claim
         unsaved.changes = Changes(.unsaved, since: views.state.now.wall)

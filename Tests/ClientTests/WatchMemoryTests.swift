@@ -61,7 +61,7 @@ import Testing
         #expect(memory.news(caughtUp).isEmpty)
     }
 
-    @Test func `only the loss event reports the new holder`() {
+    @Test func `a take-over is reported by the loss event, and not again from the snapshot`() {
         var memory = memory(budget)
         let taken = Sample.lock("budget", Sample.grace)
         var loss = Sample.lost("budget", .takenOver, "n7")

@@ -64,7 +64,7 @@ import Testing
         #expect(try diagnose(view: view).codes == ["mixed-versions"])
     }
 
-    @Test func `a warning is judged by its code, whatever its words`() throws {
+    @Test func `the doctor classifies a daemon's warning by its code, not by its text`() throws {
         #expect(try diagnose(view: .daemon(warning: .diskFailing)).codes == ["disk-full"])
         #expect(try diagnose(view: .daemon(warning: .pendingClaim)).healthy)
         #expect(try !diagnose(view: .daemon(warning: .overQuota)).healthy)
@@ -72,7 +72,7 @@ import Testing
         #expect(unknown.findings.first?.commands.first?.hasPrefix("byline networks trust") == true)
     }
 
-    @Test func `unknown warnings pass through, and the report stays within its limit`() throws {
+    @Test func `the doctor quotes a daemon's unknown warnings, and keeps its report under 64 KiB`() throws {
         let one = try diagnose(view: .daemon(warnings: ["it rains; close the window"])).findings
         #expect(
             one.map { [$0.code, $0.cause, $0.fix] } == [

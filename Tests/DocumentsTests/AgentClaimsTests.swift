@@ -13,7 +13,7 @@ import Testing
         return lock
     }
 
-    @Test func `the guard and the server of one agent continue each other's claims`() {
+    @Test func `byline guard and byline mcp reuse each other's claims for the same agent`() {
         let (served, guarded) = (
             agent.context(.mcp, session: "m"), agent.context(.guard, session: "g")
         )

@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Program.vim, .libreOffice])
-    func `saving another document over the article is a save`(program: Scenario.Program) {
+    func `Save As onto an article counts as a save, so a colleague's older copy is stale`(program: Scenario.Program) {
         let result = play(.git, [program, .vim], ada(.saveAs, .close), grace(.open, .type))
         #expect(result.alerts.map { $0.map(\.event) } == [[], [.fileStale]])
     }
@@ -59,7 +59,7 @@ import Testing
         #expect(result.alerts == [[], []] && result.forks == 0)
     }
 
-    @Test func `a program that keeps saving is reported before it stops`() {
+    @Test func `repeated writes to a colleague's article raise alerts while they still go on`() {
         let saves = (0..<6).flatMap { _ in grace(.sed, after: 1_800) }
         #expect(play(.git, [.vim, .vim], ada(.open), saves).alerts.map(\.count) == [3, 3])
     }

@@ -48,7 +48,7 @@ import Testing
         #expect(!conflict.isOpen)
     }
 
-    @Test func `a resolved conflict returns only with a new text`() {
+    @Test func `a resolved conflict reopens for a new rival text, but not for the resolved one`() {
         var conflict = conflict([text("a1", at: 1), text("g1", at: 2, in: "copy")])
         let view = ConflictView(conflict, revision: "a1", saves: [])
         conflict.apply(view.resolution(of: view.rivals[0], at: now), by: "a")
@@ -58,7 +58,7 @@ import Testing
         #expect(conflict.texts.map(\.key) == ["h1", "a1"])
     }
 
-    @Test func `each of three texts is resolved by itself, on every machine`() {
+    @Test func `a conflict of three texts closes only after both rivals have been merged`() {
         var conflict = threeTexts
         let first = ConflictView(conflict, revision: "a1", saves: [])
         #expect(first.rivals.map(\.key) == ["g1", "h1"] && first.base(of: first.rivals[0]) == "b")
@@ -71,7 +71,7 @@ import Testing
         #expect(!conflict.isOpen)
     }
 
-    @Test func `deleting one conflict file ends only its text`() {
+    @Test func `deleting a conflict file removes from the conflict only a text known from it alone`() {
         var conflict = conflict(
             [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")],
             [beside(text("g1", at: 2, from: "b")), text("h1", at: 1, from: "b", in: "copy")])

@@ -18,7 +18,7 @@ import Testing
         #expect(keptVersions(scanned: scanned, read: read) == [.opened, .saved])
     }
 
-    @Test func `writing the opened text again is no save`() {
+    @Test func `rewriting a file with the text that it was opened with keeps no saved version`() {
         #expect(keptVersions(scanned: Self.old, read: Self.old) == [.opened])
     }
 

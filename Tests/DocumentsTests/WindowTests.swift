@@ -30,14 +30,14 @@ import Testing
     }
 
     @Test(arguments: storages)
-    func `a save that a busy window reports late is no overwrite`(storage: Scenario.Storage) {
+    func `a holder's save raises no alert if her window reports it 8 seconds late`(storage: Scenario.Storage) {
         var scenario = Scenario(storage, [.window, .window], ada(.open, .type, .save))
         scenario.windowReportDelay = .seconds(8)
         let result = DocumentRun(scenario).result
         #expect(result.alerts == [[], []] && result.holder == 0 && !result.isUnsaved)
     }
 
-    @Test func `a save that is reported after the limit counts as an overwrite`() {
+    @Test func `a holder's save raises an overwrite alert if her window reports it 20 seconds late`() {
         var scenario = Scenario(.nfs, [.window, .window], ada(.open, .type, .save))
         scenario.windowReportDelay = .seconds(20)
         #expect(DocumentRun(scenario).result.alerts.joined().contains { $0.event == .fileChanged })

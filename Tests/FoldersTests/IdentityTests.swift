@@ -56,7 +56,7 @@ import Testing
         #expect(folder.article(of: "a/" + long.decomposedStringWithCanonicalMapping) == ids[0])
     }
 
-    @Test func `an argument is a path only inside a folder`() throws {
+    @Test func `a path argument resolves to an article id only if it is inside a Byline folder`() throws {
         let scratch = try Scratch()
         try scratch.write("in/.byline", "Articles\n")
         try scratch.write("in/sub/.byline", "Inner\n")

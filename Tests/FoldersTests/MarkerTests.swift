@@ -40,7 +40,7 @@ import Testing
         #expect(MarkerName("~$ Editorial.docx")?.documents(among: numbered) == numbered)
     }
 
-    @Test func `a planted marker keeps special characters, and is not recognized if truncated`()
+    @Test func `Byline's own marker keeps special characters, and is not recognized if truncated`()
         throws
     {
         let holder = Holder(member: "aa", editor: #"Zoë, "Z"; a\b@c"#, device: "d.1", isSelf: false)
@@ -57,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func `a program that deletes a planted marker has time to create its own`() throws {
+    @Test func `a program that deletes Byline's marker has time to create its own`() throws {
         let scratch = try Scratch()
         let (folder, path) = (Folder(root: scratch.root, name: "A"), ".b.md.swp")
         let planter = MarkerPlanter(folder: folder, isConfirmed: true)

@@ -78,7 +78,7 @@ import Testing
     }
 
     @Test(.timed)
-    func `an exception in a deeper gitignore is noticed`() throws {
+    func `markers do not count as ignored where a nested .gitignore includes them again`() throws {
         let scratch = try Scratch()
         try scratch.sh(
             "git init -q .; echo '.*' > .gitignore; mkdir a; echo '!*.swp' > a/.gitignore")

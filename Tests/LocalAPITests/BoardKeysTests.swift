@@ -24,7 +24,7 @@ import Testing
         try body(home)
     }
 
-    @Test func `a token survives a daemon restart, and a code does not`() throws {
+    @Test func `a board access token survives a daemon restart, but an unused link code does not`() throws {
         try Self.withHome { home in
             let file = BoardFile(home: home)
             let keys = BoardKeys(file: file)
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func `a token expires after seven days without use`()
+    @Test func `a board access token expires after seven days without use`()
         throws
     {
         try Self.withHome { home in
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func `a damaged file loses only the stored tokens`() throws {
+    @Test func `if the board's token file is damaged, new access tokens still work and are stored`() throws {
         try Self.withHome { home in
             let file = BoardFile(home: home)
             for damage in ["", "{", "[]", "{\"tokens\":[{}]}"] {
@@ -74,7 +74,7 @@ import Testing
         }
     }
 
-    @Test func `a symbolic link at the file's path is replaced, and its target is unchanged`()
+    @Test func `writing the board's token file replaces a symbolic link, not the link's target`()
         throws
     {
         try Self.withHome { home in
@@ -89,7 +89,7 @@ import Testing
         }
     }
 
-    @Test func `a code works once`() throws {
+    @Test func `the code in a board link can be exchanged for an access token only once`() throws {
         let keys = BoardKeys()
         let code = keys.code()
         let token = try #require(keys.redeem(code))
@@ -111,7 +111,7 @@ import Testing
         }
     }
 
-    @Test func `a code expires after exactly five minutes`() {
+    @Test func `the code in a board link expires after exactly five minutes`() {
         let hand = Hand()
         let keys = BoardKeys(now: hand.now)
         let (early, late) = (keys.code(), keys.code())
@@ -121,14 +121,14 @@ import Testing
         #expect(keys.redeem(late) == nil)
     }
 
-    @Test func `the oldest code is evicted at the limit`() {
+    @Test func `when there are too many unused board links, the oldest stops working`() {
         let keys = BoardKeys()
         let codes = (0...Limits.boardCodes).map { _ in keys.code() }
         #expect(keys.redeem(codes[0]) == nil)
         for code in codes.dropFirst() { #expect(keys.redeem(code) != nil) }
     }
 
-    @Test func `the least recently used token is evicted at the limit`() throws {
+    @Test func `when there are too many board access tokens, the least recently used is evicted`() throws {
         let keys = BoardKeys()
         let tokens = try (0..<Limits.boardTokens).map { _ in
             try #require(keys.redeem(keys.code()))

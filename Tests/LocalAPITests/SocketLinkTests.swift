@@ -53,7 +53,7 @@ import Testing
         #expect(target == nil)
     }
 
-    @Test func `a named home has no link, and another file is never replaced`() throws {
+    @Test func `only the default home gets a link to its socket, which never replaces a file`() throws {
         #expect(SocketLink(for: try home("first", named: folder), logger: logger) == nil)
         #expect(target == nil)
         try FileManager.default.createDirectory(

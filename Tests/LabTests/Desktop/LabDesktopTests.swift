@@ -93,7 +93,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the buttons give an article, and take it from a holder who has gone")
+        @Test("notification buttons give an article away, and take one from a crashed holder")
         func buttons() async throws {
             try await desktops { lab, ada, grace in
                 try lab[2].succeed("ask", Self.article)

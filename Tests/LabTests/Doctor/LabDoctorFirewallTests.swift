@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct DoctorFirewalls {
-        @Test func `both sides name a closed firewall, and the printed fix opens it`() async throws
+        @Test func `the doctor reports a closed firewall from both sides, and its fix opens it`() async throws
         {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
@@ -24,7 +24,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `a firewall that blocks one protocol or direction is found`() async throws {
+        @Test func `the doctor reports a firewall that blocks only one protocol or direction`() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab[2].filter("tcp dport 7947 reject with tcp reset")
                 let tcp = try await lab[1].awaitFinding("firewall-colleague")

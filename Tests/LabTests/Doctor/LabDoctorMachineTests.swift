@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct DoctorMachine {
-        @Test func `a hung daemon, bad settings and an exposed home are found`() async throws {
+        @Test func `the doctor reports a hung daemon, bad settings and a home open to other users`() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 lab[1].suspend()
                 let hung = try await lab[1].awaitFinding("daemon-hung")
@@ -18,7 +18,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `a full disk is found with and without the daemon`() async throws {
+        @Test func `the doctor reports a full disk, whether or not the daemon runs`() async throws {
             try await Lab.with(hosts: 1) { lab in
                 let ada = lab[1]
                 try ada.sh(#"mount -t tmpfs -o size=8m,mode=700 tmpfs "$BYLINE_HOME""#)
@@ -39,7 +39,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `a stopped watcher and a lost folder are found`() async throws {
+        @Test func `the doctor reports a stopped watcher, and a folder that was moved away`() async throws {
             try await Lab.with(hosts: 1) { lab in
                 let ada = lab[1]
                 let folder = ada.directory.appendingPathComponent("Articles").path
@@ -63,7 +63,7 @@ extension LabSuite {
 
     @Suite struct DoctorMembers {
         @Test(.enabled(if: Lab.fakeTime != nil, "needs faketime, which scripts/test installs"))
-        func `every machine names the one wrong clock`() async throws {
+        func `on every machine, the doctor names the one member whose clock is wrong`() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace", "Linus"])
                 lab[2].environment = [
@@ -79,7 +79,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `a copied key and a removal are found`() async throws {
+        @Test func `the doctor reports a key copied to a second machine, and a member's removal`() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace"])
                 try lab[3].sh(#"cp -a \#(lab[2].home.path)/. "$BYLINE_HOME""#)
@@ -97,7 +97,7 @@ extension LabSuite {
         }
 
         @Test(.enabled(if: Lab.hasPythonNode, "needs the packages that scripts/test installs"))
-        func `a member with another version is named`() async throws {
+        func `the doctor names a member that runs another version of Byline`() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
                 try await lab[1].start()

@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct DoctorMulticast {
-        @Test func `blocked multicast and blocked mDNS are told apart`() async throws {
+        @Test func `the doctor distinguishes blocked multicast from blocked mDNS`() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab.run("multicast", "off", "5353")
                 let mdns = try await lab[1].awaitFinding("mdns-blocked")
@@ -46,7 +46,7 @@ extension LabSuite {
     }
 
     @Suite struct DoctorPaths {
-        @Test func `client isolation is found after joining and before`() async throws {
+        @Test func `the doctor reports client isolation, both before and after joining a newsroom`() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace"])
                 try lab.isolateClients()
@@ -85,7 +85,7 @@ extension LabSuite {
     }
 
     @Suite struct DoctorRoutes {
-        @Test func `a VPN that captures the LAN is found, and the fix frees it`() async throws {
+        @Test func `the doctor reports a VPN that diverts LAN traffic, and its fix restores it`() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 try lab[1].sh(
                     "ip tuntap add tun0 mode tun", "ip address add 10.8.0.2/24 dev tun0",
@@ -104,7 +104,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `a wrong interface, a pulled cable and a strange network are found`()
+        @Test func `the doctor reports a wrong --interface, a pulled cable and an unknown network`()
             async throws
         {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
@@ -125,7 +125,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `the route of an unplugged dock is found, and the fix frees the LAN`()
+        @Test func `the doctor reports an unplugged dock's dead route, and its fix restores the LAN`()
             async throws
         {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
@@ -143,7 +143,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `a machine that answers only ARP gets a note with both causes`() async throws {
+        @Test func `the doctor says that a machine that answers only ARP is asleep or firewalled`() async throws {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
                 try await lab[2].stop()
                 try lab[2].closeFirewall()

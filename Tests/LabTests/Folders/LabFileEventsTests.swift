@@ -6,7 +6,7 @@ extension LabSuite {
     /// The real programs make the file events on which the simulator of documents is built.
     @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
     struct FileEvents {
-        @Test("editors open, change, save and close a file as recorded")
+        @Test("real text editors still cause the file events that were recorded from them")
         func editors() async throws {
             try await Lab.withFolder("--copy") { ada, _ in
                 let vimKeys = ["A More.", "Escape", ":w", "Enter"]

@@ -31,13 +31,13 @@ extension GuestSuite {
             }
         }
 
-        @Test("a working day with Vim and LibreOffice on SMB")
+        @Test("on SMB, Vim and LibreOffice users take turns, take over, and outlast an outage")
         func dayOnSMB() async throws { try await day(fileSystem: "smb") }
 
-        @Test("a working day with Vim and LibreOffice on NFS")
+        @Test("on NFS, Vim and LibreOffice users take turns, take over, and outlast an outage")
         func dayOnNFS() async throws { try await day(fileSystem: "nfs") }
 
-        @Test("on SMB, the language server, the guard and edit alarm nobody")
+        @Test("on SMB, the language server, byline guard and byline edit raise no alert")
         func integrationsOnSMB() async throws {
             try await Lab.withShare(over: "smb") { try await useIntegrations($0, $1) }
         }

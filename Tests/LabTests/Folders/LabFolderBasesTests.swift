@@ -6,7 +6,7 @@ extension LabSuite {
     /// Texts that could be replaced without a word.
     @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
     struct FolderBases {
-        @Test("a waiting nano is told to reload, and its save is a conflict for both")
+        @Test("a nano user with a stale text is told to reload, and saving it alerts both editors")
         func staleWindow() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")
@@ -44,7 +44,7 @@ extension LabSuite {
             }
         }
 
-        @Test("saving as the article is a save, and git restore withdraws it")
+        @Test("Vim's :saveas onto an article is recorded as a save, and git restore undoes that")
         func saveAs() async throws {
             let commit = "git init -q; git add .; git -c user.name=a -c user.email=a@b commit -qm a"
             try await Lab.withFolder("--copy", prepare: { try $0.sh(commit) }) { ada, grace in

@@ -80,7 +80,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `overlapping edits change nothing, and the conflict follows its file`()
+        @Test func `a merge of overlapping edits is refused, and the conflict follows a moved file`()
             async throws
         {
             try await Lab.withFolder("--copy") { ada, grace in

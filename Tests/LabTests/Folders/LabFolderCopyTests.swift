@@ -238,7 +238,7 @@ extension LabSuite {
             }
         }
 
-        @Test("under rsync nothing is planted unconfirmed, and planted markers break no tool")
+        @Test("under rsync, Byline creates markers only once told that they are excluded")
         func rsync() async throws {
             try await Lab.withFolder("--copy", "--no-markers-excluded") { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")

@@ -93,7 +93,7 @@ extension LabSuite {
             }
         }
 
-        @Test("each deletion is reported, and a stopped watcher is no longer announced")
+        @Test("the holder is alerted of each deletion, and a stopped watcher's folder is unlisted")
         func deletions() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 try Terminal.vim(ada, "story.md").type("A More.", "Escape")

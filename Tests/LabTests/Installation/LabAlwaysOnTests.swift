@@ -30,7 +30,7 @@ extension LabSuite {
             }
         }
 
-        @Test("it passes an evening's save and history to an editor who arrives later")
+        @Test("an always-on member passes a save and history to an editor who arrives later")
         func overnight() async throws {
             try await withSpare(["Ada", "Grace"]) { lab, spare in
                 let (ada, grace) = (lab[1], lab[2])
@@ -68,7 +68,7 @@ extension LabSuite {
             }
         }
 
-        @Test("editors work on, together and alone, after it loses power")
+        @Test("editors keep working, together and alone, after the always-on member fails")
         func switchedOff() async throws {
             try await withSpare(["Ada", "Grace"]) { lab, spare in
                 let (ada, grace) = (lab[1], lab[2])
@@ -91,7 +91,7 @@ extension LabSuite {
             }
         }
 
-        @Test("under quorum it is a voter: one of two editors needs it, and both together do not")
+        @Test("under quorum, one of two editors needs the always-on member, but both do not")
         func voter() async throws {
             try await withSpare(["Ada", "Grace"], policy: "quorum") { lab, spare in
                 let (ada, grace) = (lab[1], lab[2])
@@ -104,7 +104,7 @@ extension LabSuite {
             }
         }
 
-        @Test("under quorum, a single editor needs the recovery code after it has left")
+        @Test("under quorum, a sole editor needs the recovery code without the always-on member")
         func singleEditor() async throws {
             try await withSpare(["Ada"], policy: "quorum") { lab, spare in
                 let ada = lab[1]
@@ -118,7 +118,7 @@ extension LabSuite {
             }
         }
 
-        @Test("under quorum, three editors need one more colleague until it is removed")
+        @Test("under quorum, two of three editors suffice once a dead always-on member is removed")
         func oddNumber() async throws {
             try await withSpare(["Ada", "Grace", "Linus"], policy: "quorum") { lab, spare in
                 let (ada, linus) = (lab[1], lab[3])

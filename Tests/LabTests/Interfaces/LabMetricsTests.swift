@@ -77,7 +77,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the port serves nothing else, and other machines only if an address is given")
+        @Test("the metrics port serves only metrics, and only locally unless given an address")
         func exposure() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada"])

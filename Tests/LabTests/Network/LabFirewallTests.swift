@@ -68,7 +68,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the daemons of two second users sync through the shipped profiles")
+        @Test("daemons whose usual port is taken sync through the shipped firewall profile")
         func secondUsers() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])

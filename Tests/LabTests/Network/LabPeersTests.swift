@@ -97,7 +97,7 @@ extension LabSuite {
             }
         }
 
-        @Test("with --peer, a change applies at once, and its limit is reported")
+        @Test("peers add applies at once, but warns that a daemon started with --peer ignores it")
         func overridden() async throws {
             try await withStrangers { lab in
                 let ada = lab[1]

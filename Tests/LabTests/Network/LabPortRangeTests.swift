@@ -32,7 +32,7 @@ extension LabSuite {
             }
         }
 
-        @Test("second daemons sync through firewalls, and learn a claim whose multicast was lost")
+        @Test("daemons on fallback ports sync through firewalls, and learn of a missed claim")
         func secondDaemons() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
@@ -51,7 +51,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a daemon leaves the range only when it is full, and then warns")
+        @Test("a daemon uses a port outside 7950-7957 only if all are taken, and then warns")
         func fullRange() async throws {
             try await Lab.with(hosts: 1) { lab in
                 let host = lab[1]

@@ -27,7 +27,7 @@ extension LabSuite.BoardPage {
         }
     }
 
-    @Test("an admin appoints another, after a question")
+    @Test("on the board, an admin makes a colleague an admin after confirming a dialog")
     func promoting() async throws {
         try await withBoard { lab, browser, _ in
             try await browser.press("[data-editor=Grace]")

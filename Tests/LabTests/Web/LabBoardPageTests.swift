@@ -133,7 +133,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a take-over asks for confirmation, and a gift and the history follow")
+        @Test("the board confirms a take-over, gives the article back, and shows its history")
         func taking() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try lab[2].claim("story").outcome == "held")

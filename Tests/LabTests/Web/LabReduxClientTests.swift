@@ -29,10 +29,10 @@ private func needs(node packages: String..., programs: String...) -> ConditionTr
 extension LabSuite {
     /// `byline-redux.js` in Node, against real daemons.
     @Suite(needs(node: "redux")) struct ReduxClient {
-        @Test("at rest, the articles held equal the articles wanted")
+        @Test("once it settles, the Redux client holds exactly the articles that the app wants")
         func reconciliation() async throws { try await runNodeTests("reconcile.test.mjs") }
 
-        @Test("saves, restarts and the original app's actions work")
+        @Test("the Redux client handles saves, restarts and app actions with real daemons")
         func daemon() async throws { try await runNodeTests("daemon.test.mjs") }
     }
 
@@ -45,7 +45,7 @@ extension LabSuite {
         @Test("locks are right throughout the page lifecycle in Chromium")
         func lifecycle() async throws { try await runNodeTests("lifecycle.test.mjs") }
 
-        @Test("tabs hand the stream over in Firefox")
+        @Test("in Firefox, another tab takes over the event stream when its reader closes")
         func firefox() async throws { try await runNodeTests("firefox.test.mjs") }
     }
 

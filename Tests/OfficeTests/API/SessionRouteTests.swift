@@ -69,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func `a report needs an open session and a known state`() async throws {
+    @Test func `an activity report is refused without an open session or a state`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let id = try await ada.openSession().id
         let report = ActivityRequest(state: .idle, viewing: ["a"])

@@ -79,7 +79,7 @@ import Testing
         #expect(Array(record.utf8).starts(with: Array("a,,,\(cell),Ada,".utf8)), "\(record)")
     }
 
-    @Test func `a history that was cut says so`() async throws {
+    @Test func `byline history says when older entries were omitted`() async throws {
         let history = History(tenures: [Sample.tenure()], isCut: true, begins: Sample.noon)
         let said = try await Command.run(["history"], reading: history, at: "/v1/history")
         #expect(said.errors.contains("older entries were omitted"))

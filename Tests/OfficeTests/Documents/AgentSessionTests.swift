@@ -45,7 +45,7 @@ import Testing
         #expect(result.outcome == "notHeld" && result.lost == [story])
     }
 
-    @Test func `an agent's release answers left, even if its waiting call has just left the line`()
+    @Test func `an agent's release has the outcome left, not notHeld, while its wait call runs`()
         async throws
     {
         try await office.grace.claim(story)

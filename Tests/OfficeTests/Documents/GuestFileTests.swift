@@ -19,7 +19,7 @@ import Testing
         #expect(try await office.ada.perform(.take, story).refusal == .needsConfirmation)
     }
 
-    @Test func `a guest's reservation and a gift to her outlast her page`() async throws {
+    @Test func `articles that a guest claimed or was given stay hers after she disconnects`() async throws {
         try await office.mia.claim("idea")
         try await office.ada.claim(story)
         try await office.ada.perform(.give, story) { $0.to = "Mia" }
@@ -30,7 +30,7 @@ import Testing
         }
     }
 
-    @Test func `a CMS page's report replaces the changes that her seat has assumed`() async throws {
+    @Test func `a guest's lock counts as unchanged once her CMS page reports no changes`() async throws {
         try await office.mia.claim("idea")
         let page = try await office.mia.openSession()
         try await office.mia.claim("idea") { $0.session = page.id }

@@ -26,7 +26,7 @@ import Testing
         #expect(try await status == "cutOff")
     }
 
-    @Test func `an unknown warning ends the protection, and a harmless one does not`() {
+    @Test func `an unknown warning makes the status unprotected, but a hook warning does not`() {
         let states = [WarningCode(rawValue: "later"), .hookProblem].map {
             ProtectionEvidence(isConnectedOrAlone: true, warnings: [DaemonWarning($0, "")]).verdict
                 .state
@@ -35,7 +35,7 @@ import Testing
         #expect(ProtectionEvidence(isConnectedOrAlone: false).verdict.state == .checking)
     }
 
-    @Test func `a moved folder is notified once, and is protected at its new place`() async throws {
+    @Test func `moving a folder causes one notice, and adding its new path restores protection`() async throws {
         let desk = try await TestDesk(office.ada)
         #expect(try await status == "protected")
         try desk.sh("mv ../Articles ../Moved")

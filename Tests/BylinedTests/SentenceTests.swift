@@ -235,7 +235,8 @@ import Testing
         #expect(lifted.computedStates.suffix(2).map(\.state.locks.count) == [1, 0])
     }
 
-    @Test func `a client can reformat the time in a message, even if a note has the same time`() throws
+    @Test func `a client can reformat the time in a message, even if a note has the same time`()
+        throws
     {
         var unsaved = claim
         unsaved.changes = Changes(.unsaved, since: views.state.now.wall)

@@ -24,7 +24,8 @@ import Testing
         #expect(throws: DecodingError.self) { try copied(json) }
     }
 
-    @Test func `an event's JSON is not rewritten if its payload and meta have only small integers`() {
+    @Test func `an event's JSON is not rewritten if its payload and meta have only small integers`()
+    {
         let json = Data(#"{"payload":{"a":[1,2]},"seconds":1.5,"b":{"meta":1},"c":"meta"}"#.utf8)
         #expect(NumberLiterals.wrap(json, everywhere: false) == json)
     }

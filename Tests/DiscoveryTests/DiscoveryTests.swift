@@ -166,7 +166,9 @@ struct LANDiscoveryTests {
     }
 
     @Test(arguments: [DiscoveryMode.embedded, .avahi])
-    func `a member on the skip list is discovered only after it is taken off the list`(mode: DiscoveryMode)
+    func `a member on the skip list is discovered only after it is taken off the list`(
+        mode: DiscoveryMode
+    )
         async throws
     {
         try await LAN.with(hosts: 3) { hosts in

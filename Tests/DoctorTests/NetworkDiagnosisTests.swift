@@ -20,7 +20,9 @@ import Testing
         #expect(report.codes == [] && report.healthy)
     }
 
-    @Test func `a VPN route to the office's subnet is no fault while it reaches a colleague`() throws {
+    @Test func `a VPN route to the office's subnet is no fault while it reaches a colleague`()
+        throws
+    {
         let hub = Machine.colleague {
             ($0.route, $0.sendsBeacons, $0.mdns) = (.diverted(office, to: "wg0"), false, .missing)
             ($0.inbound, $0.outbound) = (path(.link), path(.link))
@@ -60,7 +62,9 @@ import Testing
         #expect(try diagnose(deaf).codes == ["one-way"])
     }
 
-    @Test func `a VPN that diverts the LAN's route is reported even if the daemons use IPv6`() throws {
+    @Test func `a VPN that diverts the LAN's route is reported even if the daemons use IPv6`()
+        throws
+    {
         let local = NetworkMap.Network(interface: "eth0", address: "fe80::1", subnet: "fe80::/64")
         let grace = Machine.colleague { ($0.route, $0.inbound) = (.direct(local), path(.link)) }
         let report = try diagnose(grace) { $0.lans[0].route = .diverted(office, to: "tun0") }

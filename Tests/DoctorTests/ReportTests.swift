@@ -72,7 +72,9 @@ import Testing
         #expect(unknown.findings.first?.commands.first?.hasPrefix("byline networks trust") == true)
     }
 
-    @Test func `the doctor quotes a daemon's unknown warnings, and keeps its report under 64 KiB`() throws {
+    @Test func `the doctor quotes a daemon's unknown warnings, and keeps its report under 64 KiB`()
+        throws
+    {
         let one = try diagnose(view: .daemon(warnings: ["it rains; close the window"])).findings
         #expect(
             one.map { [$0.code, $0.cause, $0.fix] } == [

@@ -49,7 +49,9 @@ import Testing
         }
     }
 
-    @Test mutating func `the message about a refused save changes when the reason for the refusal does`() {
+    @Test
+    mutating func `the message about a refused save changes when the reason for the refusal does`()
+    {
         report(.modified(true))
         see(lock(of: .ada))
         report(.willSave)
@@ -84,7 +86,10 @@ import Testing
         #expect(!(unverified + texts).contains { $0.contains("`") || $0.contains("daemon") })
     }
 
-    @Test mutating func `a window that has let go of its file stops blocking the holder, and must reload`() {
+    @Test
+    mutating func
+        `a window that has let go of its file stops blocking the holder, and must reload`()
+    {
         see(lock(of: .ada))
         #expect(document.isInColleaguesWay)
         report(.detached)

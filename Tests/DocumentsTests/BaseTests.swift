@@ -47,7 +47,9 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Program.vim, .libreOffice])
-    func `Save As onto an article counts as a save, so a colleague's older copy is stale`(program: Scenario.Program) {
+    func `Save As onto an article counts as a save, so a colleague's older copy is stale`(
+        program: Scenario.Program
+    ) {
         let result = play(.git, [program, .vim], ada(.saveAs, .close), grace(.open, .type))
         #expect(result.alerts.map { $0.map(\.event) } == [[], [.fileStale]])
     }

@@ -71,7 +71,8 @@ import Testing
         #expect(!conflict.isOpen)
     }
 
-    @Test func `deleting a conflict file removes from the conflict only a text known from it alone`() {
+    @Test
+    func `deleting a conflict file removes from the conflict only a text known from it alone`() {
         var conflict = conflict(
             [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")],
             [beside(text("g1", at: 2, from: "b")), text("h1", at: 1, from: "b", in: "copy")])

@@ -101,7 +101,9 @@ import Testing
     // MARK: False alarms
 
     @Test(arguments: [Scenario.Program.vim, .emacs, .neovim], [100, 1_000])
-    func `a formatter that rewrites the file right after the holder's save raises no alert`(program: Scenario.Program, delay: Int) {
+    func `a formatter that rewrites the file right after the holder's save raises no alert`(
+        program: Scenario.Program, delay: Int
+    ) {
         let result = play(
             .syncthing, [program, .vim], ada(.open, .type, .save), ada(.sed, after: delay))
         #expect(result.alerts == [[], []] && !result.isUnsaved)

@@ -30,14 +30,17 @@ import Testing
     }
 
     @Test(arguments: storages)
-    func `a holder's save raises no alert if her window reports it 8 seconds late`(storage: Scenario.Storage) {
+    func `a holder's save raises no alert if her window reports it 8 seconds late`(
+        storage: Scenario.Storage
+    ) {
         var scenario = Scenario(storage, [.window, .window], ada(.open, .type, .save))
         scenario.windowReportDelay = .seconds(8)
         let result = DocumentRun(scenario).result
         #expect(result.alerts == [[], []] && result.holder == 0 && !result.isUnsaved)
     }
 
-    @Test func `a holder's save raises an overwrite alert if her window reports it 20 seconds late`() {
+    @Test
+    func `a holder's save raises an overwrite alert if her window reports it 20 seconds late`() {
         var scenario = Scenario(.nfs, [.window, .window], ada(.open, .type, .save))
         scenario.windowReportDelay = .seconds(20)
         #expect(DocumentRun(scenario).result.alerts.joined().contains { $0.event == .fileChanged })

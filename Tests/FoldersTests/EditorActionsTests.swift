@@ -65,7 +65,9 @@ import Testing
         #expect(await problem { try WatchedFolders(in: home).remove(scratch.root) } == .notWatched)
     }
 
-    @Test func `a folder is added only once the editor has said whether it is a share or a copy`() async throws {
+    @Test func `a folder is added only once the editor has said whether it is a share or a copy`()
+        async throws
+    {
         try scratch.write("Sport/match.md")
         let sport = request("Sport", mode: nil)
         #expect(await problem { try WatchedFolders(in: home).add(sport, among: []) } == .modeNeeded)
@@ -155,8 +157,7 @@ import Testing
     }
 
     @Test(.enabled(if: (try? Command.run("unshare", "--uts", "true")) != nil, "needs root"))
-    func `a process in another UTS namespace is recognized as still running`() async throws
-    {
+    func `a process in another UTS namespace is recognized as still running`() async throws {
         let child = try Child(["unshare", "--uts", "sleep", "600"])
         defer { child.send(SIGKILL) }
         #expect(await eventually { Files.text(of: "/proc/\(child.pid)/comm") == "sleep\n" })

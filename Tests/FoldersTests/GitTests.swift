@@ -48,7 +48,9 @@ import Testing
             ("git stash -q", false),
             ("git commit -qam a; git checkout -q other", false),
         ])
-    func `a save counts as discarded by git only if no commit contains its text`(script: String, isDiscarded: Bool) throws {
+    func `a save counts as discarded by git only if no commit contains its text`(
+        script: String, isDiscarded: Bool
+    ) throws {
         try scratch.sh("echo 3 > a.md; cp a.md kept; " + script)
         #expect(git.lacks(scratch.root + "/kept", at: path) == isDiscarded)
     }

@@ -56,7 +56,9 @@ import Testing
         #expect(folder.article(of: "a/" + long.decomposedStringWithCanonicalMapping) == ids[0])
     }
 
-    @Test func `a path argument resolves to an article id only if it is inside a Byline folder`() throws {
+    @Test func `a path argument resolves to an article id only if it is inside a Byline folder`()
+        throws
+    {
         let scratch = try Scratch()
         try scratch.write("in/.byline", "Articles\n")
         try scratch.write("in/sub/.byline", "Inner\n")

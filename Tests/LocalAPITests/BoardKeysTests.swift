@@ -24,7 +24,9 @@ import Testing
         try body(home)
     }
 
-    @Test func `a board access token survives a daemon restart, but an unused link code does not`() throws {
+    @Test func `a board access token survives a daemon restart, but an unused link code does not`()
+        throws
+    {
         try Self.withHome { home in
             let file = BoardFile(home: home)
             let keys = BoardKeys(file: file)
@@ -60,7 +62,9 @@ import Testing
         }
     }
 
-    @Test func `if the board's token file is damaged, new access tokens still work and are stored`() throws {
+    @Test func `if the board's token file is damaged, new access tokens still work and are stored`()
+        throws
+    {
         try Self.withHome { home in
             let file = BoardFile(home: home)
             for damage in ["", "{", "[]", "{\"tokens\":[{}]}"] {
@@ -128,7 +132,9 @@ import Testing
         for code in codes.dropFirst() { #expect(keys.redeem(code) != nil) }
     }
 
-    @Test func `when there are too many board access tokens, the least recently used is evicted`() throws {
+    @Test func `when there are too many board access tokens, the least recently used is evicted`()
+        throws
+    {
         let keys = BoardKeys()
         let tokens = try (0..<Limits.boardTokens).map { _ in
             try #require(keys.redeem(keys.code()))

@@ -53,7 +53,9 @@ import Testing
         #expect(target == nil)
     }
 
-    @Test func `only the default home gets a link to its socket, which never replaces a file`() throws {
+    @Test func `only the default home gets a link to its socket, which never replaces a file`()
+        throws
+    {
         #expect(SocketLink(for: try home("first", named: folder), logger: logger) == nil)
         #expect(target == nil)
         try FileManager.default.createDirectory(

@@ -107,7 +107,9 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(settle(mine, taker) == .withdraw(to: taker.claim, .takenOver))
     }
 
-    @Test func `of two competing claims, the winner is made again if its token is not the higher`() throws {
+    @Test func `of two competing claims, the winner is made again if its token is not the higher`()
+        throws
+    {
         let mine = try contender(1, term: 2, at: 5)
         #expect(
             settle(mine, try contender(2, term: 2, at: 9)) == .claimAgain(naming: [mine.claim.id]))
@@ -123,7 +125,10 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(settle(taker, try contender(2, term: 1, at: 9)) == .keep)
     }
 
-    @Test func `a winning claim is not made again for a higher token once term and stamp are maximal`() throws {
+    @Test
+    func `a winning claim is not made again for a higher token once term and stamp are maximal`()
+        throws
+    {
         let end = LamportStamp.max.value
         let mine = try contender(1, term: end, at: end)
         #expect(settle(mine, try contender(2, term: end, at: end)) == .keep)

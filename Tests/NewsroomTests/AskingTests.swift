@@ -202,7 +202,9 @@ import Wire
             "who only asked, and is told no, waits no more")
     }
 
-    @Test func `an ask's timeout is raised to the minimum, and an active holder keeps the lock`() throws {
+    @Test func `an ask's timeout is raised to the minimum, and an active holder keeps the lock`()
+        throws
+    {
         var pair = asked(within: .seconds(1))
         let wish = try #require(pair.holder.state.locking.allOpenAsks.first)
         #expect(pair.holder.state.locking.timeLeft(for: wish) == NewsroomLimits.minimumAskTimeout)

@@ -86,7 +86,9 @@ import Wire
         #expect(clock >= 500_000, "whoever claims next has a higher term and a later stamp")
     }
 
-    @Test func `one member's huge stamp does not stop another member from advancing the clock`() throws {
+    @Test func `one member's huge stamp does not stop another member from advancing the clock`()
+        throws
+    {
         let (first, second) = (try ArticleID("a"), try ArticleID("b"))
         hear(first, of: grace, version: 2, stamp: .max, at: 0)
         let stamp = clock + advance

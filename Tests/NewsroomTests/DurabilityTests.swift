@@ -36,7 +36,9 @@ import Wire
         dispatch(try #require(effects.outcome(isWritten: isWritten)), at: milliseconds)
     }
 
-    @Test func `a starting daemon sends nothing until it has reserved Lamport stamps on disk`() throws {
+    @Test func `a starting daemon sends nothing until it has reserved Lamport stamps on disk`()
+        throws
+    {
         #expect(started.dropLast() == [.surveyNetwork] && !started.records.isEmpty)
         let released = try told(started, isWritten: true, at: 5)
         #expect(released.contains { if case .multicast = $0 { true } else { false } })

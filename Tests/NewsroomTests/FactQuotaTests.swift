@@ -85,7 +85,9 @@ import Wire
         #expect(take(Array(rotations.dropLast()), into: &set).isEmpty)
     }
 
-    @Test func `a flood of attempts to use one invite is capped, and its admitted member stays`() throws {
+    @Test func `a flood of attempts to use one invite is capped, and its admitted member stays`()
+        throws
+    {
         var longer = book
         longer.invite(40, by: 1)
         try longer.redeem(41, of: 40, by: 5, at: 9)

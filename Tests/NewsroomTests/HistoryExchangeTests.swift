@@ -169,7 +169,10 @@ import Wire
 
     // MARK: Clocks
 
-    @Test func `a comparison of journals starts over once a clock that was years ahead is corrected`() throws {
+    @Test
+    func `a comparison of journals starts over once a clock that was years ahead is corrected`()
+        throws
+    {
         let right = wall
         wall = WallTime(millisecondsSinceEpoch: right.millisecondsSinceEpoch + 4_000 * day)
         _ = try begin()
@@ -182,7 +185,9 @@ import Wire
                 == JournalCursor(journal: 0, after: 0, since: days(ago: 90)))
     }
 
-    @Test func `a comparison of journals resumes where it was after a clock correction of an hour`() throws {
+    @Test func `a comparison of journals resumes where it was after a clock correction of an hour`()
+        throws
+    {
         let hourAhead = WallTime(
             millisecondsSinceEpoch: days(ago: 90).millisecondsSinceEpoch + 3_600_000)
         let cursor = JournalCursor(journal: 9, after: 70, since: hourAhead)
@@ -190,7 +195,9 @@ import Wire
     }
 
     @Test
-    func `with a clock far ahead, the age of fetched history counts from the journal's date`() throws {
+    func `with a clock far ahead, the age of fetched history counts from the journal's date`()
+        throws
+    {
         let date = days(ago: 300)
         #expect(try begin(date: date).since == days(ago: 390))
         _ = hear(page([4, 5]))

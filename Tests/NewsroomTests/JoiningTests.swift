@@ -156,7 +156,9 @@ import Wire
     }
 
     @Test
-    func `a newcomer refuses the newsroom key until it has the removals named in its invite`() throws {
+    func `a newcomer refuses the newsroom key until it has the removals named in its invite`()
+        throws
+    {
         let store = try greeted()
         let removal = removal(of: 1)
         let invite = invite(removals: [removal.id])

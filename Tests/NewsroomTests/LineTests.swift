@@ -173,7 +173,8 @@ import Wire
         }
     }
 
-    @Test func `if its recipient does not claim an article, each in line gets a turn, then anybody`() {
+    @Test
+    func `if its recipient does not claim an article, each in line gets a turn, then anybody`() {
         heldByAnother(at: 10)
         hear(wish(2, stamp: 20), wish(3, stamp: 30), at: 20)
         let offer = Offer(to: member(4), wish: nil)

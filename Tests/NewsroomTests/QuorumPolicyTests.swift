@@ -226,7 +226,9 @@ private func contender(
         #expect(judge(claim, promises: promises, same, heard: 99) == open)
     }
 
-    @Test func `new voters refuse a claim that conflicts with what the previous voters promised`() throws {
+    @Test func `new voters refuse a claim that conflicts with what the previous voters promised`()
+        throws
+    {
         let open = OpenClaim(article: try ArticleID("a"), claim: id(2, 4))
         let others = OpenClaim(article: try ArticleID("b"), claim: id(3, 4))
         let configuration = Configuration(

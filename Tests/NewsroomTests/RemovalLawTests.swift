@@ -247,7 +247,9 @@ extension FactBook {
     }
 
     @Test
-    func `if an admin and its remover are removed, only invitees that the removals spare stay`() throws {
+    func `if an admin and its remover are removed, only invitees that the removals spare stay`()
+        throws
+    {
         var book = try FactBook()
         try book.join(10, 2, by: 1, role: .admin)
         try book.join(12, 3, by: 2, role: .admin)
@@ -264,7 +266,9 @@ extension FactBook {
         #expect(book.members == book.keys(1, 3, 4, 5))
     }
 
-    @Test func `if two admins remove a third, its invitee stays only if both removals spare it`() throws {
+    @Test func `if two admins remove a third, its invitee stays only if both removals spare it`()
+        throws
+    {
         var book = try FactBook()
         try book.join(10, 2, by: 1, at: 1, role: .admin)
         try book.join(12, 3, by: 1, at: 2, role: .admin)

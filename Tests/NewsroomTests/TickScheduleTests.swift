@@ -29,7 +29,8 @@ import Testing
         #expect(step(claim, at: 7_190) == nil)
     }
 
-    @Test mutating func `a colleague's beacon triggers the periodic tick early if it is almost due`() {
+    @Test
+    mutating func `a colleague's beacon triggers the periodic tick early if it is almost due`() {
         _ = step(.tick, at: 7_000)
         #expect(step(beacon, at: 7_200) == nil)
         #expect(step(beacon, at: 7_300) == .tick)

@@ -56,7 +56,10 @@ import Testing
         #expect(assembly.chain(1) == assembly.chain(4))
     }
 
-    @Test func `a change of voters is rejected if it misstates the voters or their earlier promises`() throws {
+    @Test
+    func `a change of voters is rejected if it misstates the voters or their earlier promises`()
+        throws
+    {
         var sound = try Assembly(members: 4, voting: 3)
         sound.promise(try claim("a", 2), by: 2)
         sound.begin(1)
@@ -95,7 +98,10 @@ import Testing
         }
     }
 
-    @Test func `an invalid change of voters is not adopted because one voter claims it accepted it`() throws {
+    @Test
+    func `an invalid change of voters is not adopted because one voter claims it accepted it`()
+        throws
+    {
         var assembly = try Assembly(members: 4, voting: 3)
         let current = try #require(assembly.chain(1).current).id
         assembly.begin(1)
@@ -115,7 +121,9 @@ import Testing
     /// Voter 2 knows the decision. Voter 1 does not, and begins a new ballot with voter 3, which
     /// has received nothing.
     @Test(arguments: [false, true])
-    func `a new ballot proposes the same change of voters if it may already be decided`(isForgetful: Bool) throws {
+    func `a new ballot proposes the same change of voters if it may already be decided`(
+        isForgetful: Bool
+    ) throws {
         var assembly = try Assembly(members: 4, voting: 3)
         assembly.isForgetful = isForgetful
         assembly.begin(1)
@@ -164,7 +172,8 @@ import Testing
 }
 
 @Suite struct VoterChainLawTests {
-    @Test func `every order of the facts gives the same sequence of changes to the voters`() throws {
+    @Test func `every order of the facts gives the same sequence of changes to the voters`() throws
+    {
         var assembly = try Assembly(members: 3, voting: 1)
         let before = assembly.sets[1]
         assembly.begin(1)
@@ -261,7 +270,8 @@ import Testing
     }
 
     @Test(.slow)
-    func `concurrent attempts to change the voters never give two outcomes, and reach one`() throws {
+    func `concurrent attempts to change the voters never give two outcomes, and reach one`() throws
+    {
         var changes = 0
         for seed in UInt64(1)...24 {
             let duel = try duel(seed: seed)

@@ -38,7 +38,9 @@ import Testing
     private var entry: Command { .wait(article, ClaimDetails(), isLasting: true) }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])
-    func `a request for a lock reports each place in line once, and ends with the lock`(policy: LockPolicy)
+    func `a request for a lock reports each place in line once, and ends with the lock`(
+        policy: LockPolicy
+    )
         throws
     {
         let cluster = newsroom(policy)
@@ -80,7 +82,9 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `a request for a lock awaits the member's pending claim instead of claiming again`() throws {
+    @Test func `a request for a lock awaits the member's pending claim instead of claiming again`()
+        throws
+    {
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
@@ -168,7 +172,9 @@ import Testing
         cluster.settle()
     }
 
-    @Test func `a request for a lock ends if the holder declines, and stays open if she postpones`() throws {
+    @Test func `a request for a lock ends if the holder declines, and stays open if she postpones`()
+        throws
+    {
         for (word, isOver) in [(Answer.AnswerKind.declined, true), (.later(.seconds(60)), false)] {
             let cluster = newsroom(.advisory)
             cluster.leaveNoticesUnseen()

@@ -59,7 +59,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `an agent that allows sharing its claim has the ordinary time to answer an ask`(policy: LockPolicy) {
+    func `an agent that allows sharing its claim has the ordinary time to answer an ask`(
+        policy: LockPolicy
+    ) {
         let cluster = heldByAgent(policy, isExclusive: false)
         cluster[1].ask(for: article, within: .seconds(30))
         cluster.run(.seconds(20))

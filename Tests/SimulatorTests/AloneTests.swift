@@ -225,7 +225,9 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
     }
 
-    @Test func `a claim can ask for a token above a given one, unless that is too far ahead`() throws {
+    @Test func `a claim can ask for a token above a given one, unless that is too far ahead`()
+        throws
+    {
         let cluster = Cluster.office(2)
         cluster[0].claim(article)
         var details = ClaimDetails()

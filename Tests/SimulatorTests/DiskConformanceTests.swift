@@ -86,7 +86,9 @@ import Wire
         try pair.remove()
     }
 
-    @Test func `given too many notices, the simulated disk and the database delete the same ones`() throws {
+    @Test func `given too many notices, the simulated disk and the database delete the same ones`()
+        throws
+    {
         let pair = try Pair(seed: 2)
         let notices = (1...NewsroomLimits.notices + 9).map {
             pair.draw.notice(stamp: UInt64($0), at: Int64($0 / 4))

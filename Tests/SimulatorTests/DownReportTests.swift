@@ -45,7 +45,9 @@ import Wire
         #expect(cluster[0].announcements.count == announced)
     }
 
-    @Test func `a refused connection to a port that a member used before is no proof of a crash`() throws {
+    @Test func `a refused connection to a port that a member used before is no proof of a crash`()
+        throws
+    {
         cluster.run(.seconds(20))
         let (id, link) = try #require(
             cluster[0].state.peers.linkTable.links.min { $0.key < $1.key })

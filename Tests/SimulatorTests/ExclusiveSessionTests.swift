@@ -97,7 +97,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `an agent's claim belongs to its session, even if its wait was to outlast the session`(policy: LockPolicy) {
+    func `an agent's claim belongs to its session, even if its wait was to outlast the session`(
+        policy: LockPolicy
+    ) {
         let (cluster, agent) = awaited(policy)
         let wait = Command.wait(article, ClaimDetails(session: agent), isLasting: true)
         cluster[0].ask(wait)
@@ -119,7 +121,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `an editor who takes over from her own agent gets a new token, ahead of the line`(policy: LockPolicy) throws {
+    func `an editor who takes over from her own agent gets a new token, ahead of the line`(
+        policy: LockPolicy
+    ) throws {
         let (cluster, agent) = held(policy)
         let before = try #require(cluster[0].lock(article)?.claim)
         cluster[1].wait(for: article)
@@ -192,7 +196,9 @@ import Testing
     }
 
     @Test(arguments: policies)
-    func `an agent's request for a lock is refused once its editor waits for the same article`(policy: LockPolicy) {
+    func `an agent's request for a lock is refused once its editor waits for the same article`(
+        policy: LockPolicy
+    ) {
         let (cluster, agent) = awaited(policy)
         let entry = Command.wait(article, ClaimDetails(session: agent), isLasting: false)
         var request = Acquisition(of: article, entering: entry, in: cluster[0].state.locking)

@@ -10,7 +10,8 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    @Test func `the simulator reports no violation if an ask times out just before its final check`() {
+    @Test
+    func `the simulator reports no violation if an ask times out just before its final check`() {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
         cluster[0].claim(article)

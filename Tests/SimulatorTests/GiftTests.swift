@@ -136,7 +136,10 @@ import Wire
     }
 
     /// A dishonest daemon ignores the giver's limit.
-    @Test func `a member that is given too many articles ignores the excess, and reports the giver`() throws {
+    @Test
+    func `a member that is given too many articles ignores the excess, and reports the giver`()
+        throws
+    {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
         shower(cluster, 1, by: giver, articles[...], from: cluster[1].state.node.clock.now)

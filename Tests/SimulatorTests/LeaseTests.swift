@@ -40,7 +40,9 @@ import Testing
     }
 
     @Test(arguments: policies, [Int64?.none, 5, 40])
-    func `claiming a held article again replaces or removes the claim's time limit`(policy: LockPolicy, seconds: Int64?) {
+    func `claiming a held article again replaces or removes the claim's time limit`(
+        policy: LockPolicy, seconds: Int64?
+    ) {
         let (cluster, agent) = leased(policy)
         cluster.run(.seconds(2))
         cluster[0].claim(article, in: agent, lease: seconds.map { Span.seconds($0) })
@@ -65,7 +67,9 @@ import Testing
     }
 
     @Test(arguments: policies, [false, true])
-    func `a claim of several articles and a take-over can both have a time limit`(policy: LockPolicy, isBatch: Bool) {
+    func `a claim of several articles and a take-over can both have a time limit`(
+        policy: LockPolicy, isBatch: Bool
+    ) {
         let cluster = Cluster.office(under: policy)
         var details = ClaimDetails(session: cluster[0].openAgent())
         details.lease = .seconds(5)

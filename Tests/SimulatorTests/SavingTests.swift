@@ -146,7 +146,9 @@ extension Node {
         #expect(claim(on: cluster[0], in: tab, resuming: first) == .held(second))
     }
 
-    @Test func `a session cannot resume its claim if anybody, even its editor, has held it since`() throws {
+    @Test func `a session cannot resume its claim if anybody, even its editor, has held it since`()
+        throws
+    {
         let (cluster, first) = try cluster()
         cluster[1].take(article)
         cluster.run(.seconds(1))

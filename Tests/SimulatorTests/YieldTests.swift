@@ -150,7 +150,9 @@ extension Cluster {
     }
 
     @Test(arguments: [true, false])
-    func `an unanswered ask gets an unsaved article only if the holder's program saves it`(saves: Bool) throws {
+    func `an unanswered ask gets an unsaved article only if the holder's program saves it`(
+        saves: Bool
+    ) throws {
         let cluster = Cluster.typing(in: article)
         cluster.run(.seconds(130))
         cluster[1].ask(for: article, within: .seconds(30))

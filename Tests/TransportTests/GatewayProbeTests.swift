@@ -125,7 +125,9 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `when the router is replaced, the old one stops being reported and the new one is`() async throws {
+    @Test func `when the router is replaced, the old one stops being reported and the new one is`()
+        async throws
+    {
         try await routed { machine, router in
             #expect(try survey(machine).map(\.network) == [office])
             var watch = GatewayWatch()
@@ -143,7 +145,9 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `a router that does not exist, or whose cable is unplugged, is not reported`() async throws {
+    @Test func `a router that does not exist, or whose cable is unplugged, is not reported`()
+        async throws
+    {
         try await routed { machine, router in
             try machine.ip("route add default via 10.77.0.253 metric 5")
             #expect(try survey(machine).map(\.network) == [office])

@@ -8,8 +8,9 @@ import Testing
 @Suite(.timed, .needsNetworkNamespaces)
 struct MembershipReportTests {
     @Test(arguments: [false, true])
-    func `repeating the IGMP or MLD report makes a switch forward a dropped group again`(isIPv6: Bool) async throws
-    {
+    func `repeating the IGMP or MLD report makes a switch forward a dropped group again`(
+        isIPv6: Bool
+    ) async throws {
         try await NetworkNamespace.pair { machine, bridge in
             try bridge.ip("link add br0 up type bridge mcast_snooping 1")
             try bridge.ip("link set br0 type bridge mcast_membership_interval 200")

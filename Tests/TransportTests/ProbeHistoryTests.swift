@@ -22,14 +22,18 @@ import Testing
         #expect(probe(at: 21, confirmed: nil) == nil)
     }
 
-    @Test mutating func `a router that used to answer is no longer reported after three unanswered probes`() {
+    @Test
+    mutating func
+        `a router that used to answer is no longer reported after three unanswered probes`()
+    {
         #expect(probe(at: 10, answered: true, confirmed: 3) == 10)
         #expect([12, 14, 16, 18].map { probe(at: $0, confirmed: 3) } == [10, 10, nil, nil])
         #expect(probe(at: 19, confirmed: 3, gateway: "b") == 3)
         #expect(probe(at: 20, answered: true, confirmed: 3) == 20)
     }
 
-    @Test mutating func `a router that stops answering probes is reported again once ARP confirms it`() {
+    @Test
+    mutating func `a router that stops answering probes is reported again once ARP confirms it`() {
         #expect(probe(at: 10, answered: true, confirmed: 3) == 10)
         #expect([12, 14, 16].map { probe(at: $0, confirmed: 11) } == [11, 11, nil])
         #expect([18, 20, 22, 24].map { probe(at: $0, confirmed: 17) } == [17, 17, 17, 17])

@@ -127,7 +127,8 @@ struct StrangersTests {
         #expect(FairShare.displaced(by: "d", among: ["a", "b", "c"]) == nil)
     }
 
-    @Test func `non-members must wait once they have used up a second's quota of signature checks`() {
+    @Test func `non-members must wait once they have used up a second's quota of signature checks`()
+    {
         let start = NIODeadline.uptimeNanoseconds(60_000_000_000)
         var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications, on: "a", at: start)
@@ -141,7 +142,8 @@ struct StrangersTests {
         #expect(budget.wait(at: later) == .seconds(1))
     }
 
-    @Test func `of waiting non-members, the one whose host caused the least work is served first`() {
+    @Test func `of waiting non-members, the one whose host caused the least work is served first`()
+    {
         let now = NIODeadline.uptimeNanoseconds(60_000_000_000)
         var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications + 1, on: "a", at: now)

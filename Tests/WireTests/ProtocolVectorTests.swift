@@ -28,7 +28,8 @@ struct ProtocolVectorTests {
         #expect(newsroom.genesis.author == newsroom.founder.member)
     }
 
-    @Test func `the published example of an encrypted newsroom key decrypts to its secret`() throws {
+    @Test func `the published example of an encrypted newsroom key decrypts to its secret`() throws
+    {
         let box = KeyBox(member: newsroom.member.member, sealed: try vectors.bytes("key_box"))
         let key = newsroom.signer.openKey(box, generation: 2, by: newsroom.founder.member)
         #expect(key?.secret == newsroom.key.secret)

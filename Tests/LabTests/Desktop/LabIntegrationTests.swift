@@ -34,12 +34,16 @@ extension LabSuite {
     @Suite(.enabled(if: Lab.hasCodeEditors, "needs the editors that scripts/test installs"))
     struct CodeEditors {
         @Test(arguments: ["neovim", "emacs", "helix", "vim_beside_watcher"])
-        func `Neovim, Emacs, Helix and Vim can claim, save, lose and take over an article`(editor: String) async throws {
+        func `Neovim, Emacs, Helix and Vim can claim, save, lose and take over an article`(
+            editor: String
+        ) async throws {
             try await Lab.play(editor, of: "code_editors")
         }
 
         @Test(arguments: ["neovim_beside_watcher", "emacs_save_as", "helix_saves_and_quits"])
-        func `a code editor's saves are recorded correctly beside the folder watcher`(scenario: String)
+        func `a code editor's saves are recorded correctly beside the folder watcher`(
+            scenario: String
+        )
             async throws
         {
             try await Lab.play(scenario, of: "code_editors")

@@ -17,7 +17,9 @@ extension LabSuite {
     @Suite(.enabled(if: Lab.hasDesktop, "needs the desktop that scripts/test installs"))
     struct OfficeSafety {
         @Test(arguments: ["second_sheet", "new_password", "input_line"])
-        func `the extension's saves and reloads lose no sheet, text or unfinished cell input`(scenario: String) async throws {
+        func `the extension's saves and reloads lose no sheet, text or unfinished cell input`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "office_safety")
         }
 
@@ -56,7 +58,9 @@ extension LabSuite {
         }
 
         @Test(arguments: ["other_program", "dialogs", "changed_while_detached"])
-        func `a take-over finishes while the holder is in a dialog or another program`(scenario: String) async throws {
+        func `a take-over finishes while the holder is in a dialog or another program`(
+            scenario: String
+        ) async throws {
             try await Lab.play(scenario, of: "office_keyboard")
         }
     }
@@ -75,11 +79,16 @@ extension LabSuite {
         }
 
         @Test(arguments: ["gnome", "plasma"])
-        func `GNOME and Plasma keep, replace and withdraw Byline's notifications`(shell: String) async throws {
+        func `GNOME and Plasma keep, replace and withdraw Byline's notifications`(shell: String)
+            async throws
+        {
             try await Lab.play(shell, of: "shells", seconds: 400)
         }
 
-        @Test func `under KDE, a colleague's request does not interrupt typing in the search field`() async throws {
+        @Test
+        func `under KDE, a colleague's request does not interrupt typing in the search field`()
+            async throws
+        {
             try await Lab.play("search_field_under_kde", of: "office_keyboard")
         }
     }

@@ -4,7 +4,8 @@ import Testing
 
 extension LabSuite {
     @Suite struct DoctorFirewalls {
-        @Test func `the doctor reports a closed firewall from both sides, and its fix opens it`() async throws
+        @Test func `the doctor reports a closed firewall from both sides, and its fix opens it`()
+            async throws
         {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
@@ -24,7 +25,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `the doctor reports a firewall that blocks only one protocol or direction`() async throws {
+        @Test func `the doctor reports a firewall that blocks only one protocol or direction`()
+            async throws
+        {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab[2].filter("tcp dport 7947 reject with tcp reset")
                 let tcp = try await lab[1].awaitFinding("firewall-colleague")

@@ -4,7 +4,9 @@ import Testing
 
 extension LabSuite {
     @Suite struct DoctorMachine {
-        @Test func `the doctor reports a hung daemon, bad settings and a home open to other users`() async throws {
+        @Test func `the doctor reports a hung daemon, bad settings and a home open to other users`()
+            async throws
+        {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 lab[1].suspend()
                 let hung = try await lab[1].awaitFinding("daemon-hung")
@@ -39,7 +41,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `the doctor reports a stopped watcher, and a folder that was moved away`() async throws {
+        @Test func `the doctor reports a stopped watcher, and a folder that was moved away`()
+            async throws
+        {
             try await Lab.with(hosts: 1) { lab in
                 let ada = lab[1]
                 let folder = ada.directory.appendingPathComponent("Articles").path
@@ -63,7 +67,8 @@ extension LabSuite {
 
     @Suite struct DoctorMembers {
         @Test(.enabled(if: Lab.fakeTime != nil, "needs faketime, which scripts/test installs"))
-        func `on every machine, the doctor names the one member whose clock is wrong`() async throws {
+        func `on every machine, the doctor names the one member whose clock is wrong`() async throws
+        {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace", "Linus"])
                 lab[2].environment = [
@@ -79,7 +84,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `the doctor reports a key copied to a second machine, and a member's removal`() async throws {
+        @Test func `the doctor reports a key copied to a second machine, and a member's removal`()
+            async throws
+        {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace"])
                 try lab[3].sh(#"cp -a \#(lab[2].home.path)/. "$BYLINE_HOME""#)

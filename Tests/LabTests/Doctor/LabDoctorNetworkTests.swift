@@ -46,7 +46,9 @@ extension LabSuite {
     }
 
     @Suite struct DoctorPaths {
-        @Test func `the doctor reports client isolation, both before and after joining a newsroom`() async throws {
+        @Test func `the doctor reports client isolation, both before and after joining a newsroom`()
+            async throws
+        {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace"])
                 try lab.isolateClients()
@@ -85,7 +87,9 @@ extension LabSuite {
     }
 
     @Suite struct DoctorRoutes {
-        @Test func `the doctor reports a VPN that diverts LAN traffic, and its fix restores it`() async throws {
+        @Test func `the doctor reports a VPN that diverts LAN traffic, and its fix restores it`()
+            async throws
+        {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 try lab[1].sh(
                     "ip tuntap add tun0 mode tun", "ip address add 10.8.0.2/24 dev tun0",
@@ -125,7 +129,8 @@ extension LabSuite {
             }
         }
 
-        @Test func `the doctor reports an unplugged dock's dead route, and its fix restores the LAN`()
+        @Test
+        func `the doctor reports an unplugged dock's dead route, and its fix restores the LAN`()
             async throws
         {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
@@ -143,7 +148,9 @@ extension LabSuite {
             }
         }
 
-        @Test func `the doctor says that a machine that answers only ARP is asleep or firewalled`() async throws {
+        @Test func `the doctor says that a machine that answers only ARP is asleep or firewalled`()
+            async throws
+        {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
                 try await lab[2].stop()
                 try lab[2].closeFirewall()

@@ -80,7 +80,8 @@ extension LabSuite {
             }
         }
 
-        @Test func `a merge of overlapping edits is refused, and the conflict follows a moved file`()
+        @Test
+        func `a merge of overlapping edits is refused, and the conflict follows a moved file`()
             async throws
         {
             try await Lab.withFolder("--copy") { ada, grace in

@@ -29,7 +29,9 @@ extension LabSuite {
             if: guestPrograms.allSatisfy(FileManager.default.fileExists(atPath:)),
             "needs Debian's chromium, firefox-esr, node-redux, node-ws, vim and bindfs"))
     struct SeatBrowsers {
-        @Test func `a guest is added on the host's board, and can use her own board by touch`() async throws {
+        @Test func `a guest is added on the host's board, and can use her own board by touch`()
+            async throws
+        {
             try await playWithGuests("board")
         }
 
@@ -67,7 +69,9 @@ extension LabSuite {
             try await playWithGuests("links", in: "guest_access")
         }
 
-        @Test func `a guest's board works despite a wrong clock and errors in third-party scripts`() async throws {
+        @Test func `a guest's board works despite a wrong clock and errors in third-party scripts`()
+            async throws
+        {
             try await playWithGuests("odd_browser", in: "guest_access")
         }
 

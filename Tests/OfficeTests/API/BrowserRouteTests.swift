@@ -130,7 +130,9 @@ import Testing
         #expect(try await ada.lock(of: "a") == nil)
     }
 
-    @Test func `only the Unix socket creates board links, and only the board's port serves pages`() async throws {
+    @Test func `only the Unix socket creates board links, and only the board's port serves pages`()
+        async throws
+    {
         let ada = try await TestDaemon.withBoard()
         let browser = try Browser(of: ada.board)
         let token = try await browser.token(ada.client)

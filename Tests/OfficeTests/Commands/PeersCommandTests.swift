@@ -91,7 +91,9 @@ import Testing
         #expect(!added.output.contains("applies when it starts"))
     }
 
-    @Test func `peers add and who --links report that a 0.4.0 daemon is too old for them`() async throws {
+    @Test func `peers add and who --links report that a 0.4.0 daemon is too old for them`()
+        async throws
+    {
         try await TestServer.run(socket: home + "/byline.sock", version: "0.4.0") { _ in
             let added = try await self.peers("add", "hub")
             #expect(added.status == 0 && added.errors.contains("too old to change its peers"))

@@ -19,7 +19,9 @@ import Testing
         #expect(try await office.ada.perform(.take, story).refusal == .needsConfirmation)
     }
 
-    @Test func `articles that a guest claimed or was given stay hers after she disconnects`() async throws {
+    @Test func `articles that a guest claimed or was given stay hers after she disconnects`()
+        async throws
+    {
         try await office.mia.claim("idea")
         try await office.ada.claim(story)
         try await office.ada.perform(.give, story) { $0.to = "Mia" }
@@ -30,7 +32,9 @@ import Testing
         }
     }
 
-    @Test func `a guest's lock counts as unchanged once her CMS page reports no changes`() async throws {
+    @Test func `a guest's lock counts as unchanged once her CMS page reports no changes`()
+        async throws
+    {
         try await office.mia.claim("idea")
         let page = try await office.mia.openSession()
         try await office.mia.claim("idea") { $0.session = page.id }

@@ -35,7 +35,9 @@ import Testing
         #expect(ProtectionEvidence(isConnectedOrAlone: false).verdict.state == .checking)
     }
 
-    @Test func `moving a folder causes one notice, and adding its new path restores protection`() async throws {
+    @Test func `moving a folder causes one notice, and adding its new path restores protection`()
+        async throws
+    {
         let desk = try await TestDesk(office.ada)
         #expect(try await status == "protected")
         try desk.sh("mv ../Articles ../Moved")

@@ -17,7 +17,9 @@ import Vocabulary
         #expect(try await office.ada.check("budget").outcome == .current)
     }
 
-    @Test func `a claim that a crash kept from the disk ends everywhere, and is reported as lost`() async throws {
+    @Test func `a claim that a crash kept from the disk ends everywhere, and is reported as lost`()
+        async throws
+    {
         let office = try await TestOffice("Ada", "Grace")
         await office.ada.setDisk(.stalled)
         try await office.ada.claim("budget")

@@ -40,6 +40,8 @@ import Testing
             #expect(node.lock(article)?.seenBy == 6, "node \(node.index)")
             #expect(cluster.nodes.allSatisfy { $0.lock(article)?.isEstablished == true })
         }
+        // Each relayed ack is repeated once.
+        cluster.run(NewsroomLimits.ackRetryPause)
         _ = cluster.takeTraffic()
         cluster.run(.seconds(40))
         #expect(cluster.takeTraffic().messages["relayedAcks"] == nil)
@@ -71,6 +73,29 @@ import Testing
         cluster.start(0)
         cluster.run(.seconds(10))
         #expect(cluster[5].lock(article)?.isEstablished == true)
+        cluster.settle()
+    }
+
+    @Test(arguments: [0, 5])
+    func `an ack that is lost when a second link replaces the first is sent again`(claimant: Int)
+        throws
+    {
+        let (cluster, article) = (started(.star), try ArticleID("front-page"))
+        // Node 4 learns of the claim only after it is established.
+        cluster.connect(sites: (0..<6).map { [$0] }, tunnels: [1, 2, 3, 5].map { (0, $0) })
+        cluster[claimant].claim(article)
+        cluster.run(.seconds(1))
+        #expect(cluster[claimant].lock(article)?.isEstablished == true)
+        // Its ack waits for the disk, while both ends dial each other.
+        cluster.setDiskDelay(.milliseconds(600))
+        Shape.star.apply(to: cluster)
+        cluster.run(.milliseconds(400))
+        let links = cluster[4].links
+        cluster.simulation.dial(cluster[0].host.endpoint, from: cluster[4].host)
+        cluster.simulation.dial(cluster[4].host.endpoint, from: cluster[0].host)
+        cluster.run(.seconds(6))
+        #expect(cluster[4].links != links)
+        #expect(cluster[claimant].lock(article)?.seenBy == 6)
         cluster.settle()
     }
 

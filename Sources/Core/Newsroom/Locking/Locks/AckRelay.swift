@@ -1,12 +1,16 @@
 package import Replication
 
-/// The claimants to which acks were recently relayed. A relay does not confirm delivery, so the
-/// acks of claims that stay unestablished are repeated for a limited time.
+/// The acks that were recently relayed. A relay does not confirm delivery, and loses an ack when a
+/// link on its path closes, as one of two simultaneous dials does. So each ack is repeated once,
+/// and the acks of claims that stay unestablished are repeated for a limited time.
 struct AckRetries: Hashable, Sendable {
     private var deadlines: [MemberID: Moment] = [:]
     private var next = Moment.never
+    /// When to send the single repetition of each article's ack.
+    private var repetitions: [ArticleID: Moment] = [:]
 
-    mutating func begin(for claimant: MemberID, at now: Moment) {
+    mutating func begin(for claimant: MemberID, of article: ArticleID, at now: Moment) {
+        repetitions[article] = now + NewsroomLimits.ackRetryPause
         deadlines[claimant] = now + NewsroomLimits.ackRetriesLast
         next = min(next, now + NewsroomLimits.ackRetryPause)
     }
@@ -17,6 +21,14 @@ struct AckRetries: Hashable, Sendable {
         deadlines = deadlines.filter { $0.value >= now }
         next = deadlines.isEmpty ? .never : now + NewsroomLimits.ackRetryPause
         return deadlines.keys.sorted()
+    }
+
+    /// Returns the articles whose single repetition is due, sorted.
+    mutating func takeRepetitions(at now: Moment) -> [ArticleID] {
+        // order-free: sorted
+        let due = repetitions.filter { $0.value <= now }.keys.sorted()
+        for article in due { repetitions[article] = nil }
+        return due
     }
 }
 
@@ -49,8 +61,12 @@ extension LockLayer {
         }
     }
 
-    /// Repeats the relayed acks of claims that are still not established.
+    /// Repeats the relayed acks that are due. See ``AckRetries``.
     mutating func retryRelayedAcks(_ out: inout Outbox) {
+        for article in ackRetries.takeRepetitions(at: moment) {
+            lockTable.forgetGivenAck(of: article)
+            queueAck(of: article, &out)
+        }
         for claimant in ackRetries.takeDue(at: moment) {
             for article in lockTable.forgetGivenAcks(to: claimant) { queueAck(of: article, &out) }
         }

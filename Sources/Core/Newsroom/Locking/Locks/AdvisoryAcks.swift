@@ -49,7 +49,7 @@ extension LockLayer {
                 out.write(lockTable.revokePromise(claim.term, of: article))
                 promise(claim, &out)
                 if peers.needsRelay(to: claim.member) {
-                    ackRetries.begin(for: claim.member, at: moment)
+                    ackRetries.begin(for: claim.member, of: article, at: moment)
                 }
             }
             lockTable.recordSentAck(ack, of: article)

@@ -138,6 +138,8 @@ public struct LockTable: Hashable, Sendable {
         return queuedAcks.sorted()
     }
 
+    mutating func forgetGivenAck(of article: ArticleID) { givenAcks[article] = nil }
+
     /// Forgets the acks sent for the locks of `holder`, by default only for the unestablished ones.
     /// Forgets all sent acks if `holder` is nil. Returns their articles, sorted.
     mutating func forgetGivenAcks(

@@ -35,7 +35,10 @@ extension LockLayer {
         guard !membership.isOutsider else { return }
         guard needsMajority else {
             let holder = link.flatMap { peers.linkTable.links[$0]?.member }
-            for article in lockTable.forgetGivenAcks(to: holder) { queueAck(of: article, &out) }
+            // A link that this one replaces may have lost an ack, also of an established claim.
+            for article in lockTable.forgetGivenAcks(to: holder, includingEstablished: true) {
+                queueAck(of: article, &out)
+            }
             return
         }
         var acks: [Ack] = []

@@ -44,13 +44,14 @@ func module(
     exclude: [String] = [], plugins: [Target.PluginUsage] = []
 ) -> Target {
     .target(
-        name: other ?? name(of: path), dependencies: dependencies, path: "Sources/" + path,
+        name: other ?? name(of: path), dependencies: withLayers(dependencies),
+        path: "Sources/" + path,
         exclude: exclude, swiftSettings: strict, plugins: plugins)
 }
 
 func program(_ path: String, on dependencies: [Target.Dependency]) -> Target {
     .executableTarget(
-        name: name(of: path), dependencies: dependencies, path: "Sources/" + path,
+        name: name(of: path), dependencies: withLayers(dependencies), path: "Sources/" + path,
         swiftSettings: strict)
 }
 
@@ -68,6 +69,15 @@ func layers(below name: String) -> [Target.Dependency] {
     ]
 }
 
+/// Adds the core's layers to a target that uses `Newsroom`, which exports them. Otherwise it is not
+/// rebuilt when a layer's type changes its size, and crashes.
+func withLayers(_ dependencies: [Target.Dependency]) -> [Target.Dependency] {
+    let usesCore = dependencies.contains {
+        if case .byNameItem("Newsroom", _) = $0 { true } else { false }
+    }
+    return dependencies + (usesCore ? layerNames.map { .target(name: "Newsroom" + $0) } : [])
+}
+
 func systemLibrary(_ name: String, _ pkgConfig: String, from package: String) -> Target {
     .systemLibrary(
         name: name, path: "Sources/Support/" + name, pkgConfig: pkgConfig,
@@ -79,7 +89,7 @@ func tests(_ name: String, on dependencies: [Target.Dependency] = [], exclude: [
     -> Target
 {
     .testTarget(
-        name: name, dependencies: dependencies, exclude: exclude,
+        name: name, dependencies: withLayers(dependencies), exclude: exclude,
         swiftSettings: strict + [.unsafeFlags(["-Onone"], .when(configuration: .release))])
 }
 

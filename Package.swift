@@ -180,7 +180,7 @@ let clients: [Target] = [
         "Web",
         exclude: [
             "redux/package.json", "redux/byline-redux.d.ts", "redux/testing.js",
-            "redux/testing.d.ts",
+            "redux/testing.d.ts", "redux/socket.d.ts",
         ], plugins: ["EmbedFiles"]),
 ]
 

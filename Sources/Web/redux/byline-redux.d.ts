@@ -1,12 +1,19 @@
 // Types of byline-redux.js. They need no other package, and fit those of Redux 4 and 5 and of RTK.
 
 export interface Action { type: string }
-/** A Flux Standard Action. */
-export interface StandardAction<Payload = unknown> extends Action {
+/** A Flux Standard Action. It is no interface, because Redux 5's `Dispatch` would not accept one. */
+export type StandardAction<Payload = unknown> = {
+  type: string;
   payload?: Payload;
   error?: boolean;
   meta?: Record<string, unknown>;
-}
+};
+export type PayloadAction<Payload> = StandardAction<Payload> & { payload: Payload };
+/**
+ * An action that the middleware answers with a promise. Redux types the result of `dispatch` as the action
+ * itself, so this type has the promise's `then`. Only the result has it at run time.
+ */
+export type RequestAction<Payload> = PayloadAction<Payload> & { then: Promise<Answer>["then"] };
 export type Reducer<State> = (state: State | undefined, action: any) => State;
 
 /** As RTK's entity adapters have them. */
@@ -97,8 +104,8 @@ export interface Connection {
   cause: string | null;
   /**
    * The daemon's error code, such as `unauthorized`; or `timeout`, `localNetworkDenied`,
-   * `localNetworkPrompt`, `insecureOrigin`, `originNotAllowed`, `gatewayUnreachable` or
-   * `gatewayOriginNotAllowed`.
+   * `localNetworkPrompt`, `insecureOrigin`, `originNotAllowed`, `blockedByPolicy`,
+   * `gatewayUnreachable` or `gatewayOriginNotAllowed`.
    */
   code: string | null;
 }
@@ -154,12 +161,13 @@ export const reducer: Reducer<NewsroomState>;
 export interface Emission { id: string; stamp: number; by: Holder; at: string; window: boolean }
 export interface EmittedAction<Payload = unknown> extends StandardAction<Payload> {
   meta: { byline: Emission; [more: string]: unknown };
+  [more: string]: unknown;
 }
 
 export interface EventCreator {
-  (payload: NewsroomEvent, meta?: object): StandardAction<NewsroomEvent>;
+  (payload: NewsroomEvent, meta?: object): PayloadAction<NewsroomEvent>;
   type: string;
-  match(action: unknown): action is StandardAction<NewsroomEvent>;
+  match(action: unknown): action is PayloadAction<NewsroomEvent>;
 }
 export const events: Record<
   "synced" | "articleLocked" | "articleReleased" | "articleOffered" | "articleGiven" | "articleTaken"
@@ -172,7 +180,9 @@ export const matchers: {
   isEmitted(action: unknown): action is EmittedAction;
   isOwn(action: unknown): action is EmittedAction;
   isFromWindow(action: unknown): action is EmittedAction;
-  isAbout(article: string): (action: unknown) => action is StandardAction<NewsroomEvent>;
+  /** Whether Byline dispatches or carries the action, so that tabs must not mirror it. */
+  isByline(action: unknown): boolean;
+  isAbout(article: string): (action: unknown) => action is PayloadAction<NewsroomEvent>;
 };
 
 /** Has every member's store dispatch what the creator returns. Dispatching it gives a promise of that. */
@@ -189,7 +199,9 @@ export function converge<State>(reducer: Reducer<State>): Reducer<{
 export interface Answer {
   isDone: boolean;
   outcome: "held" | "pending" | "refused" | "released" | "saved" | "failed" | string;
-  text?: string;
+  text: string;
+  /** What was amiss although the request was carried out, such as a title that was shortened. */
+  warning?: string;
   /** The answer as whole sentences without a command. */
   editorText?: string;
   /** For the outcome `asked`. */
@@ -215,16 +227,18 @@ export interface EditingDetails {
 }
 /** Dispatching it gives a `Promise<Answer>`, which never fails. */
 export function startEditingArticle(article: string, details?: EditingDetails):
-  StandardAction<{ article: string } & EditingDetails>;
+  RequestAction<{ article: string } & EditingDetails>;
 /** Dispatching it gives a `Promise<Answer>`, which never fails. `revision` is what the tab saved last. */
 export function stopEditingArticle(article: string, details?: { revision?: Revision; owner?: string }):
-  StandardAction<{ article: string; revision?: Revision; owner?: string }>;
+  RequestAction<{ article: string; revision?: Revision; owner?: string }>;
 
-export interface SavePermit {
+export interface Permit {
   token: number;
   claim: string;
   /** The revision that the text was made from. */
   revision: string | null;
+}
+export interface SavePermit extends Permit {
   /** Aborts when the save has taken a minute. */
   signal: AbortSignal;
 }
@@ -237,6 +251,8 @@ export interface Locking {
   stop: string;
   refused?: string;
   article(action: any): string | number;
+  /** The payload that stores get of a start; for a flat action, its fields. By default they get the whole action. */
+  share?(action: any): unknown;
   /** The details of a start, or the revision of a stop. */
   details?(action: any): EditingDetails | undefined;
   /** The payload for a lock that was not taken by a start action, such as one from the CLI. */
@@ -244,11 +260,13 @@ export interface Locking {
 }
 
 /** The daemon's word that something cannot be. */
-export class Refused extends Error { status: number; code: string }
+export class Refused extends Error { status: number; code: string; field?: string }
 
 export interface Options {
   url?: string;
   token?: string | (() => string | Promise<string>);
+  /** From `signIn`. */
+  lateToken?: Credentials["lateToken"];
   key?: string;
   accept?: (action: EmittedAction) => boolean;
   locking?: Locking;
@@ -278,6 +296,10 @@ export interface Byline<Root = any> {
     matches: (action: any) => boolean, apply: (action: any) => void): Promise<void>;
   /** Runs `callback` only if this tab may save. The promise never fails: look at `isDone`. */
   save(article: string, callback: SaveCallback): Promise<Answer>;
+  /** The token of a lock that this tab holds, at once and without asking the daemon; else null. */
+  permit(article: string | number): Permit | null;
+  /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
+  defineElements(): void;
   /** Reports a change, or with false that there is none. It may be called on every keystroke. */
   setUnsaved(article: string, isUnsaved?: boolean): void;
   start(): void;
@@ -295,14 +317,30 @@ export interface Byline<Root = any> {
 }
 export function createByline(options?: Options): Byline;
 
+export interface LockElement extends HTMLElement {
+  /**
+   * Puts the article's current text into the form, and returns its revision. `signal` aborts when the element
+   * no longer shows the article. Without it, the element offers to reload the page.
+   */
+  load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
+}
+declare global {
+  interface HTMLElementTagNameMap { "byline-lock": LockElement; "byline-holder": HTMLElement }
+}
+
 /** Why there was no answer, as a sentence without its period. */
 export function causeOf(error: unknown): string;
 
 /** Exchanges the code of a link of `byline board --print` for a token. */
 export function redeem(url: string, code: string, fetch?: typeof globalThis.fetch): Promise<string>;
 
-/** The options `url` and `token` of `createByline`. */
-export interface Credentials { url: string; token: string }
+/** Options of `createByline`. */
+export interface Credentials {
+  url: string;
+  token: string;
+  /** Replaces `token` if the daemon could not be reached to exchange a code. It tries again at each call. */
+  lateToken?: () => Promise<string>;
+}
 export interface SignInOptions {
   /** The address of the seats' gateway, for editors without a daemon. */
   gateway?: string;
@@ -313,7 +351,7 @@ export interface SignInOptions {
 }
 /**
  * Chooses the local daemon if there is one, and the editor's seat otherwise. It keeps the token in
- * `localStorage`. A guest without a token leaves the page for the gateway, which sends her back.
- * Rejects if a code cannot be exchanged.
+ * `localStorage`. An editor without a token leaves the page for her board, which sends her back.
+ * Rejects if the daemon refuses a code.
  */
 export function signIn(options?: SignInOptions): Promise<Credentials>;

@@ -256,7 +256,9 @@ class Member {
     this.#sessions.delete(session);
     const released = [];
     for (const [article, { member, sessions }] of this.#newsroom.locks) {
-      if (member === this && sessions.delete(session) && sessions.size === 0) released.push(article);
+      if (member !== this || !sessions.delete(session)) continue;
+      if (sessions.size === 0) released.push(article);
+      else this.#tell("moved", `${article} has moved back`, { article, session: [...sessions].at(-1), goesOn: "here" });
     }
     return released.filter((article) => this.release(article));
   }

@@ -309,14 +309,14 @@ test("a stop with the revision that was loaded does not undo a save", async () =
   assert.equal((await tab.dispatch(start("budget"))).lock.lastRevision.revision, "2");
 });
 
-test("an invalid second start keeps the article, and a stopped take-over takes nothing", async () => {
+test("a second start with a refused title keeps the article, and a stopped take-over takes nothing", async () => {
   const newsroom = createTestNewsroom();
   const [ada, grace] = [newsroom.join("Ada"), newsroom.join("Grace")];
   const fetch = async (path, options) => (options.body?.includes("too long")
     ? new Response(JSON.stringify({ detail: "the title is too long" }), { status: 400 }) : ada.fetch(path, options));
   const tab = await openStore({ fetch });
   await tab.dispatch(start("budget"));
-  assert.equal((await tab.dispatch(start("budget", { title: "too long" }))).outcome, "failed");
+  assert.equal((await tab.dispatch(start("budget", { title: "too long" }))).outcome, "held");
   assert.ok(isMine(tab));
   grace.claim("mayor");
   const answers = await Promise.all([start("mayor", { take: true }), stop("mayor"), start("mayor")].map(tab.dispatch));

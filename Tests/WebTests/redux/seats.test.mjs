@@ -115,8 +115,34 @@ test("only a refused permission for the local network explains a silent gateway"
     const query = async ({ name }) => (name in states ? { state: states[name] } : Promise.reject(new TypeError()));
     Object.defineProperty(globalThis, "navigator", { value: { permissions: { query } }, configurable: true });
     globalThis.isSecureContext = isSecureContext;
-    const text = await signIn({ gateway }).catch(causeOf);
+    const text = await (await signIn({ gateway })).lateToken().catch(causeOf);
     assert.match(text, cause, JSON.stringify(states));
     assert.doesNotMatch(text, /daemon|bylined/);
   }
+});
+
+test("a code that cannot be exchanged at first is exchanged once the daemon can be reached", async () => {
+  const { servers } = enterBrowser();
+  const credentials = await signIn({ code: "ada" });
+  const tokens = [];
+  const ada = createTestNewsroom().join("Ada");
+  const fetch = (url, options) => {
+    tokens.push(options.headers?.Authorization);
+    return ada.fetch(url.slice(local.length), options);
+  };
+  const byline = createByline({ ...credentials, fetch, locks: null });
+  await assert.rejects(byline.request("POST", "/v1/locks/budget/claim", {}), TypeError);
+  servers.add(local);
+  assert.ok((await byline.request("POST", "/v1/locks/budget/claim", {})).isDone);
+  assert.equal(tokens.at(-1), "Bearer for-ada");
+  assert.deepEqual(await signIn(), { url: local, token: "for-ada" });
+});
+
+test("a guest whose browser refuses the local network stays on the page, which names the cause", async () => {
+  const { location } = enterBrowser();
+  const permissions = { query: async () => ({ state: "denied" }) };
+  Object.defineProperty(globalThis, "navigator", { value: { permissions }, configurable: true });
+  globalThis.isSecureContext = true;
+  assert.deepEqual(await signIn({ gateway }), { url: gateway, token: "" });
+  assert.equal(location.href, site);
 });

@@ -67,6 +67,8 @@ export const matchers = {
   isOwn: (action) => action?.meta?.byline?.by?.self === true,
   /** @param {any} action */
   isFromWindow: (action) => action?.meta?.byline?.window === true,
+  /** @param {any} action */
+  isByline: (action) => String(action?.type).startsWith("byline/") || action?.meta?.byline !== undefined,
   /** @type {(article: string) => (action: any) => boolean} */
   isAbout: (article) => (action) =>
     Boolean(action?.type?.startsWith("byline/")) && action.payload?.article === article,
@@ -74,14 +76,13 @@ export const matchers = {
 
 /**
  * Wraps an action creator so that every member's store dispatches its actions. Of a thunk, the actions
- * that it dispatches are emitted.
- * @param {((...values: any[]) => any) & {type?: string, match?: unknown}} actionCreator
+ * that it dispatches are emitted. The creator's properties stay, such as `match` and a thunk's `fulfilled`.
+ * @param {((...values: any[]) => any) & {type?: string}} actionCreator
  */
 export function emitAction(actionCreator) {
   const emitting = (/** @type {any[]} */ ...values) => markForEmission(actionCreator(...values));
-  const { type, match } = actionCreator;
-  if (type === undefined) return emitting;
-  return Object.assign(emitting, { type, match, toString: () => type });
+  const { type } = actionCreator;
+  return Object.assign(emitting, actionCreator, type === undefined ? {} : { toString: () => type });
 }
 
 /** @type {(action: any) => any} */

@@ -8,7 +8,8 @@ import { Waiters, randomID, retryPause, sleep } from "./async.js";
 import { UnsavedChanges } from "./changes.js";
 import { ClaimState } from "./claim-state.js";
 import { Demand } from "./demand.js";
-import { causeOf, codeOf, isPermanent, notDone } from "./errors.js";
+import { warnDeveloper } from "./details.js";
+import { Refused, causeOf, codeOf, isPermanent, notDone } from "./errors.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
 import { StepLoop } from "./step-loop.js";
 import { WorkingCopy, revisionName } from "./working-copy.js";
@@ -24,6 +25,7 @@ import { WorkingCopy, revisionName } from "./working-copy.js";
  * @property {() => boolean} isStarted
  * @property {(article: string) => Lock | undefined} lockOf this editor's pending claim, else the lock
  * @property {(article: Article) => void} onChange
+ * @property {(answer: Answer, lostClaim: string | null) => void} onRefusal once for each refusal or loss
  */
 
 /** Milliseconds that a caller waits for a daemon that is already known to be away. */
@@ -193,7 +195,11 @@ export class Article {
    * @param {string} verb
    * @param {object} body
    */
-  ask(verb, body) {
+  async ask(verb, body) {
+    // No address can name these.
+    if (/^\.\.?$|\p{Surrogate}/u.test(this.id)) {
+      throw new Refused(400, { error: "badArticle", detail: `${JSON.stringify(this.id)} is not a valid article id` });
+    }
     return this.#context.http.request("POST", `/v1/locks/${encodeURIComponent(this.id)}/${verb}`, body);
   }
 
@@ -204,6 +210,8 @@ export class Article {
     const isLost = event === "lost" && (sessions ?? [session]).includes(this.session);
     // The editor released or gave it away elsewhere, such as on the board.
     const isGivenUp = event === "moved" && goesOn === "nowhere" && session === this.session;
+    // Ada's second tab has closed, so colleagues get the payload of her first one again.
+    if (event === "moved" && goesOn === "here" && session === this.session) this.#claim.restoreContext();
     if (this.session && (isLost || isGivenUp)) {
       const lock = this.#context.lockOf(this.id);
       const advice = `${text}; keep a copy of your text, and reload the article before you edit it`;
@@ -216,6 +224,8 @@ export class Article {
    * @param {Answer} answer
    */
   #giveUp(answer) {
+    const isAwaited = this.isOpen || !this.#starts.isEmpty;
+    const lostClaim = this.#claim.grant ? this.claim : null;
     if (this.#claim.grant) {
       this.loss = answer.text ?? "";
       this.copy.expectReload();
@@ -223,8 +233,9 @@ export class Article {
     this.#refusal = answer.text ?? null;
     this.#demand.suspend();
     this.#closeSession();
-    this.#context.onChange(this);
     this.#starts.resolve(answer);
+    this.#context.onChange(this);
+    if (isAwaited) this.#context.onRefusal(answer, lostClaim);
   }
 
   // MARK: The loop
@@ -291,7 +302,7 @@ export class Article {
       if (latest && this.copy.base) this.copy.noteSave({ revision: this.copy.base, claim: this.claim, session });
     } catch (error) {
       if (session !== this.session) return;
-      if (isPermanent(error)) return this.#reject(notDone("failed", causeOf(error)));
+      if (isPermanent(error)) return this.#reject(/** @type {Refused} */ (error));
       this.#claim.forceRequest();
       // The session is closed briefly whenever the stream is reopened. If that lasts, it was ended.
       if (codeOf(error) === "noSession" && this.#loop.failures >= 2) this.session = randomID();
@@ -301,13 +312,21 @@ export class Article {
   }
 
   /**
-   * Fails an invalid start. An article that the tab holds already stays held.
-   * @param {Answer} answer
+   * Claims again without the details that the daemon may have rejected, or else fails the start. An article
+   * that the tab holds already stays held.
+   * @param {Refused} error
    */
-  #reject(answer) {
-    if (!this.#claim.grant || this.#starts.isEmpty) return this.#giveUp(answer);
-    this.#claim.discardDetails();
-    this.#starts.resolve(answer);
+  #reject({ status, code, field, message }) {
+    const mayBeDetail = [400, 413].includes(status) && code !== "badArticle";
+    const dropped = mayBeDetail ? this.#claim.dropDetails(field) : [];
+    if (dropped.length > 0) {
+      warnDeveloper(`${this.id} is claimed without its ${dropped.join(" and ")}: ${message}`);
+      return this.#claim.forceRequest();
+    }
+    warnDeveloper(`${this.id} cannot be claimed: ${message}`);
+    const answer = notDone("failed", message);
+    if (!this.#claim.grant || this.#starts.isEmpty) this.#giveUp(answer);
+    else this.#starts.resolve(answer);
   }
 
   /** The loop does not wait for this: the daemon ends a session that no stream keeps open anyway. */
@@ -315,7 +334,7 @@ export class Article {
     const { session } = this;
     const stops = this.#stops;
     [this.session, this.#stops] = [null, new Waiters()];
-    this.#claim.end(Boolean(this.loss));
+    this.#claim.end(Boolean(this.loss), this.#demand.isSuspended);
     this.changes.endYield();
     let released = [];
     for (let failures = 0; session; failures += 1) {
@@ -328,6 +347,6 @@ export class Article {
         await sleep(retryPause(failures));
       }
     }
-    stops.resolve({ isDone: true, outcome: "released", released });
+    stops.resolve({ isDone: true, outcome: "released", released, text: `this tab has closed ${this.id}` });
   }
 }

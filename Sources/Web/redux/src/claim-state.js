@@ -3,6 +3,12 @@
 /** @import { Answer, EditingDetails, Lock } from "../byline-redux.js" */
 /** @typedef {EditingDetails & {context?: unknown}} ClaimDetails */
 
+/**
+ * The other details hold for one request, not for every reconnection.
+ * @type {(details: ClaimDetails) => ClaimDetails}
+ */
+const lastingDetails = ({ title, desk, context }) => ({ title, desk, context });
+
 export class ClaimState {
   /** @type {string | null} */
   id = null;
@@ -41,9 +47,23 @@ export class ClaimState {
     this.#details = { ...this.#details, ...Object.fromEntries(given) };
   }
 
-  /** Drops details that the daemon has rejected as invalid. */
-  discardDetails() {
-    [this.#details, this.#seen.hasChanged] = [{}, true];
+  /** Attaches this tab's context again, because the lock may have that of a tab that has left. */
+  restoreContext() {
+    if (this.#details.context) this.forceRequest();
+  }
+
+  /**
+   * Drops the detail that the daemon has rejected. If it names none, the context goes first, and then the rest.
+   * @param {string | undefined} field
+   * @returns {string[]} their names
+   */
+  dropDetails(field) {
+    const names = Object.entries(this.#details)
+      .filter(([name, value]) => value && !["take", "undo", "latest"].includes(name)).map(([name]) => name);
+    const suspect = [field, "context"].find((name) => name && names.includes(name));
+    const dropped = suspect ? [suspect] : names;
+    this.#details = Object.fromEntries(Object.entries(this.#details).filter(([name]) => !dropped.includes(name)));
+    return dropped;
   }
 
   /**
@@ -54,8 +74,6 @@ export class ClaimState {
     const { latest, take, undo, ...details } = this.#details;
     // Nobody's article is taken over after the editor has stopped waiting for that.
     const takeover = (take || undo) && isAwaited && { confirmed: true, undo };
-    // A reconnection must not replace the context that another tab has attached since.
-    if (!isAwaited && this.grant && this.isInStore) delete details.context;
     [this.#isForced, this.#seen.hasChanged] = [false, false];
     const body = { ...details, ...takeover, resume: this.grant?.lock.claim };
     return { verb: takeover ? "take" : "claim", body, latest, given: this.#details };
@@ -68,13 +86,15 @@ export class ClaimState {
    */
   noteGrant(answer, given, interruptions) {
     [this.grant, this.id, this.interruptions] = [answer, answer.lock.claim, interruptions];
-    // The other details hold for one request, not for every reconnection.
-    if (given === this.#details) this.#details = { title: given.title, desk: given.desk, context: given.context };
+    if (given === this.#details) this.#details = lastingDetails(given);
   }
 
-  /** @param {boolean} isLost */
-  end(isLost) {
-    [this.grant, this.#details] = [null, {}];
+  /**
+   * @param {boolean} isLost
+   * @param {boolean} isStillShown whether the app still shows the article, and so may start it again
+   */
+  end(isLost, isStillShown) {
+    [this.grant, this.#details] = [null, isStillShown ? lastingDetails(this.#details) : {}];
     // A save that was made elsewhere can still be recorded under a lost claim.
     if (!isLost) this.id = null;
   }

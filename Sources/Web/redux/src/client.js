@@ -4,6 +4,7 @@ import { actionOfEvent, events, requests } from "./actions.js";
 import { safely } from "./async.js";
 import { Connector } from "./connector.js";
 import { Editor } from "./editor.js";
+import { defineElements } from "./elements.js";
 import { Emitter } from "./emitter.js";
 import { HTTPClient } from "./http.js";
 import { Link } from "./link.js";
@@ -25,12 +26,13 @@ import { StoreBridge, combine, createPlainStore } from "./store.js";
  */
 export function createByline({
   url = "", token = "", key = "byline", timeout = 10_000, optimistic = false, locking: lockingOptions, onYield,
+  lateToken,
   // Members may emit any action, but not in the name of Redux.
   accept = (action) => !action.type.startsWith("@@"),
   fetch = globalThis.fetch.bind(globalThis), locks = globalThis.navigator?.locks,
   Channel = globalThis.BroadcastChannel, page = globalThis.document,
 } = {}) {
-  const http = new HTTPClient(url, token, fetch, timeout);
+  const http = new HTTPClient(url, lateToken ?? token, fetch, timeout);
   const store = new StoreBridge(key);
   const link = new Link({
     event({ action, actions = [], ...event }) {
@@ -53,7 +55,7 @@ export function createByline({
     // A page without the option `locking` broadcasts starts for which it has no lock.
     http, link, store, optimistic, accept: (action) => !locking?.isStartOrStop(action) && accept(action),
   });
-  store.onChange = () => locking?.update();
+  store.watch(() => locking?.update());
   store.onRestore = () => locking?.replay();
   const middleware = createMiddleware({ store, editor, emitter, locking });
 
@@ -62,18 +64,22 @@ export function createByline({
     listen: (listener) => store.listen(listener),
     whileCached: (entry, matches, apply) => followWhileCached(store, entry, matches, apply),
     save: (article, callback) => editor.save(article, callback),
+    permit: (article) => editor.permit(article),
+    defineElements: () => defineElements({ editor, store, http }),
     setUnsaved: (article, isUnsaved = true) => editor.setUnsaved(article, isUnsaved),
     request: (method, path, body) => http.request(method, path, body),
     now: () => http.clock.now(),
     createStore: (reducers = {}) => createPlainStore(combine({ ...reducers, [key]: reducer }), middleware),
     start() {
       if (!store.api) throw new Error("byline.middleware is in no store yet; create the store first");
+      store.isReplaceable = false;
       if (store.slice) store.restore();
       connector.start(() => editor.reportActivity());
       editor.reconcile();
     },
     stop() {
       connector.stop();
+      store.isReplaceable = true;
       // Callers keep waiting if a start follows at once.
       queueMicrotask(() => {
         if (connector.isStarted) return;
@@ -95,18 +101,18 @@ export function createByline({
  */
 function createMiddleware({ store, editor, emitter, locking }) {
   return (api) => {
-    store.api = api;
+    store.attach(api);
     // A preloaded state may show locks of the past. Redux allows no dispatch before the store is complete.
     queueMicrotask(() => store.slice && store.restore());
     return (next) => (action) => {
       const byline = action?.meta?.byline;
       if (locking?.isStartOrStop(action) && !byline?.by) return locking.request(action);
-      if (byline?.emit) return emitter.emit(action);
       if (requests.start.match(action)) {
         const { article, title, desk, revision, latest, confirmed, take, undo, owner } = action.payload;
         return editor.start(article, { title, desk, revision, latest, confirmed, take, undo, owner });
       }
       if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload);
+      if (byline?.emit) return emitter.emit(action);
       if (String(action?.type).startsWith("byline/")) return next(action);
       const before = store.slice;
       const result = next(action);

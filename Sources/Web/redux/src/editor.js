@@ -4,12 +4,14 @@ import { events } from "./actions.js";
 import { Article } from "./article.js";
 import { safely } from "./async.js";
 import { mayHavePassed } from "./clock.js";
+import { fitDetails, isObject, warnDeveloper } from "./details.js";
 import { notDone } from "./errors.js";
+import { LinePlaces } from "./line.js";
 import { findEntity, memberKey } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
 
-/** @import { Answer, EditingDetails, NewsroomEvent, Options, SaveCallback } from "../byline-redux.js" */
+/** @import { Answer, EditingDetails, NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
 /** @import { Connector } from "./connector.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
@@ -19,6 +21,11 @@ import { articleID } from "./selectors.js";
 const activityPeriod = 60_000;
 
 export class Editor {
+  /**
+   * Called once whenever this tab is refused an article, or loses it.
+   * @type {(article: string, answer: Answer, lostClaim: string | null) => void}
+   */
+  onRefusal = () => {};
   /** @type {Map<string, Article>} */
   #articles = new Map();
   /**
@@ -30,28 +37,44 @@ export class Editor {
   #parts;
 
   /** @param {{http: HTTPClient, link: Link, connector: Connector, store: StoreBridge, onYield: Options["onYield"]}} parts */
-  constructor(parts) { this.#parts = parts; }
+  constructor(parts) {
+    this.#parts = parts;
+    this.line = new LinePlaces({ ...parts, onChange: () => this.#keepSessions() });
+  }
 
   /**
    * @param {unknown} name
    * @param {EditingDetails & {context?: unknown}} details
+   * @param {string[]} [warnings] about the details so far
    * @returns {Promise<Answer>}
    */
-  async start(name, details) {
+  async start(name, details, warnings = []) {
     if (typeof name !== "number" && (typeof name !== "string" || name === "")) {
-      return notDone("failed", `an article's id must be a string or a number, not ${JSON.stringify(name)}`);
+      const given = isObject(name) ? "an object" : String(name) || "an empty string";
+      const text = `an article's id must be a string or a number, not ${given}`;
+      warnDeveloper(text);
+      return notDone("failed", text);
     }
-    const id = articleID(name);
+    const fitting = fitDetails(details, (warning) => warnings.push(warning));
+    warnings.forEach((warning) => warnDeveloper(warning));
+    const answer = await this.#open(articleID(name)).start(fitting);
+    if (warnings.length === 0) return answer;
+    return { ...answer, warning: [answer.warning ?? [], warnings].flat().join("; ") };
+  }
+
+  /** @param {string} id */
+  #open(id) {
     const { http, link, connector, store } = this.#parts;
     const article = this.#articles.get(id) ?? new Article(id, {
       http, link, isStarted: () => connector.isStarted, onChange: (changed) => this.#publish(changed),
+      onRefusal: (answer, lostClaim) => this.onRefusal(id, answer, lostClaim),
       lockOf: () => {
         const { self, pending, locks } = store.state;
         return (self && findEntity(pending, memberKey(id, self))) ?? findEntity(locks, id);
       },
     });
     this.#articles.set(id, article);
-    return article.start(details);
+    return article;
   }
 
   /**
@@ -84,6 +107,27 @@ export class Editor {
     this.#lastSaves.set(article, saved);
     return saved;
   }
+
+  /**
+   * What this tab knows without asking the daemon.
+   * @param {unknown} name
+   * @returns {Permit | null}
+   */
+  permit(name) {
+    const article = this.#articles.get(articleID(name));
+    if (!article?.isOpen || !this.#parts.link.isLive) return null;
+    const { status, revision } = article.state;
+    const lock = findEntity(this.#parts.store.state.locks, article.id);
+    const isCurrent = ["held", "yielding"].includes(status) && !article.copy.staleness;
+    if (!isCurrent || lock?.state !== "held" || lock.claim !== article.claim) return null;
+    return { token: lock.token, claim: lock.claim, revision };
+  }
+
+  /**
+   * Whether the app has reported that it has no unsaved changes.
+   * @param {string} id
+   */
+  isSaved(id) { return this.#articles.get(id)?.changes.state === "unchanged"; }
 
   /**
    * @param {unknown} name
@@ -125,6 +169,7 @@ export class Editor {
   }
 
   reconcile() {
+    this.line.reconcile();
     for (const article of [...this.#articles.values()]) article.reconcile();
   }
 
@@ -144,14 +189,19 @@ export class Editor {
       .catch(() => { this.#lastActivity -= activityPeriod - 5000; });
   }
 
+  #keepSessions() {
+    const sessions = [...this.#articles.values()].flatMap(({ session }) => session ?? []);
+    this.#parts.connector.keep([...sessions, ...this.line.sessions]);
+  }
+
   /** @param {Article} article */
   #publish(article) {
-    const { connector, store } = this.#parts;
+    const { store } = this.#parts;
     if (this.#articles.get(article.id) !== article) return;
     const { state } = article;
     const shown = findEntity(store.state.editing, article.id);
     if (article.isFinished) this.#articles.delete(article.id);
-    connector.keep([...this.#articles.values()].flatMap(({ session }) => session ?? []));
+    this.#keepSessions();
     if (JSON.stringify(shown) !== JSON.stringify(article.isFinished ? undefined : state)) {
       store.update(events.editingChanged(state));
     }

@@ -3,6 +3,7 @@
 import { events } from "./actions.js";
 import { Waiters, randomID } from "./async.js";
 import { Refused, causeOf } from "./errors.js";
+import { packAction, unmarked, unpackAction } from "./sharing.js";
 
 /** @import { EmittedAction, Options } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
@@ -50,11 +51,9 @@ export class Emitter {
    * @param {any} marked
    * @returns {Promise<unknown>}
    */
-  emit({ meta: markedMeta, ...fields }) {
+  emit(marked) {
     const { http, link, store, optimistic } = this.#parts;
-    const meta = { ...markedMeta };
-    delete meta.byline;
-    const action = Object.keys(meta).length > 0 ? { ...fields, meta } : fields;
+    const action = unmarked(marked);
     const isApplied = typeof optimistic === "function" ? optimistic(action) : Boolean(optimistic);
     /** @type {Waiters<unknown>} */
     const caller = new Waiters();
@@ -64,7 +63,7 @@ export class Emitter {
     if (isApplied) {
       const { member = "", editor = "", device = "", kind = "person" } = store.state.self ?? {};
       const byline = { by: { member, editor, device, kind, self: true }, at: http.clock.timestamp(), local: true };
-      const applied = { ...action, meta: { ...meta, byline } };
+      const applied = { ...action, meta: { ...action.meta, byline } };
       store.deliver(applied);
       return Promise.resolve(applied);
     }
@@ -95,7 +94,7 @@ export class Emitter {
   receive(received) {
     const { store, accept } = this.#parts;
     const { bylineOrigin, ...meta } = received.meta;
-    const action = { ...received, meta };
+    const action = unpackAction({ ...received, meta });
     const { id, stamp, by } = meta.byline;
     if (stamp <= (this.#cursors.get(by.member) ?? 0)) return;
     this.#cursors.set(by.member, stamp);
@@ -108,19 +107,34 @@ export class Emitter {
 
   /** @param {Outgoing} outgoing */
   async #send({ action, isApplied, caller }) {
-    const { http, store } = this.#parts;
-    const body = isApplied
-      ? { ...action, meta: { ...action.meta, bylineOrigin: this.#origin ??= randomID() } } : action;
+    let body;
     try {
-      const { id } = await http.request("POST", "/v1/actions", body);
+      body = packAction(action);
+    } catch (error) {
+      // The caller does not wait yet.
+      await null;
+      return this.#fail(action, caller, `the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`);
+    }
+    if (isApplied) body.meta = { ...body.meta, bylineOrigin: this.#origin ??= randomID() };
+    try {
+      const { id } = await this.#parts.http.request("POST", "/v1/actions", body);
       if (this.#early.has(id)) caller.resolve(this.#early.get(id));
       else if (!caller.isEmpty) this.#awaited.set(id, caller);
     } catch (error) {
-      const text = `${causeOf(error)}${error instanceof Refused ? "" : "; it may have been emitted all the same"}`;
-      const failure = { ...events.emitFailed({ action, text }), error: true };
-      store.update(failure);
-      caller.resolve(failure);
+      const doubt = error instanceof Refused ? "" : "; it may have been emitted all the same";
+      this.#fail(action, caller, causeOf(error) + doubt);
     }
     this.#early.clear();
+  }
+
+  /**
+   * @param {unknown} action
+   * @param {Waiters<unknown>} caller
+   * @param {string} text
+   */
+  #fail(action, caller, text) {
+    const failure = { ...events.emitFailed({ action, text }), error: true };
+    this.#parts.store.update(failure);
+    caller.resolve(failure);
   }
 }

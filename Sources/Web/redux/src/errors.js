@@ -1,5 +1,7 @@
 // Why a request failed, as a code and a sentence.
 
+import { sleep } from "./async.js";
+
 /** @import { Answer } from "../byline-redux.js" */
 /** @typedef {{status: "connecting" | "live" | "away" | "refused", cause: string | null, code: string | null}} Status */
 
@@ -7,12 +9,13 @@
 export class Refused extends Error {
   /**
    * @param {number} status
-   * @param {{detail?: string, error?: string} | null} [body]
+   * @param {{detail?: string, error?: string, field?: string} | null} [body]
    */
   constructor(status, body) {
     super(body?.detail ?? `the daemon answered with status ${status}`);
     this.status = status;
     this.code = body?.error ?? "";
+    this.field = body?.field;
   }
 }
 
@@ -35,8 +38,11 @@ const causes = {
     + "(or to apps on this device), allow it; otherwise start bylined",
   insecureOrigin: "The daemon does not answer, or the browser blocks it because this page does not use "
     + "HTTPS. Serve the page over HTTPS, and check that bylined runs",
-  originNotAllowed: "The daemon does not accept requests from this page. Start bylined with "
-    + `--allow-origin ${globalThis.location?.origin}`,
+  originNotAllowed: "Byline does not allow this page yet. If it is your CMS, choose Byline in the application "
+    + `menu, allow ${globalThis.location?.origin} under Details, and reload this page`,
+  blockedByPolicy: "This page's Content Security Policy does not let it reach Byline. Ask the site's administrator "
+    + "to add Byline's address to connect-src",
+  unauthorized: "This page is not signed in to Byline. Reload it to sign in",
   gatewayUnreachable: "Byline cannot be reached. Check that you are on the office's network, and that your "
     + "Byline board opens in this browser",
   gatewayOriginNotAllowed: "Your newsroom does not allow this page to use Byline. Ask your administrator to "
@@ -68,7 +74,7 @@ export function codeOf(error) {
  * @param {unknown} error
  */
 export function causeOf(error) {
-  if (error instanceof Refused) return error.message;
+  if (error instanceof Refused && error.code !== "unauthorized") return error.message;
   return causes[codeOf(error) ?? ""] ?? "The daemon does not answer. If it was stopped, start bylined again";
 }
 
@@ -89,6 +95,30 @@ export function attribute(error, url) {
 }
 
 /**
+ * The addresses that the page's Content Security Policy has blocked, by origin.
+ * @type {Set<string>}
+ */
+const blockedOrigins = new Set();
+
+/** @param {SecurityPolicyViolationEvent} event */
+function notePolicyViolation({ effectiveDirective, disposition, blockedURI }) {
+  const isBlocked = effectiveDirective === "connect-src" && disposition === "enforce";
+  if (isBlocked) blockedOrigins.add(blockedURI.split("/", 3).join("/"));
+}
+
+/** Call this before a request. Calling it again adds no listener. */
+export const watchPolicy = () => globalThis.document?.addEventListener("securitypolicyviolation", notePolicyViolation);
+
+/** Milliseconds by which the report of a violation may follow the request's failure. */
+const violationDelay = 20;
+
+/** @param {string} url */
+async function isBlockedByPolicy(url) {
+  if (globalThis.document) await sleep(violationDelay);
+  return blockedOrigins.has(url.split("/", 3).join("/"));
+}
+
+/**
  * Finds out whether the browser caused a failure, which `fetch` does not reveal.
  * @param {unknown} error
  * @param {string} url the daemon's
@@ -98,6 +128,10 @@ export async function diagnose(error, url, answersOtherOrigins) {
   // The daemon's own pages need no permission.
   if (!url || !(error instanceof Object)) return;
   const isDisallowed = error instanceof TypeError && await answersOtherOrigins();
+  if (error instanceof TypeError && await isBlockedByPolicy(url)) {
+    diagnoses.set(error, "blockedByPolicy");
+    return;
+  }
   if (isGateway(url)) {
     diagnoses.set(error, isDisallowed ? "gatewayOriginNotAllowed" : await whyGatewayIsSilent());
     return;

@@ -2,7 +2,7 @@
 
 import { abortable } from "./async.js";
 import { DaemonClock } from "./clock.js";
-import { Refused, attribute, diagnose, timeoutError } from "./errors.js";
+import { Refused, attribute, diagnose, timeoutError, watchPolicy } from "./errors.js";
 
 /** Milliseconds for a first request, which may wait while the browser asks the editor for permission. */
 export const permissionTimeout = 120_000;
@@ -40,6 +40,7 @@ export class HTTPClient {
     // A browser's fetch must not be called as a method of another object.
     this.#fetch = (/** @type {string} */ path, /** @type {RequestInit} */ init) => fetch(url + path, init);
     this.timeout = timeout;
+    watchPolicy();
   }
 
   /**

@@ -4,18 +4,27 @@
 // however a lock began or ended, and whenever the store joined.
 
 import { safely } from "./async.js";
+import { warnDeveloper } from "./details.js";
 import { findEntity } from "./reducer.js";
 import { articleID, isActive } from "./selectors.js";
+import { contextOf, objectOrEmpty } from "./sharing.js";
 
 /** @import { Answer, Holder, Lock, Locking } from "../byline-redux.js" */
 /** @import { DaemonClock } from "./clock.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { StoreBridge } from "./store.js" */
 
-/** The daemon's limit for the JSON of a claim's context. */
-const contextBytes = 1024;
-
 /** @typedef {Pick<Lock, "article" | "holder" | "since" | "desk" | "context">} Holding */
+/** @typedef {{answer: Answer, lostClaim: string | null, timer: ReturnType<typeof setTimeout>}} Refusal */
+
+/** Milliseconds that the report of a loss waits for the event that names the next holder. */
+const successorTimeout = 1000;
+
+/**
+ * Stands for the holder in a refusal of an article that is free.
+ * @type {Holder}
+ */
+const nobody = { member: "", editor: "Nobody", device: "", self: false, kind: "person" };
 
 /** @param {Holding} lock */
 const defaultPayload = ({ article, holder, desk, since }) => ({
@@ -23,21 +32,39 @@ const defaultPayload = ({ article, holder, desk, since }) => ({
   timestamp: since,
 });
 
+/**
+ * The app's function's result, or undefined if it throws.
+ * @type {<Value>(body: () => Value, onError?: (error: any) => void) => Value | undefined}
+ */
+const unlessThrowing = (body, onError) => {
+  try {
+    return body();
+  } catch (error) {
+    onError?.(error);
+    return undefined;
+  }
+};
+
 export class LockingActions {
   #options;
   #editor;
   #store;
   #clock;
   /**
-   * The locks for which the store got a start, with its payload.
-   * @type {Map<string, {lock: Lock, payload: unknown}>}
+   * The locks for which the store got a start, with its fields.
+   * @type {Map<string, {lock: Lock, fields: object}>}
    */
   #started = new Map();
   /**
-   * The articles that this tab was granted, and whose loss the app does not know yet.
-   * @type {Set<string>}
+   * The last colleague's lock that has ended, of each article that this tab wants.
+   * @type {Map<string, Lock>}
    */
-  #granted = new Set();
+  #ended = new Map();
+  /**
+   * The refusals and losses that the app does not know yet.
+   * @type {Map<string, Refusal>}
+   */
+  #refusals = new Map();
   #isUpdating = false;
   #mustReplay = false;
 
@@ -57,6 +84,7 @@ export class LockingActions {
     this.#editor = editor;
     this.#store = store;
     this.#clock = clock;
+    editor.onRefusal = (id, answer, lostClaim) => this.#noteRefusal(id, answer, lostClaim);
   }
 
   /** @param {any} action */
@@ -67,20 +95,21 @@ export class LockingActions {
    * @param {any} action
    * @returns {Promise<Answer>}
    */
-  async request(action) {
-    const article = this.#options.article(action);
-    const details = this.#options.details?.(action) ?? {};
-    if (action.type === this.#options.stop) return this.#editor.stop(article, details);
-    const context = { type: action.type, payload: action.payload };
-    const bytes = new TextEncoder().encode(JSON.stringify(context)).length;
-    // The lock matters more than the payload.
-    const answer = await this.#editor.start(article, { ...details, ...(bytes <= contextBytes && { context }) });
-    if (answer.outcome === "refused") this.#refuse(articleID(article), answer);
-    if (bytes <= contextBytes) return answer;
-    const warning = `the start action has ${bytes} bytes of JSON, and the limit is ${contextBytes}, so stores `
-      + "get the default payload; send ids instead of whole records";
-    console.warn(`Byline: ${warning}`);
-    return { ...answer, warning };
+  request(action) {
+    const { stop, share } = this.#options;
+    /** @type {string[]} */
+    const warnings = [];
+    const warn = (/** @type {string} */ warning) => void warnings.push(warning);
+    const call = (/** @type {"article" | "details"} */ name) => unlessThrowing(() => this.#options[name]?.(action),
+      (error) => warnDeveloper(`the function ${name} of the option locking threw: ${error?.message}`));
+    const [article, details] = [call("article"), objectOrEmpty(call("details"))];
+    if (action.type === stop) return this.#editor.stop(article, details);
+    const context = contextOf(action, share, warn);
+    const sharesFields = "payload" in context || "fields" in context;
+    if (share && sharesFields && !this.#isAbout(articleID(article), fieldsOf(context))) {
+      warn("stores get the default payload, because the result of share lacks the article's id; add it");
+    }
+    return this.#editor.start(article, { ...details, context }, warnings);
   }
 
   /** Dispatches a start for every lock again, because the app's state may have been reset. */
@@ -94,78 +123,109 @@ export class LockingActions {
     // An app may react to one of these actions with a start or stop of its own.
     if (this.#isUpdating) return void queueMicrotask(() => this.update());
     this.#isUpdating = true;
-    safely(() => {
-      this.#updateLocks();
-      this.#reportLosses();
-    });
+    safely(() => this.#updateLocks());
+    safely(() => this.#reportRefusals());
     this.#isUpdating = false;
   }
 
   #updateLocks() {
     const { start, stop } = this.#options;
-    const { locks } = this.#store.state;
+    const { locks, editing } = this.#store.state;
     const mustReplay = this.#mustReplay;
     this.#mustReplay = false;
-    for (const [article, { lock, payload }] of this.#started) {
+    for (const [article, { lock, fields }] of this.#started) {
       const now = findEntity(locks, article);
       if (now && isActive(now) && now.holder.member === lock.holder.member && now.since === lock.since) continue;
       this.#started.delete(article);
-      this.#dispatch(stop, payload, lock.holder);
+      if (lock.holder.self) this.#ended.delete(article);
+      else this.#ended.set(article, lock);
+      this.#dispatch(stop, fields, { by: lock.holder });
     }
+    for (const article of this.#ended.keys()) if (!findEntity(editing, article)) this.#ended.delete(article);
     for (const lock of Object.values(locks.entities).filter(isActive)) {
       const known = this.#started.get(lock.article);
       if (known?.lock === lock && !mustReplay) continue;
       const isSame = known && JSON.stringify(known.lock.context) === JSON.stringify(lock.context);
-      const payload = isSame ? known.payload : this.#payloadOf(lock);
-      this.#started.set(lock.article, { lock, payload });
-      if (!isSame || mustReplay) this.#dispatch(start, payload, lock.holder);
-    }
-  }
-
-  /** To the app, a lost tie or a take-over is a refusal that comes late. */
-  #reportLosses() {
-    const { editing, locks } = this.#store.state;
-    for (const article of this.#granted) if (!findEntity(editing, article)) this.#granted.delete(article);
-    for (const { article, status, claim } of Object.values(editing.entities)) {
-      const lock = findEntity(locks, article);
-      if (status === "held" || status === "pending") this.#granted.add(article);
-      if (status === "lost" && lock && lock.claim !== claim && this.#granted.has(article)) {
-        this.#refuse(article, { lock });
-      }
+      const fields = isSame ? known.fields : this.#fieldsFor(lock);
+      this.#started.set(lock.article, { lock, fields });
+      if (!isSame || mustReplay) this.#dispatch(start, fields, { by: lock.holder });
     }
   }
 
   /**
+   * To the app, a loss is a refusal that comes late.
    * @param {string} article
-   * @param {{lock?: Lock | null, next?: any}} answer `next` is set if the article is kept for a colleague
+   * @param {Answer} answer
+   * @param {string | null} lostClaim
    */
-  #refuse(article, { lock, next }) {
-    const holding = lock ?? (next && { article, holder: next, since: this.#clock.timestamp() });
+  #noteRefusal(article, answer, lostClaim) {
+    const timer = setTimeout(() => {
+      refusal.lostClaim = null;
+      this.update();
+    }, successorTimeout);
+    const refusal = { answer, lostClaim, timer };
+    this.#refusals.set(article, refusal);
+    this.update();
+  }
+
+  #reportRefusals() {
     const { refused } = this.#options;
-    if (!holding) return;
-    this.#granted.delete(article);
-    if (refused) this.#dispatch(refused, this.#payloadOf(holding), holding.holder);
+    for (const [article, { answer, lostClaim, timer }] of this.#refusals) {
+      const lock = findEntity(this.#store.state.locks, article);
+      if (lock?.claim === lostClaim) continue;
+      this.#refusals.delete(article);
+      clearTimeout(timer);
+      const holding = this.#cause(article, answer, lostClaim) ?? lock ?? this.#ended.get(article)
+        ?? { article, holder: nobody, since: this.#clock.timestamp() };
+      if (refused) this.#dispatch(refused, this.#fieldsFor(holding), { by: holding.holder, text: answer.text });
+    }
   }
 
   /**
-   * The holder's own payload, unless the lock comes from another program or the payload is about another article.
-   * @param {Holding} lock
+   * The holder that the daemon's answer names, or the colleague for whom the article is kept.
+   * @param {string} article
+   * @param {Answer} answer
+   * @param {string | null} lostClaim
+   * @returns {Holding | undefined}
    */
-  #payloadOf(lock) {
-    const { start, article, payload = defaultPayload } = this.#options;
-    const action = /** @type {any} */ (lock.context);
-    try {
-      if (action?.type === start && articleID(article(action)) === lock.article) return action.payload;
-    } catch {
-      // A colleague's payload is input, and may lack what `article` reads.
-    }
-    return payload(/** @type {Lock} */ (lock));
+  #cause(article, { lock, next }, lostClaim) {
+    if (lock && lock.claim !== lostClaim) return lock;
+    return next ? { article, holder: /** @type {Holder} */ (next), since: this.#clock.timestamp() } : undefined;
+  }
+
+  /**
+   * The holder's own action, unless the lock comes from another program or the action is about another article.
+   * @param {Holding} lock
+   * @returns {object} all fields but the type
+   */
+  #fieldsFor(lock) {
+    const { start, payload: makePayload = defaultPayload } = this.#options;
+    const context = objectOrEmpty(lock.context);
+    if (context.type === start && this.#isAbout(lock.article, fieldsOf(context))) return fieldsOf(context);
+    const payload = makePayload(/** @type {Lock} */ (lock));
+    const isFlat = !this.#isAbout(lock.article, { payload }) && this.#isAbout(lock.article, objectOrEmpty(payload));
+    return isFlat ? { payload, ...objectOrEmpty(payload) } : { payload };
+  }
+
+  /**
+   * A colleague's action is input, and may lack what `article` reads.
+   * @param {string} id
+   * @param {object} fields
+   */
+  #isAbout(id, fields) {
+    const { start, article } = this.#options;
+    return unlessThrowing(() => articleID(article({ ...fields, type: start }))) === id;
   }
 
   /**
    * @param {string} type
-   * @param {unknown} payload
-   * @param {Holder} by
+   * @param {any} fields
+   * @param {{by: Holder, text?: string}} byline
    */
-  #dispatch(type, payload, by) { this.#store.deliver({ type, payload, meta: { byline: { by } } }); }
+  #dispatch(type, fields, byline) {
+    this.#store.deliver({ ...fields, type, meta: { ...objectOrEmpty(fields.meta), byline } });
+  }
 }
+
+/** @type {(context: {payload?: unknown, fields?: unknown}) => object} */
+const fieldsOf = ({ payload, fields }) => ({ ...objectOrEmpty(fields), ...(payload !== undefined && { payload }) });

@@ -11,17 +11,28 @@ export class StoreBridge {
   state = initialState;
   /** @type {StoreAPI | null} */
   api = null;
-  /** Called after the state has changed. */
-  onChange = () => {};
+  /** Whether another store may take this one's place, because the client was stopped. */
+  isReplaceable = true;
   /** Called after the state was put back into the store. */
   onRestore = () => {};
   #key;
   /** @type {Set<(action: any) => void>} */
   #listeners = new Set();
+  /** @type {Set<() => void>} */
+  #watchers = new Set();
   #isRestoring = false;
 
   /** @param {string} key of Byline's slice in the root state */
   constructor(key) { this.#key = key; }
+
+  /** @param {StoreAPI} api */
+  attach(api) {
+    if (!this.isReplaceable) {
+      throw new Error("this Byline client is in another store already; call createByline for each store, or "
+        + "byline.stop() before you replace the store");
+    }
+    [this.api, this.isReplaceable] = [api, false];
+  }
 
   get slice() { return this.api?.getState()?.[this.#key]; }
 
@@ -36,7 +47,7 @@ export class StoreBridge {
     const hasChanged = this.state !== before;
     safely(() => this.api?.dispatch(action));
     if (isNews) for (const listener of [...this.#listeners]) safely(() => listener(action));
-    if (hasChanged) this.onChange();
+    if (hasChanged) for (const watcher of [...this.#watchers]) safely(watcher);
   }
 
   /**
@@ -49,6 +60,12 @@ export class StoreBridge {
   listen(listener) {
     this.#listeners.add(listener);
     return () => { this.#listeners.delete(listener); };
+  }
+
+  /** @param {() => void} watcher called after the state has changed */
+  watch(watcher) {
+    this.#watchers.add(watcher);
+    return () => { this.#watchers.delete(watcher); };
   }
 
   /** Puts the state back if the store has another one. */

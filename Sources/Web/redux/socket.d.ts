@@ -1,0 +1,48 @@
+// Types of socket.js.
+
+import type { Byline, EditingDetails, Lock, Options } from "./byline-redux.js";
+
+export type Listener = (...values: any[]) => unknown;
+
+/** The options of `createByline`, and the rules that replace the server. `data` is an event's first value. */
+export interface SocketOptions extends Omit<Options, "locking" | "optimistic" | "accept"> {
+  /** The event that takes a lock. Every socket gets it when a lock begins. */
+  start: string;
+  /** The event that releases a lock. Every socket gets it when a lock ends. */
+  stop: string;
+  /** The event that asks for all locks, and that answers with each start's data by article. */
+  list?: string;
+  /** The event that this socket gets when it is refused an article, or loses it. */
+  refused?: string;
+  /** Events that are not sent, such as heartbeats. */
+  ignore?: string[];
+  article(data: any): string | number;
+  /** What sockets get of a start. By default they get all of its data. */
+  share?(data: any): unknown;
+  /** Wraps the data of the four events above for the listeners. For `list`, `request` is what was emitted. */
+  reply?(event: string, data: any, request: any): unknown;
+  details?(data: any): EditingDetails | undefined;
+  /** The data for a lock that was not taken by a start, such as one from the CLI. */
+  payload?(lock: Lock): unknown;
+}
+
+export interface Socket {
+  readonly connected: boolean;
+  readonly disconnected: boolean;
+  /** Throws for binary data and for an acknowledgement's callback. */
+  emit(event: string, ...values: any[]): Socket;
+  on(event: string, listener: Listener): Socket;
+  once(event: string, listener: Listener): Socket;
+  off(event?: string, listener?: Listener): Socket;
+  connect(): Socket;
+  disconnect(): Socket;
+}
+
+/** Returns the page's one socket. Throws if the address names a namespace. */
+export function io(address?: string | object, options?: object): Socket;
+export namespace io {
+  function connect(address?: string | object, options?: object): Socket;
+  /** Connects the socket, and returns its client. Events that were emitted before are sent now. */
+  function configure(options: SocketOptions): Byline;
+}
+export { io as connect, io as default };

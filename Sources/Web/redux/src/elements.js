@@ -1,0 +1,94 @@
+// The custom elements <byline-lock> and <byline-holder>. Their classes are made on demand, because the
+// module also runs where there is no HTMLElement.
+
+import { LockBar } from "./lock-bar.js";
+import { LockControl } from "./lock-control.js";
+import { holderView } from "./lock-view.js";
+import { articleID } from "./selectors.js";
+
+/** @import { ElementParts } from "./lock-control.js" */
+
+/** @type {(element: HTMLElement) => string} */
+const shownArticle = (element) => articleID(element.isConnected && element.getAttribute("article") || "");
+
+/** @param {ElementParts} parts */
+const lockElementClass = (parts) => class extends HTMLElement {
+  static observedAttributes = ["article"];
+  /** @type {LockControl | null} */
+  #control = null;
+  #bar = new LockBar(this, (verb) => this.#control?.press(verb));
+
+  /** Whether the editor has typed into a new article, which has no id yet. */
+  #hasDraft = false;
+
+  constructor() {
+    super();
+    this.addEventListener("input", () => { this.#hasDraft = this.#control === null; });
+  }
+
+  connectedCallback() { this.#plan(); }
+  disconnectedCallback() { this.#plan(); }
+  attributeChangedCallback() { this.#plan(); }
+
+  /** Waits a moment, so that moving the element releases nothing, and the page can set `load` in any order. */
+  #plan() {
+    queueMicrotask(() => {
+      const article = shownArticle(this);
+      if (article === this.#control?.article) return;
+      this.#control?.end();
+      this.#control = article ? new LockControl(article, this, parts, () => this.#render()) : null;
+      this.#control?.begin(this.#hasDraft);
+      this.#hasDraft &&= !article;
+      this.#render();
+    });
+  }
+
+  #render() {
+    const control = this.#control;
+    // A new article has no id yet, so nobody else can have it.
+    const view = control?.view ?? { state: "editing", text: "" };
+    const isEditable = view.state === "editing";
+    if (isEditable && control) control.wasEditable = true;
+    const lockedMode = control?.wasEditable ? "readOnly" : "inert";
+    this.#bar.guard.set(isEditable ? "editable" : lockedMode);
+    this.#bar.show(view);
+    if (this.getAttribute("state") !== view.state) this.setAttribute("state", view.state);
+  }
+};
+
+/** @param {ElementParts} parts */
+const holderElementClass = ({ store }) => class extends HTMLElement {
+  static observedAttributes = ["article"];
+  #unwatch = () => {};
+
+  connectedCallback() {
+    this.#unwatch = store.watch(() => this.#render());
+    this.#render();
+  }
+
+  disconnectedCallback() { this.#unwatch(); }
+
+  attributeChangedCallback() {
+    if (this.isConnected) this.#render();
+  }
+
+  #render() {
+    const { state, text } = holderView(store.state, shownArticle(this));
+    if (this.textContent !== text) this.textContent = text;
+    if (this.getAttribute("state") !== state) this.setAttribute("state", state);
+  }
+};
+
+/** @type {ElementParts | undefined} */
+let elementParts;
+
+/** @param {ElementParts} parts */
+export function defineElements(parts) {
+  if (elementParts?.store === parts.store) return;
+  if (customElements.get("byline-lock")) {
+    throw new Error("another Byline client has defined the elements of this page; use one client for each page");
+  }
+  elementParts = parts;
+  customElements.define("byline-lock", lockElementClass(parts));
+  customElements.define("byline-holder", holderElementClass(parts));
+}

@@ -1,0 +1,193 @@
+// One article in a <byline-lock>: its claim, and what the element's buttons do.
+
+import { randomID } from "./async.js";
+import { causeOf } from "./errors.js";
+import { asSentence, lockView, openRequest } from "./lock-view.js";
+import { findEntity } from "./reducer.js";
+
+/** @import { Answer, EditingDetails, LockElement } from "../byline-redux.js" */
+/** @import { Editor } from "./editor.js" */
+/** @import { HTTPClient } from "./http.js" */
+/** @import { LockProgress, LockView } from "./lock-view.js" */
+/** @import { StoreBridge } from "./store.js" */
+
+/** @typedef {{editor: Editor, store: StoreBridge, http: HTTPClient}} ElementParts */
+
+export class LockControl {
+  /** Whether the editor could change the text that the form has now. */
+  wasEditable = false;
+  #parts;
+  #element;
+  #onChange;
+  #owner = randomID();
+  /** @type {LockProgress["step"]} */
+  #step = null;
+  #remark = "";
+  #isInLine = false;
+  /** Whether the text is to be loaded as soon as the claim is granted. */
+  #isLoadDue = false;
+  #ended = new AbortController();
+
+  /**
+   * @param {string} article
+   * @param {LockElement} element
+   * @param {ElementParts} parts
+   * @param {() => void} onChange
+   */
+  constructor(article, element, parts, onChange) {
+    this.article = article;
+    this.#element = element;
+    this.#parts = parts;
+    this.#onChange = onChange;
+  }
+
+  /** @returns {LockView} */
+  get view() {
+    const progress = { step: this.#step, hasOwnText: this.#hasOwnText };
+    const view = lockView(this.#parts.store.state, this.article, progress);
+    return { ...view, text: [view.text, this.#remark].filter(Boolean).join(" ") };
+  }
+
+  get #hasOwnText() { return this.wasEditable && !this.#parts.editor.isSaved(this.article); }
+
+  /**
+   * Claims the article. Without `load`, or with a draft, the form has its text already.
+   * @param {boolean} hasDraft
+   */
+  async begin(hasDraft) {
+    this.wasEditable = hasDraft;
+    const { store } = this.#parts;
+    for (const end of [store.watch(() => this.#follow()), store.listen((action) => this.#hear(action.payload))]) {
+      this.#ended.signal.addEventListener("abort", end);
+    }
+    const [title, revision] = ["headline", "revision"].map((name) => this.#element.getAttribute(name) ?? undefined);
+    if (!this.#element.load || hasDraft) return void this.#start({ title, revision });
+    this.#go("busy");
+    const { outcome } = await this.#start({ title });
+    // A claim that is granted later may follow a colleague's save.
+    const isUndecided = outcome !== "held" && outcome !== "refused";
+    await this.#load(isUndecided ? "load" : null);
+    this.#isLoadDue = isUndecided;
+    this.#follow();
+  }
+
+  end() {
+    this.#ended.abort();
+    this.#parts.editor.line.leave(this.article);
+    this.#parts.editor.stop(this.article, { owner: this.#owner });
+  }
+
+  /** @param {string} verb of a button */
+  async press(verb) {
+    const to = openRequest(this.#parts.store.state, this.article)?.by?.member;
+    /** @type {Record<string, () => unknown>} */
+    const commands = {
+      edit: () => this.#acquire({}),
+      take: () => this.#go("take"),
+      cancel: () => this.#go(null),
+      takeNow: () => this.#acquire({ take: true }),
+      confirm: async () => this.#explain(await this.#start({ confirmed: true })),
+      load: () => (this.#element.load ? this.#load(null) : location.reload()),
+      ask: () => this.#queue("ask"),
+      wait: () => this.#queue("wait"),
+      unwait: () => this.#leaveLine(),
+      give: () => this.#post("answer", { answer: "give", to }),
+      decline: () => this.#post("answer", { answer: "decline", to }),
+    };
+    this.#remark = "";
+    try {
+      await commands[verb]();
+    } catch (error) {
+      this.#remark = asSentence(causeOf(error));
+    }
+    this.#go(this.#step);
+  }
+
+  /** @param {LockProgress["step"]} step */
+  #go(step) {
+    this.#step = step;
+    if (!this.#ended.signal.aborted) this.#onChange();
+  }
+
+  /** @param {EditingDetails} details */
+  #start(details) { return this.#parts.editor.start(this.article, { ...details, owner: this.#owner }); }
+
+  /** @param {Answer} answer */
+  #explain({ isDone, editorText, text }) {
+    if (!isDone) this.#remark = asSentence(editorText ?? text);
+  }
+
+  /** @type {(verb: string, body: object) => Promise<void>} */
+  async #post(verb, body) {
+    this.#explain(await this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(this.article)}/${verb}`, body));
+  }
+
+  /**
+   * Gets the article after somebody else had it. The form's text is older, so it stays locked until it is loaded.
+   * @param {EditingDetails} details
+   */
+  async #acquire(details) {
+    const mayReplaceText = this.#element.load !== undefined && !this.#hasOwnText;
+    this.#isInLine = false;
+    this.#go("busy");
+    const answer = await this.#start(details);
+    if (this.#ended.signal.aborted) return;
+    this.#parts.editor.line.leave(this.article);
+    const handover = answer.isDone && answer.lock?.handover?.text;
+    this.#remark = handover ? asSentence(handover) : "";
+    if (answer.refusal !== "heldByOther") this.#explain(answer);
+    this.#isLoadDue = mayReplaceText;
+    this.#step = answer.outcome === "refused" ? null : "load";
+    this.#follow();
+  }
+
+  /** @param {LockProgress["step"]} next */
+  async #load(next) {
+    const { signal } = this.#ended;
+    if (signal.aborted) return;
+    this.#isLoadDue = false;
+    this.#go("loading");
+    try {
+      const revision = await this.#element.load?.(this.article, signal) ?? undefined;
+      if (signal.aborted) return;
+      this.wasEditable = false;
+      const status = findEntity(this.#parts.store.state.editing, this.article)?.status;
+      if (status !== "refused" && status !== "lost") await this.#start({ revision });
+      this.#go(next);
+    } catch (error) {
+      this.#remark = asSentence(`The text could not be loaded: ${/** @type {Error} */ (error)?.message ?? error}`);
+      this.#go("load");
+    }
+  }
+
+  /** @param {"ask" | "wait"} verb */
+  async #queue(verb) {
+    this.#isInLine = true;
+    this.#explain(await this.#parts.editor.line.join(this.article, verb));
+    this.#follow();
+  }
+
+  async #leaveLine() {
+    this.#isInLine = false;
+    // She may have joined the line on the board.
+    await this.#post("unwait", {}).finally(() => this.#parts.editor.line.leave(this.article));
+  }
+
+  #follow() {
+    if (this.#ended.signal.aborted) return;
+    const { locks, editing } = this.#parts.store.state;
+    const status = findEntity(editing, this.article)?.status ?? "";
+    const isGranted = ["held", "stale"].includes(status);
+    if (this.#isInLine && findEntity(locks, this.article)?.holder.self) this.#acquire({});
+    else if (this.#isLoadDue && isGranted && this.#step === "load") this.#load(null);
+    else this.#go(this.#step === "take" && isGranted ? null : this.#step);
+  }
+
+  /** @param {any} event */
+  #hear(event) {
+    if (event?.article !== this.article) return;
+    if (event.event === "answered") this.#remark = asSentence(event.editorText ?? event.text);
+    else if (["lost", "asked", "released"].includes(event.event)) this.#remark = "";
+    this.#go(this.#step);
+  }
+}

@@ -1,0 +1,46 @@
+// Compiles every JavaScript example of the manual as strict TypeScript, against the package as it is installed.
+// It needs the compiler of scripts/lint, so scripts/test runs it after that.
+
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename } from "node:path";
+import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
+
+const root = fileURLToPath(new URL("../../..", import.meta.url));
+const project = mkdtempSync(`${tmpdir()}/byline-manual-`);
+after(() => rmSync(project, { recursive: true }));
+
+const library = `${root}/Sources/Web/redux`;
+for (const file of ["package.json", ...JSON.parse(readFileSync(`${library}/package.json`)).files]) {
+  cpSync(`${library}/${file}`, `${project}/node_modules/byline-redux/${file}`, { recursive: true });
+}
+cpSync(new URL("manual.d.ts", import.meta.url), `${project}/manual.d.ts`);
+
+const pages = `${execFileSync("find", [`${root}/Sources/Documentation`, `${root}/README.md`, "-name", "*.md"])}`;
+// Blank lines before an example give an error the line number of its page.
+const examples = pages.trim().split("\n").flatMap((page) => {
+  const text = readFileSync(page, "utf8");
+  return [...text.matchAll(/^```(?:js|jsx|ts|javascript)\n(.*?)^```/gms)].map(({ 1: code, index }) => {
+    const line = text.slice(0, index).split("\n").length;
+    const file = `${basename(page)}-${line}.tsx`;
+    writeFileSync(`${project}/${file}`, `${"\n".repeat(line)}${code}`);
+    return file;
+  });
+});
+
+// node10 is what older projects use. It reads `main` and `types`, but not `exports`.
+for (const resolution of ["bundler", "node10"]) {
+  test(`the manual's examples compile with moduleResolution ${resolution}`, () => {
+    assert.ok(examples.length > 15);
+    // The examples are JavaScript, so their own parameters have no types.
+    const options = "--noEmit --strict --noImplicitAny false --jsx preserve --target es2022 --module es2022 "
+      + `--moduleDetection force --moduleResolution ${resolution} --skipDefaultLibCheck`;
+    const compiler = `${root}/.build/lint/node/lib/node_modules/typescript/bin/tsc`;
+    const { status, stdout, stderr } = spawnSync(process.execPath,
+      [compiler, ...options.split(" "), "manual.d.ts", ...examples], { cwd: project, encoding: "utf8" });
+    assert.equal(status, 0, stdout + stderr);
+  });
+}

@@ -1,0 +1,60 @@
+// What the manual's examples take for granted. The Redux types have the shapes of Redux 5 and RTK 2.
+
+import type * as module from "byline-redux";
+
+type Action = { type: string };
+interface UnknownAction extends Action { [more: string]: unknown }
+type Dispatch = <Dispatched extends UnknownAction>(action: Dispatched) => Dispatched;
+type Reducer<State = any> = (state: State | undefined, action: UnknownAction) => State;
+type Middleware = (api: { dispatch: Dispatch; getState(): any }) =>
+  (next: (action: unknown) => unknown) => (action: unknown) => unknown;
+interface Store { dispatch: Dispatch; getState(): any; subscribe(listener: () => void): () => void }
+type Article = { id: string; text: string; revision: number };
+
+declare global {
+  const { converge, createByline, emitAction, events, matchers, signIn, startEditingArticle, stopEditingArticle }:
+    typeof module;
+
+  function createStore(reducer: Reducer, enhancer?: unknown): Store;
+  function combineReducers(reducers: Record<string, Reducer>): Reducer;
+  function applyMiddleware(...middlewares: Middleware[]): unknown;
+  function configureStore(options: {
+    reducer: Record<string, Reducer>;
+    middleware(defaults: () => { prepend(...middlewares: Middleware[]): unknown }): unknown;
+  }): Store;
+  function persistReducer(options: object, reducer: Reducer): Reducer;
+  function createStateSyncMiddleware(options: { predicate(action: UnknownAction): boolean }): Middleware;
+  const thunk: Middleware;
+  const listener: {
+    middleware: Middleware;
+    startListening<Matched>(options: { matcher(action: unknown): action is Matched; effect(action: Matched): void }): void;
+  };
+  const build: {
+    query(options: {
+      query(id: string): string;
+      onCacheEntryAdded(id: string, entry: {
+        cacheDataLoaded: Promise<unknown>;
+        cacheEntryRemoved: Promise<void>;
+        updateCachedData(recipe: (draft: Article) => unknown): void;
+      }): Promise<void>;
+    }): unknown;
+  };
+
+  function useSyncExternalStore<Value>(subscribe: Store["subscribe"], read: () => Value): Value;
+  function useEffect(effect: () => () => void, dependencies: unknown[]): void;
+  function useId(): string;
+  function ArticleForm(properties: { article: Article }): any;
+  namespace JSX {
+    interface IntrinsicElements { [tag: string]: object }
+  }
+
+  const byline: module.Byline, store: Store, url: string, token: string, storage: unknown;
+  const rootReducer: Reducer, flags: Reducer, actionTypes: Record<string, string>, storeText: module.SaveCallback;
+  const editor: { text: string }, textarea: HTMLTextAreaElement;
+  const cms: Reducer & {
+    load(id: string): Promise<Article>;
+    create(article: { text: string }): Promise<Article>;
+    store(id: string, text: string, permit: { token: number; claim: string }): Promise<Article>;
+  };
+  function warn(text: string): void;
+}

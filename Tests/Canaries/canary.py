@@ -49,6 +49,14 @@ def free_port():
         return server.getsockname()[1]
 
 
+def sees_listener(port):
+    def accepts():
+        with socket.socket() as client:
+            return client.connect_ex(("127.0.0.1", port)) == 0
+
+    eventually(f"port {port} accepts connections", accepts)
+
+
 def only_with(environment):
     """Returns the command that runs another with no other variables."""
     return ["env", "-i", *(f"{name}={value}" for name, value in environment.items())]

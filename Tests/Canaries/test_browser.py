@@ -1,24 +1,9 @@
 """Editors and a guest use Byline's pages in Chromium."""
 
-import shutil
-import socket
-import urllib.parse
-
-from canary import Canary, free_port, needs, only_with
+from canary import Canary, free_port, needs, only_with, sees_listener
 from guests import let_go, sign_in
-from harness import STORY, eventually, start
+from harness import STORY
 from page import row
-from seats import CMS, write
-
-REDUX = "/usr/share/nodejs/redux/dist/redux.js"
-
-
-def sees_listener(port):
-    def accepts():
-        with socket.socket() as client:
-            return client.connect_ex(("127.0.0.1", port)) == 0
-
-    eventually(f"port {port} accepts connections", accepts)
 
 
 @needs("/usr/bin/chromium")
@@ -64,38 +49,6 @@ class Browser(Canary):
         page.click(".card [data-verb=give]")
         grace.sees("Grace", article="ferry")
         page.sees(row("ferry"), "Grace")
-
-    def open_cms(self, machine, port):
-        """Serves a copy of the example that uses this machine's daemon instead of the usual port."""
-        link = urllib.parse.urlsplit(machine.byline("board")["url"])
-        board, code = f"http://127.0.0.1:{link.port}", link.fragment.removeprefix("code=")
-        site = shutil.copytree(CMS, machine.scratch / "site")
-        shutil.copy(REDUX, site)
-        script = (site / "cms.js").read_text()
-        self.assertIn("signIn({", script)
-        (site / "cms.js").write_text(script.replace("signIn({", f'signIn({{ local: "{board}",'))
-        start([*machine.launcher(), "node", CMS / "server.mjs", str(port), site, self.scratch])
-        sees_listener(port)
-        page = self.browse(f"http://127.0.0.1:{port}/#{code}")
-        page.sees("#status", "live")
-        return page
-
-    @needs("/usr/bin/node", REDUX)
-    def test_the_redux_example_locks_saves_and_shares_an_action(self):
-        ports = [free_port(), free_port()]
-        origins = ",".join(f"http://127.0.0.1:{port}" for port in ports)
-        ada, grace = map(self.open_cms, self.newsroom("Ada", "Grace", BYLINE_ALLOW_ORIGIN=origins), ports)
-        ada.click("#budget .edit")
-        write(ada, "The council voted.")
-        grace.sees("#budget em", "Ada edits it, with unsaved changes")
-        grace.sees("#budget .edit:disabled")
-        ada.click("#save")
-        self.machines[1].sees("Ada", "saved", article="budget")
-        ada.click("#close")
-        grace.click("#budget .edit")
-        grace.sees("textarea", "The council voted.")
-        grace.click("#mayor .flag")
-        ada.sees("#mayor .flag", "Flagged by Grace")
 
     def test_a_guest_signs_in_claims_and_releases(self):
         ada, grace = self.newsroom("Ada", "Grace")

@@ -17,16 +17,21 @@ OPTIONS = (
     "--headless=new --no-sandbox --disable-dev-shm-usage --no-first-run --disable-background-networking "
     "--allow-pre-commit-input"
 )
+# In a selector, "HOST >>> INNER" reaches into a custom element.
+FIND_ALL = """((selector) => {
+  const [inner, host] = selector.split(" >>> ").reverse();
+  return [...(host ? document.querySelector(host)?.shadowRoot : document)?.querySelectorAll(inner) ?? []];
+})"""
 # Returns the middle of the first such element, if a click there would reach it.
 LOCATE = """(selector, text) => {
-  const found = [...document.querySelectorAll(selector)]
+  const found = FIND_ALL(selector)
     .find((one) => one.checkVisibility() && one.textContent.includes(text));
   found?.scrollIntoView({ block: "nearest" });
   const box = found?.getBoundingClientRect();
   const point = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-  const isOnTop = point && found.contains(document.elementFromPoint(point.x, point.y));
+  const isOnTop = point && found.contains(found.getRootNode().elementFromPoint(point.x, point.y));
   return isOnTop && !found.matches(":disabled") && point;
-}"""
+}""".replace("FIND_ALL", FIND_ALL)
 KEY_CODES = {"Enter": 13, "Escape": 27, "Tab": 9, "ArrowDown": 40}
 
 
@@ -128,10 +133,10 @@ class Page:
         return answer.get("result", {}).get("value")
 
     def texts(self, selector):
-        script = """(selector) => [...document.querySelectorAll(selector)]
+        script = """(selector) => FIND_ALL(selector)
           .filter((one) => one.checkVisibility())
           .map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
-        return self.run(script, selector) or []
+        return self.run(script.replace("FIND_ALL", FIND_ALL), selector) or []
 
     def until(self, what, probe):
         try:

@@ -24,6 +24,7 @@ from harness import ROOT, STORY, eventually, main, start, steadily
 from page import OPTIONS, Page, row
 
 CMS = ROOT / "Tests/LabTests/cms"
+BAR = "byline-lock >>>"
 SITE = "http://127.0.0.1:9000"
 LEAD = "Articles/lead.docx"
 
@@ -206,7 +207,7 @@ def open_cms_as_guest(ada):
 
 
 def write(page, text):
-    page.sees("#mode", "You edit it.")
+    page.sees("byline-lock[state=editing]")
     page.click("textarea")
     page.run("() => document.activeElement.setSelectionRange(1000, 1000)")
     page.paste(text)
@@ -225,12 +226,13 @@ def colliding(mia, grace):
     ):
         write(writer, words)
         text += words
-        taker.sees("#budget em", f"{name} edits it, with unsaved changes")
-        assert taker.texts("#budget .edit:disabled")
-        taker.click("#budget .take")
-        taker.sees("#message", name, "saved it as revision")
-        taker.sees("#mode", "You edit it.")
-        writer.sees("#mode", "You read it.")
+        taker.sees("#budget em", f"{name} is editing, with unsaved changes")
+        taker.click("#budget .edit")
+        taker.click(f"{BAR} [data-verb=take]")
+        taker.click(f"{BAR} [data-verb=takeNow]")
+        taker.sees(f"{BAR} p", name, "saved it as revision")
+        taker.sees("byline-lock[state=editing]")
+        writer.sees("byline-lock[state=lost]")
         assert taker.texts("textarea") == writer.texts("textarea") == [text]
     mia.click("#mayor .flag")
     linux.sees("#mayor .flag", "Flagged by Mia")
@@ -265,7 +267,7 @@ def pulling_her_cable(mia, ada, grace):
     eventually("her lock is an orphan", lambda: grace.lock("mayor")["state"] == "orphaned", 40)
     assert grace.lock("mayor")["changes"]["state"] == "unsaved"
     assert "unsaved changes" in grace.run("claim", "mayor").stderr
-    mia.sees("#mode", "You read it.")
+    mia.sees("byline-lock[state=offline]")
     mia.sees("#cause", "Byline cannot be reached")
 
     subprocess.run([LAB, "cable", GUEST_HOST, "up"], check=True)

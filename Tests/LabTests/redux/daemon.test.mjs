@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as sources from "../../../Sources/Web/redux/byline-redux.js";
-import { originalApp, startEditing, stopEditing } from "../../WebTests/redux/original-app.mjs";
+import { locking, originalApp, startEditing, stopEditing } from "../../WebTests/redux/original-app.mjs";
+import { newPage, openSocketApp, rules } from "../../WebTests/redux/socket-app.mjs";
 import { endAll, openStore } from "../../WebTests/redux/support.mjs";
 import { ada, daemonURL, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";
 
-const { startEditingArticle, stopEditingArticle } = sources;
+const { emitAction, startEditingArticle, stopEditingArticle } = sources;
 const isMine = (store, article) => store.byline.selectors.isMine(store.getState(), article);
 
 test("with real daemons", async (context) => {
@@ -22,6 +23,9 @@ test("with real daemons", async (context) => {
     await run("a release on the command line is not undone", releaseElsewhere);
     await run("a tab that cannot save ends the yield, and takes the article back", failedYield);
     await run("the original app's actions follow the locks", originalActions);
+    await run("awkward details keep the lock, and awkward actions arrive whole", awkwardInput);
+    await run("a second login's payload goes when it leaves", secondLogin);
+    await run("an app for socket.io is refused, and shares no secret", socketApp);
   } finally {
     await ada.stop();
   }
@@ -135,4 +139,57 @@ async function originalActions() {
   await allShow("Ada", [hers, theirs, late]);
   await hers.dispatch(startEditing(data("ada")));
   await allShow("ada", [hers, theirs, late]);
+}
+
+async function awkwardInput() {
+  const details = () => ({ title: `One\n${"é".repeat(135)}`, note: "two\nlines" });
+  const [hers, theirs] = [await originalApp(ada, { locking: { ...locking, details } }), await originalApp(grace)];
+  const nested = (depth) => Array.from({ length: depth }).reduce((inner) => [inner], 1);
+  for (const [index, text] of ["📰".slice(0, 1), "/".repeat(800), nested(29), nested(31), nested(200)].entries()) {
+    const article = `awkward-${index}`;
+    assert.equal((await hers.dispatch(startEditing({ article, text }))).outcome, "held");
+    await eventually("Grace's store has a start", () => theirs.getState().articlesInSession[article]);
+    assert.match((await grace.get(`/v1/locks/${article}`)).title, /^One é+…$/);
+  }
+  const action = { type: "save/rejected", id: 7, error: { message: "down" } };
+  await hers.dispatch(emitAction(() => action)());
+  const received = await eventually("it arrives", () => theirs.dispatched.find(({ type }) => type === action.type));
+  assert.deepEqual(received, { ...action, meta: { byline: received.meta.byline } });
+}
+
+async function secondLogin() {
+  const [first, second, theirs] = [await originalApp(ada), await originalApp(ada), await originalApp(grace)];
+  const data = (name) => ({ article: "shared", user: { name } });
+  const sees = (name) =>
+    eventually(`Grace sees ${name}`, () => theirs.getState().articlesInSession.shared.user.name === name);
+  await first.dispatch(startEditing(data("ada")));
+  await second.dispatch(startEditing(data("intern")));
+  await sees("intern");
+  await second.dispatch(stopEditing(data("intern")));
+  await sees("ada");
+  await ada.ask("give", "shared", { to: "Grace" });
+  await eventually("she is told who has it now", () => first.getState().lockedBy.user.name === "Grace");
+}
+
+async function socketApp() {
+  const database = new Map();
+  const open = async (name, { fetch }) => {
+    const io = await newPage();
+    const { permit } = io.configure({ ...rules, fetch, locks: null });
+    const user = { id: name, name, access_token: "s3cret" };
+    const app = openSocketApp(io, { user, channel: { id: "news" }, database, mayWrite: permit });
+    app.open("ported");
+    return app;
+  };
+  const apps = [await open("Ada", ada)];
+  try {
+    await isHeldBy("Ada", "ported");
+    apps.push(await open("Grace", grace));
+    await eventually("Grace is refused", () => apps[1].received.includes(rules.refused));
+    for (const [index, app] of apps.entries()) app.type("ported", index);
+    assert.equal(database.get("ported"), 0);
+    assert.doesNotMatch(JSON.stringify(await grace.get("/v1/locks/ported")), /s3cret/);
+  } finally {
+    for (const { socket } of apps) socket.disconnect();
+  }
 }

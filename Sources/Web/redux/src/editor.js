@@ -124,6 +124,17 @@ export class Editor {
   }
 
   /**
+   * @param {string} id of an article that has been started
+   * @param {boolean} awaitsText whether saves are refused, because the form has an older text or none
+   */
+  setAwaitsText(id, awaitsText) {
+    const article = this.#articles.get(id);
+    if (!article) return;
+    article.copy.awaitsText = awaitsText;
+    article.reconcile();
+  }
+
+  /**
    * Whether the app has reported that it has no unsaved changes.
    * @param {string} id
    */

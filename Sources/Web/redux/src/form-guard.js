@@ -30,6 +30,7 @@ export class FormGuard {
   /** @param {"editable" | "readOnly" | "inert"} mode */
   set(mode) {
     this.#wrapper.inert = mode === "inert";
+    this.#wrapper.className = mode;
     if (mode === "readOnly") return this.#makeReadOnly();
     this.#readOnly?.abort();
     this.#readOnly = null;

@@ -22,7 +22,8 @@ button {
   cursor: pointer;
 }
 button:hover { background: rgb(128 128 128 / 0.2); }
-[inert] { opacity: 0.6; }`;
+.inert { opacity: 0.6; }
+.readOnly { opacity: 0.8; }`;
 
 /** @type {(tag: string, attributes?: Record<string, string>, ...children: (Node | string)[]) => HTMLElement} */
 function makeElement(tag, attributes = {}, ...children) {

@@ -23,6 +23,8 @@ export class LockControl {
   /** @type {LockProgress["step"]} */
   #step = null;
   #remark = "";
+  /** @type {LockProgress["loss"]} */
+  #loss = null;
   #isInLine = false;
   /** Whether the text is to be loaded as soon as the claim is granted. */
   #isLoadDue = false;
@@ -43,7 +45,7 @@ export class LockControl {
 
   /** @returns {LockView} */
   get view() {
-    const progress = { step: this.#step, hasOwnText: this.#hasOwnText };
+    const progress = { step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss };
     const view = lockView(this.#parts.store.state, this.article, progress);
     return { ...view, text: [view.text, this.#remark].filter(Boolean).join(" ") };
   }
@@ -63,7 +65,7 @@ export class LockControl {
     const [title, revision] = ["headline", "revision"].map((name) => this.#element.getAttribute(name) ?? undefined);
     if (!this.#element.load || hasDraft) return void this.#start({ title, revision });
     this.#go("busy");
-    const { outcome } = await this.#start({ title });
+    const { outcome } = await this.#startWithoutText({ title });
     // A claim that is granted later may follow a colleague's save.
     const isUndecided = outcome !== "held" && outcome !== "refused";
     await this.#load(isUndecided ? "load" : null);
@@ -112,6 +114,13 @@ export class LockControl {
   /** @param {EditingDetails} details */
   #start(details) { return this.#parts.editor.start(this.article, { ...details, owner: this.#owner }); }
 
+  /** @param {EditingDetails} details */
+  #startWithoutText(details) {
+    const answer = this.#start(details);
+    this.#parts.editor.setAwaitsText(this.article, true);
+    return answer;
+  }
+
   /** @param {Answer} answer */
   #explain({ isDone, editorText, text }) {
     if (!isDone) this.#remark = asSentence(editorText ?? text);
@@ -129,8 +138,9 @@ export class LockControl {
   async #acquire(details) {
     const mayReplaceText = this.#element.load !== undefined && !this.#hasOwnText;
     this.#isInLine = false;
+    this.#loss = null;
     this.#go("busy");
-    const answer = await this.#start(details);
+    const answer = await this.#startWithoutText(details);
     if (this.#ended.signal.aborted) return;
     this.#parts.editor.line.leave(this.article);
     const handover = answer.isDone && answer.lock?.handover?.text;
@@ -153,6 +163,7 @@ export class LockControl {
       this.wasEditable = false;
       const status = findEntity(this.#parts.store.state.editing, this.article)?.status;
       if (status !== "refused" && status !== "lost") await this.#start({ revision });
+      this.#parts.editor.setAwaitsText(this.article, next !== null);
       this.#go(next);
     } catch (error) {
       this.#remark = asSentence(`The text could not be loaded: ${/** @type {Error} */ (error)?.message ?? error}`);
@@ -186,6 +197,7 @@ export class LockControl {
   /** @param {any} event */
   #hear(event) {
     if (event?.article !== this.article) return;
+    if (event.event === "lost") this.#loss = event;
     if (event.event === "answered") this.#remark = asSentence(event.editorText ?? event.text);
     else if (["lost", "asked", "released"].includes(event.event)) this.#remark = "";
     this.#go(this.#step);

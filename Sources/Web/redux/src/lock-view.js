@@ -10,6 +10,7 @@ import { createSelectors, isActive } from "./selectors.js";
  * @typedef {object} LockProgress
  * @property {"take" | "busy" | "load" | "loading" | null} step `take` asks for confirmation, and `load` for a press
  * @property {boolean} hasOwnText whether the form may have text that is saved nowhere
+ * @property {NewsroomEvent | null} loss the daemon's report of it
  *
  * @typedef {object} LockView
  * @property {"editing" | "waiting" | "locked" | "lost" | "outdated" | "offline"} state
@@ -95,14 +96,21 @@ function editingView(request) {
   };
 }
 
+/** @param {NewsroomEvent | null} event */
+function lossText(event) {
+  if (event?.by && event.reason === "takenOver") return `${holderName(event.by)} took this article over.`;
+  if (event?.by && event.reason === "tie") return `${holderName(event.by)} opened this article at the same time.`;
+  if (event?.reason === "unanswered") return "This article passed on, because a request for it was not answered.";
+  return "You no longer have this article.";
+}
+
 /** @type {(state: NewsroomState, article: string, progress: LockProgress, isLost: boolean) => LockView} */
-function lockedView(state, article, { step, hasOwnText }, isLost) {
+function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
   const lock = findEntity(state.locks, article);
-  const loss = isLost ? "You no longer have this article." : "";
   /** @type {(news: string, ...choices: [string, string][]) => LockView} */
   const view = (news, ...choices) => ({
     state: isLost ? "lost" : "locked", choices,
-    text: [loss, news, isLost && hasOwnText && copyAdvice].filter(Boolean).join(" "),
+    text: [isLost && lossText(loss), news, isLost && hasOwnText && copyAdvice].filter(Boolean).join(" "),
   });
   if (!lock || !isActive(lock)) return view("Nobody is editing it now.", ["edit", "Edit"]);
   if (lock.holder.self) return view("You have it open elsewhere.", ["edit", "Edit here"]);

@@ -15,7 +15,7 @@ import { contextOf, objectOrEmpty } from "./sharing.js";
 /** @import { StoreBridge } from "./store.js" */
 
 /** @typedef {Pick<Lock, "article" | "holder" | "since" | "desk" | "context">} Holding */
-/** @typedef {{answer: Answer, lostClaim: string | null, timer: ReturnType<typeof setTimeout>}} Refusal */
+/** @typedef {{answer: Answer, lostClaim: string | null, mayWait: boolean, timer: any}} Refusal */
 
 /** Milliseconds that the report of a loss waits for the event that names the next holder. */
 const successorTimeout = 1000;
@@ -160,37 +160,36 @@ export class LockingActions {
    */
   #noteRefusal(article, answer, lostClaim) {
     const timer = setTimeout(() => {
-      refusal.lostClaim = null;
+      refusal.mayWait = false;
       this.update();
     }, successorTimeout);
-    const refusal = { answer, lostClaim, timer };
+    const refusal = { answer, lostClaim, timer, mayWait: lostClaim !== null };
     this.#refusals.set(article, refusal);
     this.update();
   }
 
   #reportRefusals() {
     const { refused } = this.#options;
-    for (const [article, { answer, lostClaim, timer }] of this.#refusals) {
-      const lock = findEntity(this.#store.state.locks, article);
-      if (lock?.claim === lostClaim) continue;
+    for (const [article, refusal] of this.#refusals) {
+      const known = this.#successor(article, refusal);
+      if (!known && refusal.mayWait) continue;
       this.#refusals.delete(article);
-      clearTimeout(timer);
-      const holding = this.#cause(article, answer, lostClaim) ?? lock ?? this.#ended.get(article)
-        ?? { article, holder: nobody, since: this.#clock.timestamp() };
-      if (refused) this.#dispatch(refused, this.#fieldsFor(holding), { by: holding.holder, text: answer.text });
+      clearTimeout(refusal.timer);
+      const holding = known ?? { article, holder: nobody, since: this.#clock.timestamp() };
+      if (refused) this.#dispatch(refused, this.#fieldsFor(holding), { by: holding.holder, text: refusal.answer.text });
     }
   }
 
   /**
-   * The holder that the daemon's answer names, or the colleague for whom the article is kept.
+   * Who has the article instead of this tab, is about to get it, or has had it meanwhile.
    * @param {string} article
-   * @param {Answer} answer
-   * @param {string | null} lostClaim
+   * @param {Refusal} refusal
    * @returns {Holding | undefined}
    */
-  #cause(article, { lock, next }, lostClaim) {
-    if (lock && lock.claim !== lostClaim) return lock;
-    return next ? { article, holder: /** @type {Holder} */ (next), since: this.#clock.timestamp() } : undefined;
+  #successor(article, { answer: { lock, next }, lostClaim }) {
+    const other = [lock, findEntity(this.#store.state.locks, article)].find((one) => one && one.claim !== lostClaim);
+    if (next && !lock) return { article, holder: /** @type {Holder} */ (next), since: this.#clock.timestamp() };
+    return other ?? this.#ended.get(article);
   }
 
   /**

@@ -26,11 +26,13 @@ export class WorkingCopy {
    * @type {string | null | undefined}
    */
   base;
+  /** Set while a <byline-lock> has yet to load the text. A CMS without revisions has no other guard then. */
+  awaitsText = false;
   /**
-   * Why the text is outdated, or null.
+   * Why the revision is outdated, or null.
    * @type {string | null}
    */
-  staleness = null;
+  #staleness = null;
   /** False until the daemon has compared the revision that the app named. */
   isChecked = true;
   /** @type {SaveReport[]} */
@@ -40,6 +42,11 @@ export class WorkingCopy {
   #expectsReload = false;
   #compared = "";
 
+  /** Why the text must not be saved, or null. */
+  get staleness() {
+    return this.#staleness ?? (this.awaitsText ? "this tab has not loaded the current text; load it first" : null);
+  }
+
   /**
    * Takes the revision of a start. A repeated one is ignored: a component that mounts again still has
    * the revision that it loaded, although this tab has saved since.
@@ -47,11 +54,11 @@ export class WorkingCopy {
    * @returns {boolean} whether the app has replaced its text
    */
   load(revision) {
-    if (revision === undefined || revision === this.#loaded && !this.staleness && !this.#expectsReload) return false;
+    if (revision === undefined || revision === this.#loaded && !this.#staleness && !this.#expectsReload) return false;
     const before = this.base;
     [this.#loaded, this.#expectsReload] = [revision, false];
     if (revision === before) return false;
-    [this.base, this.staleness, this.isChecked, this.#compared] = [revision, null, false, ""];
+    [this.base, this.#staleness, this.isChecked, this.#compared] = [revision, null, false, ""];
     return before !== undefined;
   }
 
@@ -75,7 +82,7 @@ export class WorkingCopy {
   /** @param {SaveReport} report */
   noteSave(report) {
     this.unrecorded.push(report);
-    if (report.revision !== undefined) [this.base, this.staleness] = [report.revision, null];
+    if (report.revision !== undefined) [this.base, this.#staleness] = [report.revision, null];
   }
 
   /**
@@ -95,7 +102,7 @@ export class WorkingCopy {
   needsComparison(lock) {
     const last = lock.lastRevision?.revision;
     if (last !== undefined && last !== this.base) return this.#keyOf(lock) !== this.#compared;
-    [this.staleness, this.isChecked] = [null, true];
+    [this.#staleness, this.isChecked] = [null, true];
     return false;
   }
 
@@ -115,7 +122,7 @@ export class WorkingCopy {
   applyCheck({ outcome, lock }) {
     if (outcome !== "current" && outcome !== "staleCopy") return;
     const last = lock?.lastRevision;
-    this.staleness = last && (outcome === "staleCopy" || this.base === null)
+    this.#staleness = last && (outcome === "staleCopy" || this.base === null)
       ? `${last.by.self ? "you" : last.by.editor} saved revision ${last.revision} of ${lock.article}, and this `
         + `tab has ${this.base ?? "an earlier text"}; keep a copy of your text, and reload the article`
       : null;

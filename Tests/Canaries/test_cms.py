@@ -1,0 +1,97 @@
+"""Editors use the example CMS and Byline's elements in Chromium."""
+
+import shutil
+import urllib.parse
+
+from canary import Canary, free_port, needs, sees_listener
+from harness import start
+from seats import BAR, CMS, write
+
+REDUX = "/usr/share/nodejs/redux/dist/redux.js"
+
+
+@needs("/usr/bin/chromium", "/usr/bin/node", REDUX)
+class ExampleCMS(Canary):
+    def tearDown(self):
+        for page in self.pages:
+            page.check(self.id())
+
+    def serve(self, machine, port):
+        """Serves a copy of the example that uses this machine's daemon, and returns that daemon's address."""
+        daemon = machine.byline("status")["board"]["url"].rstrip("/")
+        self.site = shutil.copytree(CMS, machine.scratch / "site")
+        shutil.copy(REDUX, self.site)
+        script = (self.site / "cms.js").read_text()
+        self.assertIn("signIn({", script)
+        (self.site / "cms.js").write_text(script.replace("signIn({", f'signIn({{ local: "{daemon}",'))
+        start([*machine.launcher(), "node", CMS / "server.mjs", str(port), self.site, self.scratch])
+        sees_listener(port)
+        return daemon
+
+    def open_cms(self, machine, port):
+        self.serve(machine, port)
+        code = urllib.parse.urlsplit(machine.byline("board")["url"]).fragment.removeprefix("code=")
+        page = self.browse(f"http://127.0.0.1:{port}/#{code}")
+        page.sees("#status", "live")
+        return page
+
+    def test_two_editors_ask_wait_and_take_over_without_losing_text(self):
+        ports = [free_port(), free_port()]
+        origins = ",".join(f"http://127.0.0.1:{port}" for port in ports)
+        machines = self.newsroom("<b>Ada</b>", "Grace", BYLINE_ALLOW_ORIGIN=origins)
+        ada, grace = map(self.open_cms, machines, ports)
+        grace.click("#mayor .flag")
+        ada.sees("#mayor .flag", "Flagged by Grace")
+        ada.click("#budget .edit")
+        write(ada, "The council voted.")
+        grace.sees("#budget em", "<b>Ada</b> is editing, with unsaved changes")
+        grace.click("#budget .edit")
+        grace.sees(f"{BAR} p", "<b>Ada</b> is editing this article")
+        grace.sees(f"{BAR} [inert]")
+        grace.photograph("cms-locked")
+
+        grace.click(f"{BAR} [data-verb=ask]")
+        ada.sees(f"{BAR} p", "Grace asks for this article")
+        ada.photograph("cms-asked")
+        ada.click(f"{BAR} [data-verb=give]")
+        grace.sees("byline-lock[state=editing] textarea", "The council voted.")
+        machines[1].sees("Grace", article="budget")
+
+        ada.sees(f"{BAR} p", "You no longer have this article", "Grace")
+        self.take_over_by_keyboard(ada)
+        write(ada, " Twice.")
+        self.lose_unsaved_text(ada, machines[1])
+
+    def take_over_by_keyboard(self, page):
+        page.click(f"{BAR} p")
+        for key in ("Tab", "Tab", "Tab", "Enter"):
+            page.key(key)
+        page.sees(f"{BAR} p", "Take this article from Grace?")
+        page.photograph("cms-take")
+        page.key("Tab")
+        page.key("Enter")
+        page.sees("byline-lock[state=editing] textarea:focus")
+
+    def lose_unsaved_text(self, page, taker):
+        taker.sees("<b>Ada</b>", "unsaved", article="budget")
+        taker.byline("take", "budget", "--yes", "--now")
+        page.sees(f"{BAR} p", "Grace took this article over", "copy what you want to keep")
+        page.click("textarea")
+        page.paste("lost keys")
+        selected = page.run("() => { document.activeElement.select(); return String(getSelection()); }")
+        self.assertEqual(selected, "The council voted. Twice.")
+        page.photograph("cms-lost")
+
+        page.click(f"{BAR} [data-verb=wait]")
+        page.sees(f"{BAR} p", "You are next")
+        taker.byline("release", "budget")
+        page.sees("byline-lock[state=outdated] textarea", "Twice.")
+        page.photograph("cms-outdated")
+        # An autosave does not stop at a locked form.
+        page.run("() => document.querySelector('#save').onclick()")
+        page.sees("#message", "has not loaded the current text")
+        page.click(f"{BAR} [data-verb=load]")
+        page.sees("byline-lock[state=editing]")
+        self.assertEqual(page.texts("textarea"), ["The council voted."])
+        page.click("#close")
+        taker.sees_free("budget")

@@ -160,16 +160,16 @@ class PlainTextTests(MergeTestCase):
     def test_a_moved_passage_is_neither_revived_nor_doubled(self):
         base, moved = "x y z\na\nb\nc\nd\n", "a\nb\nx y z\nc\nd\n"
         self.assert_refused(base, moved, "a\nb\nc\nd\n", ENTANGLED)
-        self.assert_refused(base, moved, "a\nb\nc\nd\nx y z\n")
+        self.assert_refused(base, moved, "a\nb\nc\nd\nx y z\n", ENTANGLED)
 
     def test_what_both_added_is_not_doubled(self):
-        self.assert_refused("a\nb\n", "a\nnew\nb\n", "a\nnew\n")
+        self.assert_refused("a\nb\n", "a\nnew\nb\n", "a\nnew\n", "same words")
         new = "The council has voted against it."
         self.assert_refused("So it began.", f"So it began. {new}", f"So it began.\n{new}", "same words")
 
     def test_an_addition_is_not_left_behind_by_a_split(self):
         base = "The cat sat down on the mat. A dog ran off."
-        self.assert_refused(base, base.replace(". ", ".\n"), f"{base} Rain fell.", f"overlap|{ENTANGLED}")
+        self.assert_refused(base, base.replace(". ", ".\n\n"), f"{base} Rain fell.", f"overlap|{ENTANGLED}")
 
     def test_the_file_keeps_its_form(self):
         for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
@@ -192,8 +192,10 @@ class PlainTextTests(MergeTestCase):
             for side, index in zip((file, other), places, strict=True):
                 edits = ("", f"new {index}\n", f"{lines[index]}more {index}\n\n", f"so {lines[index]}")
                 side[index] = both[index] = generator.choice(edits)
-            outcomes.append(self.merge(*map("".join, (lines, file, other))).reason)
-            self.assertTrue(outcomes[-1] or self.output.read_text() == "".join(both), seed)
+            # Without marked headings, these short lines would be taken for headings.
+            *texts, expected = ("".join(["# A\n\n## B\n\n", *text]) for text in (lines, file, other, both))
+            outcomes.append(self.merge(*texts).reason)
+            self.assertTrue(outcomes[-1] or self.output.read_text() == expected, seed)
         self.assertGreater(outcomes.count(None), 26)
 
 
@@ -364,7 +366,7 @@ class ProgramTests(MergeTestCase):
             (archive({"word/document.xml": "<w:document/>"}), "not DOCX$"), (b"%PDF-1.7", "not plain text"),
             (odt("a")[:-30], "^cannot read the base: it is damaged$"),
             (odt("a", members=manifest), "encrypted$"),
-            (odt("<text:span>" * 2000 + "</text:span>" * 2000), "damaged|markup"),
+            (odt("<text:span>" * 2000 + "</text:span>" * 2000), "nested too deeply"),
             ("a" * 4_000_001, "too large"),
             (odt("a", members={"META-INF/documentsignatures.xml": ""}), "signed$"),
         ):

@@ -200,6 +200,41 @@ class WordDiffTests(unittest.TestCase):
             "<w:instrText>PAGE</w:instrText><w:ins><w:t>two</w:t></w:ins></w:p>"),
             "the file format (plain text and DOCX)")
 
+    def test_words_bookkeeping_is_no_difference(self):
+        def saved(body, item="1", comment=""):
+            return archive({
+                "word/document.xml": f"<w:document>{body}</w:document>",
+                "word/comments.xml": f"<w:comments><w:p>{comment}<w:t>Why?</w:t></w:p></w:comments>",
+                "customXml/itemProps1.xml": f'<ds:datastoreItem ds:itemID="{item}"/>'})
+
+        def bookmarked(name):
+            mark = f'<w:bookmarkStart w:id="0" w:name="{name}"/><w:bookmarkEnd w:id="0"/>'
+            return f"<w:p><w:r><w:t>Ber</w:t></w:r>{mark}<w:r><w:t>g</w:t></w:r></w:p>"
+
+        old = saved(word_paragraph("Berg"))
+        self.assert_same(old, saved(bookmarked("_GoBack"), "2", "<w:r><w:annotationRef/></w:r>"))
+        self.assert_others(old, saved(bookmarked("quote")), "a bookmark")
+
+    def test_embedded_html_is_named(self):
+        def embedding(html):
+            link = '<Relationship Id="a" Type="http://example.org/aFChunk" Target="/word/chunk.dat"/>'
+            return archive({
+                "word/document.xml": '<w:document><w:altChunk r:id="a"/></w:document>',
+                "word/chunk.dat": html,
+                "word/_rels/document.xml.rels": f"<Relationships>{link}</Relationships>"})
+
+        for old in (docx(""), embedding("<p>guilty</p>")):
+            self.assert_others(old, embedding("<p>not guilty</p>"), "embedded HTML or other imported text")
+
+    def test_deep_nesting_is_refused_in_any_member(self):
+        def nested(tag, depth):
+            return f"<{tag}>" * depth + f"</{tag}>" * depth
+
+        for content in (odt(nested("text:span", 50_000)), docx(nested("w:sdt", 128))):
+            self.assert_refused(content, "nested too deeply, with more than 128 levels")
+        self.assertIn("nested too deeply", diff(docx(""), docx("", settings=nested("w:x", 50_000))).stdout)
+        self.assert_others(docx(""), docx(nested("w:sdt", 127)), "a form field")
+
     def test_damaged_files_are_refused(self):
         entities = archive({"mimetype": ODT, "content.xml": '<!DOCTYPE p [<!ENTITY a "b">]><p>&a;</p>'})
         for content in (odt("")[:-30], odt("<text:p>"), archive({"mimetype": ODT}), entities):

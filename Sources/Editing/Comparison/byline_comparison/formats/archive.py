@@ -14,7 +14,14 @@ from collections.abc import Iterator
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
-from byline_comparison.formats.texts import DOCX_MEMBERS, MAX_ELEMENTS, MAX_XML_BYTES, check_size, unpack
+from byline_comparison.formats.texts import (
+    DOCX_MEMBERS,
+    MAX_ELEMENTS,
+    MAX_XML_BYTES,
+    check_depth,
+    check_size,
+    unpack,
+)
 
 HARMLESS_MEMBERS = re.compile(
     r".*/|mimetype|layout-cache|META-INF/manifest\.xml|(Thumbnails|ObjectReplacements)/.*"
@@ -22,8 +29,8 @@ HARMLESS_MEMBERS = re.compile(
     r"|word/(fontTable|styles|numbering)\.xml")
 HARMLESS_ELEMENTS = re.compile(
     r"office:(font-face-decls|automatic-styles)|style:(default-)?style|text:(list-style|soft-page-break)"
-    r"|number:\w+-style|loext:theme|w1\d:docId|c:(axId|crossAx)|mc:Fallback"
-    r"|w:(rsids?|proofErr|proofState|lastRenderedPageBreak|zoom|view|themeFontLang|nsid|tmpl)")
+    r"|number:\w+-style|loext:theme|w1\d:docId|c:(axId|crossAx)|mc:Fallback|w:(hdrS|s)hapeDefaults"
+    r"|w:(rsids?|annotationRef|proofErr|proofState|lastRenderedPageBreak|zoom|view|themeFontLang|nsid|tmpl)")
 # Matches "element attribute".
 HARMLESS_ATTRIBUTES = re.compile(
     r"\S+ (xmlns(:.*)?|xml:(id|space)|(text|form):id|office:version|mc:Ignorable|officeooo:.*rsid|w:rsid\w*"
@@ -31,6 +38,7 @@ HARMLESS_ATTRIBUTES = re.compile(
     r"|w:abstractNumId|style:(parent-style|display)-name|style:class)|style:style style:next-style-name"
     r"|text:notes-configuration text:master-page-name"
     r"|(style:(style|page-layout)|text:list-style|number:\S+) style:name|field:fieldmark\S* text:name"
+    r"|ds:datastoreItem ds:itemID"
     r"|(w:(bookmark\w+|ins|del)|wp:docPr|pic:cNvPr) (w:)?id")
 # Properties with the value that applies in their absence, which Writer spells out on some saves.
 DEFAULTS = re.compile(
@@ -55,14 +63,30 @@ def reject_entities(*_: object) -> None:
 
 def parse(markup: bytes) -> Element:
     builder = TreeBuilder()
+    open_elements: list[Element] = []
+
+    def start(tag: str, attributes: dict[str, str]) -> None:
+        open_elements.append(builder.start(tag, attributes))
+        check_depth(len(open_elements))
+
     parser = expat.ParserCreate()
     parser.buffer_text = True
     parser.StartDoctypeDeclHandler = reject_entities
-    parser.StartElementHandler = builder.start
-    parser.EndElementHandler = builder.end
+    parser.StartElementHandler = start
+    parser.EndElementHandler = lambda _: builder.end(open_elements.pop().tag)
     parser.CharacterDataHandler = builder.data
     parser.Parse(markup, True)
     return builder.close()
+
+
+def drop_last_edit_mark(root: Element) -> None:
+    """Word remembers where the last edit was in a hidden bookmark."""
+    starts = root.iter("w:bookmarkStart")
+    numbers = {start.get("w:id") for start in starts if start.get("w:name") == "_GoBack"}
+    for parent in root.iter() if numbers else ():
+        parent[:] = [
+            child for child in parent
+            if child.tag not in ("w:bookmarkStart", "w:bookmarkEnd") or child.get("w:id") not in numbers]
 
 
 def digest(value: object) -> str:
@@ -123,6 +147,7 @@ class Package:
             check_size(self.unpacked, 2 * MAX_XML_BYTES, "bytes of XML")
             check_size(self.elements, 2 * MAX_ELEMENTS, "XML elements")
             self.trees[name] = parse(markup)
+            drop_last_edit_mark(self.trees[name])
         return self.trees[name]
 
     def digest(self, name: str) -> str:

@@ -3,6 +3,7 @@
 import functools
 import io
 import itertools
+import posixpath
 import re
 import unicodedata
 import zipfile
@@ -41,11 +42,14 @@ TRACKED = "tracked changes"
 LINK = "a link's target"
 PROPERTIES = "the document's properties"
 SETTINGS = "the document's settings"
+IMPORTED = "embedded HTML or other imported text"
 # These patterns only name a difference. An element or member that matches none counts all the same.
 NAMES = {name: re.compile(pattern) for name, pattern in {
     "a chart or other embedded object": r"draw:object.*|c:chart|w:object|Object.*|word/(chart|embedding).*",
     "a picture": r"draw:image|pic:pic|v:imagedata|(Pictures|word/media)/.*",
     "a frame or drawing": r"draw:(?!control).*|w:(drawing|pict)|mc:AlternateContent",
+    IMPORTED: r"w:altChunk.*",
+    "a formula": r"m:.*",
     "a form field": r"field:.*|office:forms|draw:control|loext:content-control|text:drop-down|w:(sdt|ffData)",
     "a field": r"w:(fld.*|instrText)|text:(date|time|page-\w+|.*-(ref|count|name|decls)|title|subject|chapter"
                r"|(variable|user|database)-.*|sequence|placeholder|text-input|conditional-text|expression)",
@@ -55,7 +59,7 @@ NAMES = {name: re.compile(pattern) for name, pattern in {
     "a list": r"text:list",
     "a section or index": r"text:(section|table-of-content|.*-index|.*-mark(-start|-end)?|bibliography)",
     "a bookmark": r"(text|w):bookmark.*",
-    "a footnote's place": r"text:note|w:(foot|end)note(s|Reference)?",
+    "a footnote's place": r"text:note|w:(foot|end)note(s|Ref|Reference)?",
     "a comment's place or details": r"office:annotation.*|w:comment.*|word/(comments\w+|people)\.xml",
     "page layout or styles": r"office:(master-)?styles|w:(sectPr|hdr|ftr)|word/theme/.*",
     "a page break": r"w:br",
@@ -67,7 +71,7 @@ NAMES = {name: re.compile(pattern) for name, pattern in {
 CONTAINERS = {"draw:frame", "w:drawing", "w:pict", "mc:AlternateContent", "w:fldChar"}
 # Elements that say nothing beyond their content.
 WRAPPERS = {"office:document-content", "office:document-styles",
-            "w:footnotes", "w:endnotes", "w:comments", "w:t"}
+            "w:document", "w:body", "w:footnotes", "w:endnotes", "w:comments", "w:t"}
 HIDES = re.compile(r"\S+ text:display=(?!true).*|w:vanish w:val=(?!0|false).*")
 TRACKS = re.compile(r"w:(\w+Change|ins|del) ")
 # In DOCX, Writer gives a heading's spacing to a new paragraph after it.
@@ -77,7 +81,8 @@ COMMENT_DEFAULTS = ("w:lang ", "w:kern ", "w:overflowPunct ")
 STATISTICS = re.compile(
     r"meta:(generator|creation-date|print-date|printed-by|editing-\w+|document-statistic)"
     r"|cp:(lastModifiedBy|lastPrinted|revision)|dcterms:(created|modified)"
-    r"|TotalTime|Application|AppVersion|Pages|Words|Characters(WithSpaces)?|Paragraphs|Lines")
+    r"|TotalTime|Application|AppVersion|Pages|Words|Characters(WithSpaces)?|Paragraphs|Lines"
+    r"|HeadingPairs|TitlesOfParts")
 MAX_REPEATED_COLUMNS = 64
 VOLATILE_SETTINGS = re.compile(r"Rsid.*|Print(er|Fax).*")
 
@@ -308,6 +313,14 @@ def drop_unused_pages(package: Package) -> None:
         pages[:] = [page for page in pages if len(page) or page.get("style:name") in {"Standard", *used}]
 
 
+def imported_members(package: Package) -> set[str]:
+    """Returns the members that a DOCX's `altChunk` elements show. They can have any name."""
+    return {
+        posixpath.normpath(posixpath.join("word", link.get("Target", ""))).lstrip("/")
+        for name in package.names if re.fullmatch(r"word/_rels/[^/]*\.rels", name)
+        for link in package.tree(name) if link.get("Type", "").lower().endswith("/afchunk")}
+
+
 def describe(data: bytes) -> Description:
     """Describes a file that `texts` has read without a failure."""
     if not data.startswith(ZIP_SIGNATURE):
@@ -321,10 +334,13 @@ def describe(data: bytes) -> Description:
     is_odt = is_odt_archive(package.archive)
     description = Description("ODT" if is_odt else "DOCX")
     drop_unused_pages(package)
+    imported = imported_members(package)
     for name in sorted(package.names):
         if (ODT_MEMBERS if is_odt else DOCX_MEMBERS).fullmatch(name):
             member = Member(package, name)
             Walker(member, description).walk(member.root, Place())
+        elif name in imported:
+            description.attachments.append(Mark(IMPORTED, package.digest(name)))
         elif name == "settings.xml":
             description.settings = document_settings(package)
         elif re.fullmatch(r"meta\.xml|docProps/\w+\.xml", name):

@@ -25,6 +25,7 @@ MAX_FILE_BYTES = 128 * MIB  # Includes pictures, which are never unpacked.
 MAX_XML_BYTES = 32 * MIB
 MAX_CHARACTERS = 4_000_000  # A long novel has 3 million.
 MAX_ELEMENTS = 1_000_000
+MAX_DEPTH = 128  # Of XML elements. A table inside a text box inside a table takes about 25.
 MAX_SECONDS = 60
 
 # Each is the cause and the advice of a failure.
@@ -61,6 +62,12 @@ def check_size(size: int, limit: int, unit: str) -> None:
         raise Failure(f"it is too large, with more than {limit:,} {unit}", "compare it in LibreOffice")
 
 
+def check_depth(depth: int) -> None:
+    if depth > MAX_DEPTH:
+        cause = f"it is nested too deeply, with more than {MAX_DEPTH} levels of XML"
+        raise Failure(cause, "compare it in LibreOffice")
+
+
 class Scope(NamedTuple):
     """Where the text inside an XML element goes."""
 
@@ -95,6 +102,7 @@ class MarkupReader:
     def start(self, qualified_name: str, _: dict[str, str]) -> None:
         self.elements += 1
         check_size(self.elements, MAX_ELEMENTS, "XML elements")
+        check_depth(len(self.scopes))
         name = qualified_name.rpartition(":")[2]
         part, paragraph, row, is_hidden, _has_text = self.scopes[-1]
         if is_hidden or name in HIDDEN:

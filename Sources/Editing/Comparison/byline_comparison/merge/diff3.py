@@ -85,21 +85,13 @@ def run_diff3(base: Sequence[Hashable], file: list[Edit], other: list[Edit]) -> 
     return ([edits[number] for number in group] for group in dict.fromkeys(groups) if group)
 
 
-def doubled_units(file: list[Edit], other: list[Edit]) -> Iterator[Hashable]:
-    """Yields the units that one side inserted, and that the other side added at another place."""
-    for ours, theirs in ((file, set(other)), (other, set(file))):
-        added = {unit for edit in theirs.difference(ours) for unit in edit.units}
-        insertions = (edit for edit in ours if edit.start == edit.stop and edit not in theirs)
-        yield from (unit for edit in insertions for unit in edit.units if unit in added)
-
-
 def combine(
     base: Sequence[Unit], file: list[Edit], other: list[Edit], quote: Callable[[Unit], str],
     merge_revisions: Callable[[Unit, Unit, Unit], Unit] | None = None,
 ) -> list[Unit]:
     """Applies both sides' edits. A unit that both revised goes to `merge_revisions`. Raises Overlap."""
     merged: list[Unit] = []
-    passages = list(filter(str.strip, (quote(cast(Unit, unit)) for unit in doubled_units(file, other))))
+    passages: list[str] = []
     end = 0
     for group in sorted(run_diff3(base, file, other), key=lambda edits: edits[0][:2]):
         start, stop = group[0][:2]

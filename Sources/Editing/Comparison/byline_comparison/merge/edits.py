@@ -1,12 +1,13 @@
 """Finds what one side did to a sequence of units, such as paragraphs, rows or sentences."""
 
+import functools
 import itertools
 import subprocess
 import tempfile
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple, TypeVar, cast
 
 from byline_comparison.failure import Failure
 
@@ -29,17 +30,25 @@ class Edit(NamedTuple):
     is_revision: bool = False
 
 
-def run_diffutils(command: list[str], *sequences: Iterable[Hashable]) -> tuple[list[str], list[Hashable]]:
-    """Runs a program on files with a number for each unit. Returns its lines, and the units by number."""
-    numbers: dict[Hashable, int] = {}
+@functools.lru_cache(maxsize=32)
+def output_of(command: tuple[str, ...], contents: tuple[str, ...]) -> str:
+    """Runs a program on files with these contents. Several rules ask for the same comparison."""
     with tempfile.TemporaryDirectory(prefix="byline-merge-") as scratch:
-        paths = [Path(scratch, str(index)) for index in range(len(sequences))]
-        for path, units in zip(paths, sequences, strict=True):
-            path.write_text("".join(f"{numbers.setdefault(unit, len(numbers))}\n" for unit in units))
+        paths = [Path(scratch, str(index)) for index in range(len(contents))]
+        for path, content in zip(paths, contents, strict=True):
+            path.write_text(content)
         result = subprocess.run([*command, *paths], capture_output=True, text=True, errors="replace")
     if result.returncode not in (0, 1):
         raise Failure(f"{command[0]} failed with status {result.returncode}")
-    return result.stdout.splitlines(), list(numbers)
+    return result.stdout
+
+
+def run_diffutils(command: list[str], *sequences: Iterable[Hashable]) -> tuple[list[str], list[Hashable]]:
+    """Runs a program on files with a number for each unit. Returns its lines, and the units by number."""
+    numbers: dict[Hashable, int] = {}
+    contents = tuple(
+        "".join(f"{numbers.setdefault(unit, len(numbers))}\n" for unit in units) for units in sequences)
+    return output_of(tuple(command), contents).splitlines(), list(numbers)
 
 
 def shortest_edits(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Edit]:
@@ -50,6 +59,32 @@ def shortest_edits(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Edi
     lines, _ = run_diffutils([*DIFF, *formats], old, new)
     bounds = (map(int, line.split()) for line in lines)
     return [Edit(start, stop, tuple(new[first:last])) for start, stop, first, last in bounds]
+
+
+def applied(old: Sequence[Unit], edits: Iterable[Edit]) -> list[Unit]:
+    new = list(old)
+    for start, stop, units, _ in sorted(edits, key=lambda edit: edit[:2], reverse=True):
+        new[start:stop] = cast(tuple[Unit, ...], units)
+    return new
+
+
+def positioned(edits: Iterable[Edit]) -> Iterator[tuple[Edit, range]]:
+    """Yields all edits of one side in order, each with the indices of its units in the new sequence."""
+    shift = 0
+    for edit in edits:
+        yield edit, range(edit.start + shift, edit.start + shift + len(edit.units))
+        shift += len(edit.units) - (edit.stop - edit.start)
+
+
+def new_indices(edits: Iterable[Edit], length: int) -> list[range]:
+    """Returns for each old unit where it is now, or where the units are that replaced it."""
+    found: list[range] = []
+    shift = 0
+    for edit, indices in positioned([*edits, Edit(length, length, ())]):
+        found += [range(index + shift, index + shift + 1) for index in range(len(found), edit.start)]
+        found += [indices] * (edit.stop - edit.start)
+        shift = indices.stop - edit.stop
+    return found
 
 
 def similarity(old: Counter[str], new: Counter[str]) -> float:
@@ -75,10 +110,8 @@ def find_edits(
     old: Sequence[Unit], new: Sequence[Unit], words: Callable[[Unit], list[str]],
 ) -> Iterator[Edit]:
     """Yields the edits in order, and tells revised units from those that were removed or added."""
-    shift = 0
-    for start, stop, units, _ in shortest_edits(old, new):
-        changed = old[start:stop], new[start + shift:start + shift + len(units)]
-        shift += len(units) - (stop - start)
+    for (start, stop, units, _), indices in positioned(shortest_edits(old, new)):
+        changed = old[start:stop], new[indices.start:indices.stop]
         before, after = ([Counter(words(unit)) for unit in side] for side in changed)
         removed = added = 0
         for row, column in [*revised_pairs(before, after), (len(before), len(after))]:
@@ -87,6 +120,12 @@ def find_edits(
             if row < len(before):
                 yield Edit(start + row, start + row + 1, (units[column],), is_revision=True)
             removed, added = row + 1, column + 1
+
+
+def revisions(old: Sequence[Unit], new: Sequence[Unit], words: Callable[[Unit], list[str]]) -> dict[int, int]:
+    """Returns the new index of each revised unit by its old one."""
+    edits = positioned(find_edits(old, new, words))
+    return {edit.start: indices.start for edit, indices in edits if edit.is_revision}
 
 
 def edits_in_place(old: Sequence[Hashable], new: Sequence[Hashable]) -> Iterator[Edit]:

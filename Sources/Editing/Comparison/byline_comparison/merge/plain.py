@@ -1,23 +1,36 @@
-"""Merges plain text by line, and a line that both sides revised by sentence."""
+"""Merges plain text by line, and a line that both sides revised by cell or by sentence."""
 
+import functools
 from collections import Counter
 from collections.abc import Sequence
 
 from byline_comparison.failure import Failure
-from byline_comparison.formats.plain import BOM, LINE_END, plain_outline, split_lines
+from byline_comparison.formats.delimited import Tables, split_row
+from byline_comparison.formats.plain import BOM, LINE_END, plain_outline, split_blocks, split_lines
 from byline_comparison.formats.sentences import words
 from byline_comparison.formats.texts import Text, plain_encoding
-from byline_comparison.merge.diff3 import combine
-from byline_comparison.merge.edits import find_edits, shortest_edits
-from byline_comparison.merge.rules.labels import check_labels
-from byline_comparison.merge.rules.prose import check_prose
-from byline_comparison.merge.rules.tables import check_tables
+from byline_comparison.merge.diff3 import Overlap, combine
+from byline_comparison.merge.edits import applied, edits_in_place, find_edits, shortest_edits
+from byline_comparison.merge.rules.checks import check_rules
 from byline_comparison.merge.sentences import merge_sentences
-from byline_comparison.merge.verify import TOKEN, verify
+from byline_comparison.merge.verify import TOKEN, shared_edits, verify
+from byline_comparison.merge.wrapping import with_shared_wrapping
 
 
-def merge_line(*versions: str) -> str:
+def merge_prose(*versions: str) -> str:
     return "".join(merge_sentences(versions, versions))
+
+
+def merge_line(tables: list[Tables], *versions: str) -> str:
+    """Merges the base's line with the file's and the other text's. `tables` has those of each text."""
+    delimiter, *others = {found.delimiters.get(line) for found, line in zip(tables, versions, strict=True)}
+    if others or not delimiter:
+        return merge_prose(*versions)
+    base, *sides = (split_row(line, delimiter) for line in versions)
+    if any(len(side) != len(base) for side in sides):
+        raise Overlap(versions[0])
+    file, other = (list(edits_in_place(base, side)) for side in sides)
+    return "".join(combine(base, file, other, str, merge_prose))
 
 
 def in_form_of(file: str, lines: list[str]) -> str:
@@ -33,8 +46,13 @@ def in_form_of(file: str, lines: list[str]) -> str:
     return BOM * file.startswith(BOM) + "".join(line + end for line, end in zip(lines, ends, strict=True))
 
 
-def tokens(text: str) -> list[str]:
-    return TOKEN.findall("".join(f"{line}\n" for line in split_lines(text)))
+def normalized(text: str) -> str:
+    return "".join(f"{line}\n" for line in split_lines(text))
+
+
+def with_shared_edits(base: str, file: str, other: str) -> str:
+    tokens = [TOKEN.findall(text) for text in (base, file, other)]
+    return "".join(applied(tokens[0], shared_edits(*tokens)))
 
 
 def merge_plain(texts: Sequence[Text]) -> bytes:
@@ -44,14 +62,13 @@ def merge_plain(texts: Sequence[Text]) -> bytes:
         if not (encoding := plain_encoding(text.data)):
             raise Failure(f"the encoding of {text.label} can only be guessed")
         encodings.append(encoding)
-    versions = [text.data.decode(encoding) for text, encoding in zip(texts, encodings, strict=True)]
-    base, *sides = map(split_lines, versions)
-    file, other = (list(find_edits(base, side, words)) for side in sides)
-    lines = combine(base, file, other, str, merge_line)
-    merged = in_form_of(versions[1], lines)
-    verify(*map(tokens, (*versions, merged)))
-    outlines = [plain_outline(version) for version in (*versions, merged)]
-    check_tables(outlines)
-    check_labels([base, *sides, lines])
-    check_prose(outlines[:3])
+    decoded = [text.data.decode(encoding) for text, encoding in zip(texts, encodings, strict=True)]
+    original, *sides = with_shared_wrapping(*map(normalized, decoded))
+    versions = [with_shared_edits(original, *sides), *sides]
+    base, *side_lines = map(split_lines, versions)
+    file, other = (list(find_edits(base, lines, words)) for lines in side_lines)
+    tables = [Tables(split_blocks(lines)) for lines in (base, *side_lines)]
+    merged = in_form_of(decoded[1], combine(base, file, other, str, functools.partial(merge_line, tables)))
+    verify(*map(TOKEN.findall, (original, *sides, normalized(merged))))
+    check_rules(plain_outline(original), [plain_outline(version) for version in (*versions, merged)])
     return merged.encode(encodings[1])

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from byline_comparison.diff.words import AlignedWord, Numbered, Run, align, join, split_paragraphs, words
 from byline_comparison.formats.plain import plain_outline
 from byline_comparison.formats.texts import BODY, PARTS, ZIP_SIGNATURE, Text, decode
-from byline_comparison.merge.edits import find_edits
+from byline_comparison.merge.edits import find_edits, positioned
 
 # 0 is the file, and 1 is the other text.
 Sides = tuple[int, ...]
@@ -66,12 +66,10 @@ def numbered_words(paragraphs: list[str], start: int, stop: int) -> list[Numbere
 
 
 def changes(old: list[str], new: list[str]) -> Iterator[Change]:
-    shift = 0
-    for start, stop, units, _ in find_edits(old, new, str.split):
-        number = start + shift
-        shift += len(units) - (stop - start)
+    for (start, stop, *_), indices in positioned(find_edits(old, new, str.split)):
+        number = indices.start
         origin = (start, -1)
-        aligned = align(numbered_words(old, start, stop), numbered_words(new, number, stop + shift))
+        aligned = align(numbered_words(old, start, stop), numbered_words(new, number, indices.stop))
         positions: defaultdict[int, int] = defaultdict(int)
         for _number, group in split_paragraphs(aligned):
             kept = next((word.new for word in group if word.new), None)

@@ -10,14 +10,12 @@ from collections.abc import Hashable, Sequence
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.sentences import WORD
-from byline_comparison.merge.edits import Edit, shortest_edits
+from byline_comparison.merge.edits import Edit, applied, shortest_edits
 
 UNVERIFIED = "the changes are too entangled to be combined safely"
 TOKEN = re.compile(f"{WORD.pattern}|.", re.DOTALL)
 # This many words in a row identify a passage that was moved.
 MOVED_WORDS = 3
-# Two authors rarely add the same phrase of this many words and letters by chance.
-DOUBLED_WORDS, DOUBLED_LETTERS = 5, 15
 
 Tokens = Sequence[Hashable]
 
@@ -37,27 +35,17 @@ def may_have_moved(removed: Tokens, additions: set[Edit]) -> bool:
     return length > 0 and any(wanted & phrases(edit.units, length) for edit in additions)
 
 
-def doubles_a_phrase(file: Tokens, other: Tokens, merged: Tokens) -> bool:
-    ours, theirs, result = (phrases(tokens, DOUBLED_WORDS) for tokens in (file, other, merged))
-    doubled = ("".join(phrase) for phrase in result - (ours | theirs) if phrase in ours and phrase in theirs)
-    return any(letters.isalpha() and len(letters) >= DOUBLED_LETTERS for letters in doubled)
-
-
-def with_shared_edits(base: Tokens, file: Tokens, other: Tokens) -> Tokens:
-    """Returns the base with the edits that both sides made alike."""
+def shared_edits(base: Tokens, file: Tokens, other: Tokens) -> list[Edit]:
+    """Returns the edits that both sides made alike. It is no shared deletion if one side moved the words."""
     ours, theirs = set(shortest_edits(base, file)), set(shortest_edits(base, other))
-    result = list(base)
-    for start, stop, units, _ in sorted(ours & theirs, key=lambda edit: -edit.start):
-        # One side may have moved what the other deleted, or moved elsewhere.
-        if not units and may_have_moved(base[start:stop], ours ^ theirs):
-            raise Failure(UNVERIFIED)
-        result[start:stop] = units
-    return result
+    own = ours ^ theirs
+    return [
+        edit for edit in ours & theirs if edit.units or not may_have_moved(base[edit.start:edit.stop], own)]
 
 
 def verify_counts(base: Tokens, file: Tokens, other: Tokens, merged: Tokens) -> Tokens:
     """Checks that no token was lost or invented. Returns the base with the edits that both sides made."""
-    base = with_shared_edits(base, file, other)
+    base = applied(base, shared_edits(base, file, other))
     if Counter(merged) + Counter(base) != Counter(file) + Counter(other):
         raise Failure(UNVERIFIED)
     return base
@@ -68,5 +56,3 @@ def verify(base: Tokens, file: Tokens, other: Tokens, merged: Tokens) -> None:
     base = verify_counts(base, file, other, merged)
     if distance(file, merged) != distance(base, other) or distance(other, merged) != distance(base, file):
         raise Failure(UNVERIFIED)
-    if doubles_a_phrase(file, other, merged):
-        raise Failure("both texts add the same words at different places")

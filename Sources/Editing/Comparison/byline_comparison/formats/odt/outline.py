@@ -1,5 +1,6 @@
 """Finds the paragraphs and tables of an ODT's body, or of a part of it."""
 
+import re
 from collections.abc import Iterator
 
 from byline_comparison.formats.odt.xml import PARAGRAPHS, Node
@@ -8,6 +9,7 @@ from byline_comparison.formats.sentences import FINAL_STOP
 
 ROW = "table:table-row"
 TABLE = "table:table"
+HEADING_STYLE = re.compile(r"Title|Heading(?:_20_)?(\d?)")
 
 
 def rows(table: Node) -> list[Node]:
@@ -34,20 +36,44 @@ def may_continue(previous: Node, paragraph: Node, is_in_sentence: bool) -> bool:
     return (is_in_sentence or len(line) in WRAPPED_LENGTHS) and not FINAL_STOP.search(line)
 
 
-def paragraphs(container: Node) -> Iterator[Paragraph]:
-    previous = Node("")
+def heading_level(paragraph: Node) -> int:
+    if paragraph.tag == "text:h":
+        level = paragraph.get("text:outline-level")
+    elif style := HEADING_STYLE.fullmatch(paragraph.get("text:style-name")):
+        level = style[1] or ""
+    else:
+        return 0
+    return int(level) if re.fullmatch("[1-6]", level) else 1
+
+
+def stands_out(previous: Node, paragraph: Node, following: Node) -> bool:
+    def look(node: Node) -> list[Node]:
+        """The paragraph's style, and that of a span around all its text."""
+        spans = node.elements("text:span") if len(node.children) == 1 else []
+        return [one.holding(()) for one in (node, *spans)]
+
+    if not wording(following):
+        return False
+    return not wording(previous) or look(paragraph) not in (look(previous), look(following))
+
+
+def paragraphs(container: Node, depth: int = 0) -> Iterator[Paragraph]:
+    nodes = [Node(""), *container.elements(), Node("")]
     continues = False
-    for node in container.elements():
+    for previous, node, following in zip(nodes, nodes[1:], nodes[2:], strict=False):
         if node.tag == ROW:
             yield Paragraph(" | ".join(cells(node)), is_row=True)
         elif node.tag not in PARAGRAPHS:
-            yield from paragraphs(node)
+            yield from paragraphs(node, depth + (node.tag == "text:list"))
         elif text := wording(node):
             continues = may_continue(previous, node, continues)
-            yield Paragraph(text, may_continue=continues)
-        previous = node
+            yield Paragraph(
+                text, may_continue=continues, level=heading_level(node), depth=depth,
+                stands_out=stands_out(previous, node, following))
 
 
 def odt_outline(container: Node) -> Outline:
     tables = [list(map(cells, rows(node))) for node in container.walk() if node.tag == TABLE]
-    return Outline(list(paragraphs(container)), list(filter(None, tables)))
+    notes = [note for node in container.walk() if node.tag == "text:note-body" for note in paragraphs(node)]
+    body = list(paragraphs(container))
+    return Outline(body, list(filter(None, tables)), [paragraph.text for paragraph in body], notes)

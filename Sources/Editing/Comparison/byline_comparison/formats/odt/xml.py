@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from xml.parsers import expat
 
-from byline_comparison.formats.texts import MAX_ELEMENTS, check_size
+from byline_comparison.formats.texts import MAX_ELEMENTS, check_depth, check_size
 
 PARAGRAPHS = ("text:p", "text:h")
 WRAPPERS = ("text:span", "text:a")
@@ -72,6 +72,7 @@ def parse(markup: bytes) -> Node:
     def start(_: str, attributes: dict[str, str]) -> None:
         nonlocal count
         check_size(count := count + 1, MAX_ELEMENTS, "XML elements")
+        check_depth(len(open_elements))
         heads.append(tuple(sorted(attributes.items())))
         open_elements.append([])
 

@@ -1,22 +1,22 @@
 """Merges three ODT files, then reads the result again and verifies it."""
 
 import unicodedata
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Sequence
 from dataclasses import replace
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.odt.names import with_unique_names
 from byline_comparison.formats.odt.outline import odt_outline
-from byline_comparison.formats.odt.package import CONTENT, Package, read_package, write_package
+from byline_comparison.formats.odt.package import CONTENT, Package, read_package, with_body, write_package
 from byline_comparison.formats.odt.xml import Node
 from byline_comparison.formats.sentences import words
 from byline_comparison.formats.texts import PARTS, Document, Text, read_document, reading
 from byline_comparison.merge.diff3 import choose
 from byline_comparison.merge.odt.parts import leaves, merge_parts
-from byline_comparison.merge.rules.labels import check_labels
+from byline_comparison.merge.odt.tokens import End, tokens, with_shared_corrections
+from byline_comparison.merge.rules.checks import check_rules
 from byline_comparison.merge.rules.prose import check_prose
-from byline_comparison.merge.rules.tables import check_tables
-from byline_comparison.merge.verify import TOKEN, UNVERIFIED, verify, verify_counts
+from byline_comparison.merge.verify import UNVERIFIED, verify, verify_counts
 from byline_comparison.office.resave import resave
 
 THUMBNAILS = "Thumbnails"
@@ -38,20 +38,12 @@ def merge_trees(base: Package, file: Package, other: Package) -> dict[str, Node]
     return trees
 
 
-def tokens(node: Node) -> Iterator[Hashable]:
-    """Yields the words and the markup. A style's name stands for its content, so formatting counts."""
-    yield node.tag, node.attributes
-    for child in node.children:
-        yield from TOKEN.findall(child) if isinstance(child, str) else tokens(child)
-    yield (node.tag,)
-
-
-def tracked_passages(body: list[Hashable]) -> set[tuple[Hashable, ...]]:
+def tracked_passages(body: Sequence[Hashable]) -> set[tuple[Hashable, ...]]:
     passages, starts = set(), []
     for index, token in enumerate(body):
-        if token == ("text:change-start",):
+        if token == End("text:change-start"):
             starts.append(index)
-        elif token == ("text:change-end",) and starts:
+        elif token == End("text:change-end") and starts:
             passages.add(tuple(body[starts.pop():index]))
     return passages
 
@@ -95,11 +87,18 @@ def read_text(text: Text) -> Package:
         return read_package(text.data)
 
 
+def corrected(base: Package, file: Package, other: Package) -> Package:
+    body = with_shared_corrections(base.body(), file.body(), other.body())
+    content = with_body(base.trees[CONTENT], lambda part: body if part.tag == body.tag else part)
+    return replace(base, trees=base.trees | {CONTENT: content})
+
+
 def merge_packages(base: Package, file: Package, other: Package) -> tuple[bytes, Package]:
     """Returns the verified file, and what was read from it."""
     content = with_unique_names(*(package.trees[CONTENT] for package in (base, file, other)))
     other = replace(other, trees=other.trees | {CONTENT: content})
-    trees, members = merge_trees(base, file, other), merge_members(base, file, other)
+    trees = merge_trees(corrected(base, file, other), file, other)
+    members = merge_members(base, file, other)
     data = write_package(trees, members, [file.manifest, other.manifest])
     merged = read_package(data)
     verify_package(base, file, other, merged)
@@ -116,7 +115,7 @@ def resaved_base(original: Text, packages: list[Package]) -> Package | None:
     if not all(map(is_from_writer, packages[1:])):
         return None
     # If the words themselves conflict, Writer need not start.
-    check_prose([odt_outline(package.body()) for package in packages])
+    check_prose([odt_outline(package.body()) for package in (corrected(*packages), *packages[1:])])
     data = resave(original.data)
     return read_text(original._replace(data=data)) if data else None
 
@@ -131,8 +130,6 @@ def merge_odt(texts: Sequence[Text]) -> bytes:
             raise
         data, merged = merge_packages(base, *packages[1:])
     verify_words([*(text.document for text in texts), read_document(data, ".odt")])
-    outlines = [odt_outline(package.body()) for package in (*packages, merged)]
-    check_tables(outlines)
-    check_labels([[paragraph.text for paragraph in outline.paragraphs] for outline in outlines])
-    check_prose(outlines[:3])
+    versions = corrected(*packages), *packages[1:], merged
+    check_rules(odt_outline(packages[0].body()), [odt_outline(package.body()) for package in versions])
     return data

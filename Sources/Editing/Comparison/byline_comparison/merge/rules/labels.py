@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from byline_comparison.failure import Failure
+from byline_comparison.formats.outline import Outline
 from byline_comparison.formats.sentences import words
 from byline_comparison.merge.quotation import quotation
 
@@ -38,15 +39,19 @@ def mentions(label: str, text: str) -> int:
     return len(re.findall(re.escape(label) + r"\b" * label[-1].isalnum(), " ".join(text.split())))
 
 
-def check_labels(versions: Sequence[Sequence[str]]) -> None:
-    """Checks the lines of the base, the file, the other text and the result."""
-    base, *sides, merged = ("\n".join(" ".join(line.lower().split()) for line in lines) for lines in versions)
+def check_labels(outlines: Sequence[Outline]) -> None:
+    """Checks the base, the file, the other text and the result."""
+    base, *sides, merged = (
+        "\n".join(" ".join(line.lower().split()) for line in outline.lines) for outline in outlines)
     old, new = definitions(base), definitions(merged)
     for side, opposite in itertools.permutations(sides):
         ours, theirs = definitions(side), definitions(opposite)
         for label in sorted({*old, *ours}):
             if ours[label] == old[label]:
                 continue
-            is_doubled = len(new[label]) > len(ours[label])
-            if is_doubled or ours[label] != theirs[label] and mentions(label, merged) > mentions(label, side):
+            # Two sections may have one title, as long as nothing links to it.
+            is_unused_title = label.startswith("#") and not mentions(label, merged)
+            is_doubled = len(new[label]) > len(ours[label]) and not is_unused_title
+            is_redefined = ours[label] != theirs[label] and mentions(label, merged) > mentions(label, side)
+            if is_doubled or is_redefined:
                 raise Failure(f"“{quotation(label)}” does not refer to the same thing in both texts")

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from byline_comparison.failure import Failure
-from byline_comparison.formats.outline import Outline
+from byline_comparison.formats.outline import Outline, Paragraph
 from byline_comparison.formats.sentences import OPENER, certain_sentences, possible_sentences, words
 from byline_comparison.merge.diff3 import Overlap
 from byline_comparison.merge.edits import Edit, find_edits
@@ -17,14 +17,19 @@ REVISED_WORDS = 2
 SERIES = 3
 
 
-def whole_sentences(outline: Outline) -> list[str]:
-    passages: list[list[str]] = []
-    for paragraph in outline.paragraphs:
-        if paragraph.may_continue and passages:
-            passages[-1].append(paragraph.text)
+def passages(paragraphs: list[Paragraph]) -> list[str]:
+    """Joins the paragraphs across which a sentence may run, and leaves out rows."""
+    found: list[list[str]] = []
+    for paragraph in paragraphs:
+        if paragraph.may_continue and found:
+            found[-1].append(paragraph.text)
         elif not paragraph.is_row:
-            passages.append([paragraph.text])
-    return [sentence for passage in passages for sentence in certain_sentences(" ".join(passage))]
+            found.append([paragraph.text])
+    return list(map(" ".join, found))
+
+
+def whole_sentences(outline: Outline) -> list[str]:
+    return [sentence for passage in passages(outline.paragraphs) for sentence in certain_sentences(passage)]
 
 
 def shortest_sentences(outline: Outline) -> list[str]:

@@ -13,7 +13,7 @@ import * as words from "./words.js";
 /** @import { Changes, Run } from "./texts.js" */
 /** @typedef {{author?: string | null, editor?: string | null, own?: boolean, at?: string | null}} Author */
 /** @typedef {{part: string, runs: (Run & {sides: number[]})[], excerpt: boolean, close: boolean}} Paragraph */
-/** @typedef {{name: string, colour: string, heading: HTMLElement}} Side */
+/** @typedef {{name: string, changes: string, colour: string, heading: HTMLElement}} Side */
 
 /**
  * Names and colours the file's side and the other one. They differ even if one editor wrote both.
@@ -31,9 +31,11 @@ function sidesOf(authors, { self }) {
     const isKnown = editor && authors[0]?.author !== authors[1]?.author;
     if (isKnown) name = words.clean(editors[0] === editors[1] ? (author ?? editor) : editor);
     const isOnlyOwn = own && !authors[1 - side]?.own;
-    const title = isOnlyOwn ? "Your changes" : `${words.capital(name)}'s changes`;
+    const changes = isOnlyOwn ? "your changes" : `${name}'s changes`;
+    const title = words.capital(changes);
     return {
       name: isOnlyOwn ? "you" : name,
+      changes,
       colour: String(colours[side]),
       heading: make("h3", {}, editor ? avatar(editor) : "", at ? `${title} (${words.time(at)})` : title),
     };
@@ -43,6 +45,13 @@ function sidesOf(authors, { self }) {
 /** @type {(side: Side, content: HTMLElement[]) => HTMLElement} */
 const sideView = ({ colour, heading }, content) =>
   make("section", { class: "changes", "data-colour": colour }, heading, ...content);
+
+/**
+ * A label with the author of a change. Its brackets are for screen readers and for copied text.
+ * @type {(name: string, colour: string) => HTMLElement}
+ */
+const authorLabel = (name, colour) =>
+  make("small", { "data-colour": colour }, make("span", { text: " [" }), name, make("span", { text: "]" }));
 
 /**
  * A name follows each change, so that colour is not the only sign of its author.
@@ -58,7 +67,7 @@ function paragraphView({ runs, excerpt, close }, sides) {
     return [
       space,
       make(run.change === "added" ? "ins" : "del", { text: run.text, "data-colour": colour }),
-      isContinued ? "" : make("small", { text: `\u00a0${name}`, "data-colour": colour }),
+      isContinued ? "" : authorLabel(name, colour),
     ];
   });
   const view = make("p", { dir: "auto" }, ...content);
@@ -141,26 +150,26 @@ export function openMerge({ article, name }, board) {
         say(`${name} has both sets of changes. Byline has kept the earlier texts.`);
       },
     };
-    /** @type {Action} */
-    const resolve = {
-      label: "Mark as resolved",
-      style: "quiet",
-      async run() {
-        sheet.fill(
-          [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
-          [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }],
-        );
-        return true;
-      },
-    };
+    const confirmResolution = () =>
+      sheet.fill(
+        [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
+        [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }],
+      );
     const sides = sidesOf(report.authors ?? [], board);
-    const actions = mergeable ? [resolve, compare, accept] : [resolve, compare];
+    const dismissal = make(
+      "div",
+      { class: "dismissal" },
+      paragraph(`To keep the file as it is, without ${sides[1].changes}:`, "faint"),
+      button("Mark as resolved", confirmResolution, { class: "quiet" }),
+    );
     sheet.fill(
       [
         ...(mergeable ? proposalView(report, sides) : refusalView(report, sides)),
-        holder && paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding"),
+        holder
+          ? paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding")
+          : dismissal,
       ],
-      holder ? [compare] : actions,
+      mergeable && !holder ? [compare, accept] : [compare],
     );
   });
 }

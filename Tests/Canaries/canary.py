@@ -7,6 +7,7 @@ Importing this module makes the lab's modules in Tests/LabTests/integrations imp
 
 import contextlib
 import ctypes
+import json
 import os
 import pathlib
 import shutil
@@ -170,8 +171,11 @@ class Canary(unittest.TestCase):
         meet(*machines)
         return machines
 
-    def browse(self, url):
+    def browse(self, url, preferences=None):
         """Opens a link in a new browser."""
         machine = self.machine()
+        if preferences:
+            (profile := machine.scratch / "browser/Default").mkdir(parents=True)
+            (profile / "Preferences").write_text(json.dumps(preferences))
         self.pages.append(LoopbackPage(url, machine.launcher(), machine.scratch / "browser"))
         return self.pages[-1]

@@ -50,6 +50,16 @@ class Browser(Canary):
         grace.sees("Grace", article="ferry")
         page.sees(row("ferry"), "Grace")
 
+    def test_a_browser_that_blocks_site_data_is_told_so_and_the_link_stays_valid(self):
+        (ada,) = self.newsroom("Ada")
+        link = ada.byline("board")["url"]
+        page = self.browse(link, {"profile": {"default_content_setting_values": {"cookies": 2}}})
+        page.sees("#gate", "blocks site data")
+        page.sees_no("#status")
+        # The page stops itself with an exception.
+        page.errors.clear()
+        self.browse(link).sees("#newsroom", "The Daily Example")
+
     def test_a_guest_signs_in_claims_and_releases(self):
         ada, grace = self.newsroom("Ada", "Grace")
         ada.watch_folder()

@@ -1,5 +1,7 @@
 // The board: a Redux store with the newsroom and the page's own state, and the views of it.
 
+import "./site-data.js";
+
 import { Acts } from "./acts.js";
 import { request, signIn, signedOut } from "./api.js";
 import { Articles } from "./articles.js";

@@ -26,6 +26,8 @@ export class FolderBrowser {
    * @type {{place: Place, form: HTMLFormElement} | null}
    */
   #shown = null;
+  /** Whether the field names a directory that cannot be used, such as her home. */
+  #isRefused = false;
   #sheet;
   #wanted;
   #folders;
@@ -44,6 +46,7 @@ export class FolderBrowser {
     this.#add = add;
     this.#field.addEventListener("input", () => {
       this.#shown = null;
+      this.#setRefused(false);
       this.#contents.replaceChildren();
     });
     // Enter only shows a directory, as in any file dialog.
@@ -62,8 +65,15 @@ export class FolderBrowser {
       [make("div", { class: "path" }, make("label", {}, "Place", this.#field), show), this.#contents],
       [{ label: "Use this folder", verb: "use", run: () => this.#use() }],
     );
+    this.#setRefused(this.#isRefused);
     this.#field.select();
     return true;
+  }
+
+  /** @param {boolean} isRefused */
+  #setRefused(isRefused) {
+    this.#isRefused = isRefused;
+    this.#field.form?.querySelector("[data-verb=use]")?.toggleAttribute("disabled", isRefused);
   }
 
   #goToTyped() {
@@ -103,6 +113,7 @@ export class FolderBrowser {
     const here = place.path.replace(/\/$/, "");
     const form = placeView(place, this.#wanted);
     this.#shown = place.problem ? null : { place, form };
+    this.#setRefused(Boolean(place.problem));
     this.#contents.replaceChildren(
       make(
         "ul",
@@ -110,7 +121,7 @@ export class FolderBrowser {
         here ? step("↑ Up", parentOf(here)) : "",
         ...(place.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
       ),
-      place.problem ? paragraph("Choose another folder, or type its path.", "faint") : form,
+      place.problem ? paragraph(words.sentence(place.problem), "faint") : form,
     );
   }
 

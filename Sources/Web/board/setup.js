@@ -1,5 +1,7 @@
 // The first run: joins or founds a newsroom, starts Byline, and goes on to the board.
 
+import "./site-data.js";
+
 import { request, signIn, signedOut } from "./api.js";
 import { reloadOnNewLink } from "./connection.js";
 import { causeOf, element, paragraph, valuesOf } from "./controls.js";

@@ -144,7 +144,9 @@ def parent(ada, grace):
 
 def refusals(page, ada):
     page.resize(390, 500)
-    page.click("dialog [data-verb=use]")
+    page.sees("dialog [data-verb=use]:disabled")
+    page.sees("dialog .faint", "private files")
+    use_typed(page, "~")
     page.sees("dialog .problem", "private files")
     assert page.run(IS_IN_VIEW, "dialog .problem")
     page.check("folder-home")

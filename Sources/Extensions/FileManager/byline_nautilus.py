@@ -62,7 +62,9 @@ class BylineExtension(
         if uri.startswith("file:///") and not file.is_directory():
             self.send("follow", uri)
 
-    def get_file_items(self, files: list[Nautilus.FileInfo]) -> list[Nautilus.MenuItem]:
+    def get_file_items(self, *arguments: Any) -> list[Nautilus.MenuItem]:
+        # Files 42 and earlier pass the window first.
+        files: list[Nautilus.FileInfo] = arguments[-1]
         if len(files) != 1 or (uri := files[0].get_uri()) not in self.badges:
             return []
         items = []

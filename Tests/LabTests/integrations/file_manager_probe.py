@@ -23,6 +23,8 @@ def inspect(uri, choice):
     if not (file := Nautilus.FileInfo.lookup_for_uri(uri)):
         return None
     items = {item.props.label: item for item in extension().get_file_items([file])}
+    # As Files 42 calls it, with the window.
+    assert [item.props.label for item in extension().get_file_items(None, [file])] == list(items)
     if choice in items:
         items[choice].activate()
     return [file.get_string_attribute("byline_holder"), *items]

@@ -3,8 +3,7 @@
 from typing import Any
 
 import unohelper
-from byline_office.bars import BUTTON_PROTOCOL
-from byline_office.extension import extension
+from byline_office import BUTTON_PROTOCOL, unknown_api
 from com.sun.star.frame import XDispatch, XDispatchProvider
 from com.sun.star.task import XJob
 
@@ -16,7 +15,10 @@ class Start(unohelper.Base, XJob):
         pass
 
     def execute(self, arguments: Any) -> None:
-        extension()
+        # Even the import fails if LibreOffice lacks an interface.
+        with unknown_api.guard():
+            from byline_office.extension import extension
+            extension()
 
 
 class Buttons(unohelper.Base, XDispatchProvider, XDispatch):
@@ -32,6 +34,7 @@ class Buttons(unohelper.Base, XDispatchProvider, XDispatch):
         return tuple(self.queryDispatch(one.FeatureURL, one.FrameName, one.SearchFlags) for one in requests)
 
     def dispatch(self, url: Any, arguments: Any) -> None:
+        from byline_office.extension import extension
         extension().press(url.Complete)
 
     def addStatusListener(self, listener: Any, url: Any) -> None:

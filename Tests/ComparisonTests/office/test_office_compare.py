@@ -45,7 +45,9 @@ def labels(context):
 def visit():
     frame = next(one for one in office.desktop.Frames if " against " in one.Title)
     exec(sys.argv[1], {"office": office, "document": frame.Controller.Model})
-    print(*labels(frame.ComponentWindow.AccessibleContext), flush=True)
+    window = frame.ComponentWindow
+    accessible = window if hasattr(window, "AccessibleContext") else window.getProperty("XAccessible")
+    print(*labels(accessible.AccessibleContext), flush=True)
 
 with running_office() as office:
     office.on_main_thread(visit)

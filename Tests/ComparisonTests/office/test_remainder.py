@@ -101,7 +101,10 @@ def page(document):
 
 
 def illustrate(document, folder):
-    chart = insert(document, "Chart:", "TextEmbeddedObject", CLSID="12dcae26-281f-416f-a234-c3086127382e")
+    # Each time that Writer 26.8 saves this DOCX, it would move a floating chart to the next paragraph.
+    chart = insert(
+        document, "Chart:", "TextEmbeddedObject", CLSID="12dcae26-281f-416f-a234-c3086127382e",
+        AnchorType="AS_CHARACTER")
     chart.Model.Diagram = chart.Model.createInstance("com.sun.star.chart.BarDiagram")
     chart.Model.Data.setData(((1.0, 2.0), (3.0, 4.0)))
     insert(document, "Photo:", "TextGraphicObject", GraphicURL=picture(folder, b"P1 2 2 0 1 1 0\n"))

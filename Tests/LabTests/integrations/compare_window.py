@@ -31,7 +31,8 @@ def find_button(screen, window):
     if not bar:
         return None
     x = max(rows[y].rfind(INFO * 2) for y in bar) // 3 - 40
-    column = range(bar[0], bar[-1] + 1)
+    # Upwards: without GTK or Qt, 26.8 shows a bar of its own above Byline's, also with a button.
+    column = range(bar[-1], bar[0] - 1, -1)
     for is_bar, run in itertools.groupby(column, lambda y: rows[y][3 * x:3 * x + 3] == INFO):
         if not is_bar and len(run := list(run)) >= BUTTON_PIXELS:
             return x, run[len(run) // 2]

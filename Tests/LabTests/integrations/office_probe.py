@@ -92,7 +92,7 @@ def bars_in(frame):
 def controls_of(window):
     """The messages of the bars, and the centre of each button on the screen."""
     messages, buttons = [], {}
-    for control in controls_in(window.AccessibleContext):
+    for control in controls_in(sys.modules["byline_office.office"].accessible_context(window)):
         if control.AccessibleRole == PUSH_BUTTON:
             corner, size = control.LocationOnScreen, control.Size
             buttons[control.AccessibleName] = [corner.X + size.Width // 2, corner.Y + size.Height // 2]
@@ -142,6 +142,10 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
         send, receive = connection.send, connection._receive
         connection.send = lambda self, **fields: (log(">", fields), send(self, **fields))
         connection._receive = lambda self, message: (log("<", message), receive(self, message))
+
+    def remove_method(self):
+        """Makes the extension call a method that no LibreOffice has, as it does in a newer one."""
+        sys.modules["byline_office.focus"].is_active = lambda controller: controller.getNothing()
 
     def finish_layout(self):
         service("awt.Toolkit").processEventsToIdle()

@@ -314,9 +314,36 @@ def outages(*machines):
         ada.sees(editable=False, button="Take over")
 
 
+def unknown_api(*machines):
+    """Ada's extension turns itself off in mid-sentence. Her watcher then protects her documents."""
+    share(*machines)
+    with desktops(machines[0]) as (ada,):
+        for name in ("next.odt", "story.odt"):
+            ada.create(name, DRAFT)
+        ada.open("story.odt")
+        ada.append(HALF)
+        machines[1].sees("Ada", "unsaved", article=ada.article)
+        ada.ask("remove_method")
+        machines[1].byline("ask", ada.article, "--within", "1h")
+        ada.sees(HALF, editable=True, bar="is off")
+        ada.picture("off")
+        wait("its server ends", lambda: not ada.server())
+        finish_sentence(ada)
+        assert ada.read(ada.file) == DRAFT + HALF + REST
+        machines[1].sees("Ada", "saved", article=ada.article)
+        assert machines[1].run("claim", ada.article).returncode == 3
+
+        ada.open("next.odt")
+        machines[1].sees("Ada", article=ada.article)
+        ada.sees(DRAFT, editable=True, bars="")
+        assert "getNothing" in ada.log.read_text()
+        # Any other traceback fails the scenario.
+        ada.log.write_text("")
+
+
 SCENARIOS = (
     on_share, with_syncthing, kills, formats, asking, readers, refusals, passwords, no_handle, outages,
-    autosave, under_wayland, under_kde,
+    autosave, unknown_api, under_wayland, under_kde,
 )
 
 if __name__ == "__main__":

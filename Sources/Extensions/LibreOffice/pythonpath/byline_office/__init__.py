@@ -4,3 +4,5 @@ The package has no lock rules. Start reading at `extension`, which routes events
 `document`. Everything but the pipes in `connection` runs on LibreOffice's main thread. That thread also runs
 callbacks in the middle of a load, a save or a dialog, so a document postpones its work while it is busy.
 """
+
+BUTTON_PROTOCOL = "org.byline.button:"

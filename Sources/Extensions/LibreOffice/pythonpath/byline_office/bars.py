@@ -8,11 +8,11 @@ from com.sun.star.beans import StringPair
 from com.sun.star.frame.InfobarType import DANGER, INFO, WARNING
 from com.sun.star.uno import RuntimeException
 
+from . import BUTTON_PROTOCOL
 from .connection import Json
 from .focus import has_focus
 from .office import controllers_of
 
-BUTTON_PROTOCOL = "org.byline.button:"
 ERROR_SEVERITY, WARNING_SEVERITY, INFO_SEVERITY = 1, 2, 3
 
 
@@ -49,8 +49,9 @@ class Bars:
             controller.removeInfobar("readonly")
         return self._replace(bars, controllers)
 
-    def clear(self, model: Any) -> None:
-        self._replace([], controllers_of(model))
+    def replace(self, bars: list[Bar], model: Any) -> bool:
+        """Like `show`, without regard to her focus."""
+        return self._replace(bars, controllers_of(model))
 
     def _replace(self, bars: list[Bar], controllers: list[Any]) -> bool:
         kept = list(self._shown.items()) if controllers == self._controllers else []

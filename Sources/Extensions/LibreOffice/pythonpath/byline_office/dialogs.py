@@ -5,7 +5,7 @@ from typing import Any
 from com.sun.star.accessibility.AccessibleRole import POPUP_MENU
 
 from . import gtk
-from .office import service
+from .office import accessible_context, service
 
 
 def is_dialog_open() -> bool:
@@ -20,6 +20,6 @@ def _is_dialog_or_menu(window: Any) -> bool:
     """False for a tooltip, a floating toolbar or the Navigator."""
     if hasattr(window, "endExecute"):
         return True
-    context = window.getAccessibleContext()
+    context = accessible_context(window)
     # A menu of the menu bar has no context.
     return not context or context.getAccessibleRole() == POPUP_MENU

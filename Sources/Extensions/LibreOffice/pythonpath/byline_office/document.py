@@ -1,5 +1,6 @@
 """One open file: passes the editor's actions and the server's messages to the parts that handle them."""
 
+import contextlib
 import time
 from collections.abc import Callable
 from typing import Any
@@ -72,9 +73,25 @@ class Document:
         for _, reply in self._reporter.yields:
             reply({"result": "failed"})
         self._window.stop_listening()
-        self._display.bars.clear(self.model)
+        self._display.bars.replace([], self.model)
         self._window.remove_private_copy()
         self._window.restore_edit_mode()
+
+    def abandon(self) -> bool:
+        """Leaves the window to the editor and the watcher. Returns whether a bar tells her so.
+
+        Any step may be the one that this LibreOffice does not know.
+        """
+        window, is_told = self._window, False
+        window.is_closed = True
+        window.keyboard.refuses_typing = False
+        for step in (window.keyboard.resume, window.keyboard.detach, window.restore_edit_mode):
+            with contextlib.suppress(Exception):
+                step()
+        with contextlib.suppress(Exception):
+            bars = [messages.OFF, messages.DETACHED] if window.is_detached else [messages.OFF]
+            is_told = self._display.bars.replace(bars, self.model)
+        return is_told
 
     def press(self, url: str) -> None:
         """Performs a button's action, if the button is one of this document's."""
@@ -94,6 +111,11 @@ class Document:
                 lambda error: self.show_message(Bar(ERROR_SEVERITY, error)))
 
     def _handle_event(self, name: str, model: Any) -> None:
+        if name == "OnSave" and self._window.is_closed and self._window.is_detached:
+            # The document is abandoned, and her text would go to the private copy.
+            saving.veto()
+        if name == "OnSaveAsDone" and self._window.is_closed:
+            self._window.remove_private_copy()
         if self.is_working or self._window.is_closed or model != self.model:
             return
         if name in SAVE_EVENTS:

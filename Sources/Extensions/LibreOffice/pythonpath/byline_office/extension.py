@@ -9,7 +9,7 @@ from typing import Any
 import unohelper
 from com.sun.star.frame import XTerminateListener
 
-from . import detaching
+from . import detaching, unknown_api
 from .bars import Bar
 from .connection import Json
 from .document import Document
@@ -30,11 +30,23 @@ class Extension(unohelper.Base, XTerminateListener):
         # The files that are being opened.
         self._plans: dict[pathlib.Path, LoadPlan | None] = {}
         self._message_for_opening: Bar | None = None
+        self._is_off = False
+        unknown_api.set_handler(lambda: self._main.post(self._turn_off))
         desktop = service("frame.Desktop")
         desktop.addTerminateListener(self)
         desktop.registerDispatchProviderInterceptor(OpenInterceptor(self._opening))
         service("frame.GlobalEventBroadcaster").addDocumentEventListener(EventListener(self._handle_event))
         self._server.start()
+
+    def _turn_off(self) -> None:
+        if self._is_off:
+            return
+        self._is_off = True
+        self._server.disconnect()
+        are_told = [document.abandon() for document in self._documents.values()]
+        self._documents.clear()
+        if not are_told or not all(are_told):
+            unknown_api.show_in_dialog()
 
     # From the server.
 
@@ -92,12 +104,13 @@ class Extension(unohelper.Base, XTerminateListener):
     @contextlib.contextmanager
     def _opening(self, url: str, arguments: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
         path, plan = path_of(url), None
-        if is_in_folder(url) and path not in self._documents and not value_of("AsTemplate", arguments):
-            plan = plan_load(self._server, url, value_of("ReadOnly", arguments) or not is_writable(url))
-        if plan:
-            # LibreOffice reports an unreadable file itself.
-            with contextlib.suppress(OSError):
-                arguments = tuple({one.Name: one for one in arguments + plan.arguments()}.values())
+        with unknown_api.guard():
+            if is_in_folder(url) and path not in self._documents and not value_of("AsTemplate", arguments):
+                plan = plan_load(self._server, url, value_of("ReadOnly", arguments) or not is_writable(url))
+            if plan:
+                # LibreOffice reports an unreadable file itself.
+                with contextlib.suppress(OSError):
+                    arguments = tuple({one.Name: one for one in arguments + plan.arguments()}.values())
         self._plans[path] = plan
         try:
             yield arguments
@@ -113,6 +126,8 @@ class Extension(unohelper.Base, XTerminateListener):
             focus_opened(document.model)
 
     def _handle_event(self, name: str, model: Any) -> None:
+        if self._is_off:
+            return
         if name == "OnViewCreated":
             self._did_create_view(model)
         elif name == "OnSaveAsDone":

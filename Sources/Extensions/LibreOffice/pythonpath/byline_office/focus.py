@@ -10,7 +10,7 @@ from com.sun.star.accessibility.AccessibleRole import LIST, TEXT
 from com.sun.star.accessibility.AccessibleStateType import FOCUSED
 
 from .dialogs import is_dialog_open
-from .office import controllers_of, service
+from .office import accessible_context, controllers_of, service
 
 
 def is_active(controller: Any) -> bool:
@@ -38,7 +38,7 @@ def _is_in_toolbar(controller: Any) -> bool:
 
 
 def _has_focused_field(control: Any) -> bool:
-    context = control and control.getAccessibleContext()
+    context = control and accessible_context(control)
     # A list of fonts has thousands of children.
     if not context or context.getAccessibleRole() == LIST:
         return False

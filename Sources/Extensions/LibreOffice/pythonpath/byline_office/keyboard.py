@@ -8,7 +8,7 @@ from com.sun.star.awt import XKeyHandler
 from com.sun.star.awt.Key import BACKSPACE, DELETE, RETURN, TAB, V, X
 from com.sun.star.awt.KeyModifier import MOD1, MOD2
 
-from . import cells
+from . import cells, unknown_api
 from .focus import is_active
 from .office import controllers_of, run_command
 
@@ -58,10 +58,11 @@ class Keyboard(unohelper.Base, XKeyHandler):
                 controller.ComponentWindow.setFocus()
 
     def keyPressed(self, event: Any) -> bool:
-        if self.is_stopped or (self.refuses_typing and _changes_text(event)):
-            return True
-        self._has_typed = self._has_typed or _changes_text(event)
-        self._on_key()
+        with unknown_api.guard():
+            if self.is_stopped or (self.refuses_typing and _changes_text(event)):
+                return True
+            self._has_typed = self._has_typed or _changes_text(event)
+            self._on_key()
         return False
 
     def keyReleased(self, event: Any) -> bool:

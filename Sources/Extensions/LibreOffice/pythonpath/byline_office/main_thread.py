@@ -9,6 +9,7 @@ from typing import Any
 import unohelper
 from com.sun.star.awt import XCallback
 
+from . import unknown_api
 from .office import service
 
 
@@ -41,7 +42,8 @@ class MainThread(unohelper.Base, XCallback):
         if self._is_stopped:
             return
         try:
-            self._tasks.popleft()()
+            with unknown_api.guard():
+                self._tasks.popleft()()
         except Exception:
             # An exception that reaches the event loop ends LibreOffice.
             traceback.print_exc()

@@ -3,13 +3,14 @@
 import time
 from collections.abc import Callable
 
-from . import limits
+from . import limits, unknown_api
 from .bars import ERROR_SEVERITY, INFO_SEVERITY, WARNING_SEVERITY, Bar
 from .main_thread import MainThread
 
 NO_SERVER = Bar(
     WARNING_SEVERITY,
     "Byline is not answering, so colleagues may not see that you are editing. You can still work and save.")
+OFF = Bar(ERROR_SEVERITY, unknown_api.NOTICE)
 WAITS_FOR_DIALOG = Bar(INFO_SEVERITY, "This window will be updated when you close the dialog or menu.")
 WAITS_FOR_CELL = Bar(INFO_SEVERITY, "This window will be updated when you finish the other sheet’s cell.")
 RELOAD_FAILED = Bar(

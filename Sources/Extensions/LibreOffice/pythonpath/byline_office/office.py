@@ -8,6 +8,8 @@ import unohelper
 from com.sun.star.beans import PropertyValue
 from com.sun.star.document import XDocumentEventListener
 
+from . import unknown_api
+
 
 class EventListener(unohelper.Base, XDocumentEventListener):
     """Passes the name and the model of each document event to a function."""
@@ -16,7 +18,8 @@ class EventListener(unohelper.Base, XDocumentEventListener):
         self._handle = handle
 
     def documentEventOccured(self, event: Any) -> None:
-        self._handle(event.EventName, event.Source)
+        with unknown_api.guard():
+            self._handle(event.EventName, event.Source)
 
     def disposing(self, event: Any) -> None:
         pass
@@ -24,7 +27,16 @@ class EventListener(unohelper.Base, XDocumentEventListener):
 
 def service(name: str) -> Any:
     context = uno.getComponentContext()
-    return context.ServiceManager.createInstanceWithContext(f"com.sun.star.{name}", context)
+    instance = context.ServiceManager.createInstanceWithContext(f"com.sun.star.{name}", context)
+    if instance is None:
+        raise unknown_api.UnknownService(name)
+    return instance
+
+
+def accessible_context(window: Any) -> Any:
+    """None if the window has none. In newer versions, such as 26.8, a window is not itself accessible."""
+    accessible = window if hasattr(window, "getAccessibleContext") else window.getProperty("XAccessible")
+    return accessible and accessible.getAccessibleContext()
 
 
 def properties(**values: object) -> tuple[Any, ...]:

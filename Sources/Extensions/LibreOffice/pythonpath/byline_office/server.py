@@ -55,6 +55,13 @@ class Server:
             self._connection.send(method="exit")
             self._connection.close(limits.QUIT_SECONDS)
 
+    def disconnect(self) -> None:
+        """Unlike `quit`, this does not report the documents as closed. The folder watcher takes them over."""
+        self._has_quit = True
+        if self._connection:
+            self._connection.close(0)
+        self._connection = None
+
     def notify(self, method: str, params: Json) -> None:
         if self._connection:
             self._connection.send(method=method, params=params)
@@ -117,7 +124,7 @@ class Server:
         def reply(result: Json) -> None:
             connection.send(id=message["id"], result=result)
 
-        if not connection.is_open:
+        if connection is not self._connection or not connection.is_open:
             return
         self._set_available(True)
         method = message["method"]

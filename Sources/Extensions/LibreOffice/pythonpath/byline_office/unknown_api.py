@@ -1,0 +1,61 @@
+"""Notices that this LibreOffice lacks an interface that the extension uses, and tells the editor.
+
+An extension that works only in part is worse than none, because the folder watcher ignores its documents.
+This module imports nothing else of the package, since that may be what has failed.
+"""
+
+import contextlib
+import traceback
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import uno
+
+NOTICE = (
+    "Byline’s extension does not work with this version of LibreOffice, and is off. Opening a document now "
+    "claims it, and a hand-over does not save for you. Ask for a newer Byline.")
+
+_UNO_ERRORS = ("com.sun.star.beans.UnknownPropertyException", "com.sun.star.script.CannotConvertException")
+
+
+class UnknownService(Exception):
+    """LibreOffice has no service of this name."""
+
+
+def show_in_dialog() -> None:
+    """Without a display, LibreOffice closes the dialog at once."""
+    services = uno.getComponentContext().ServiceManager
+    kind = uno.Enum("com.sun.star.awt.MessageBoxType", "WARNINGBOX")
+    buttons = uno.getConstantByName("com.sun.star.awt.MessageBoxButtons.BUTTONS_OK")
+    toolkit: Any = services.createInstance("com.sun.star.awt.Toolkit")
+    box = toolkit.createMessageBox(toolkit.getActiveTopWindow(), kind, buttons, "Byline", NOTICE)
+    box.execute()
+    box.dispose()
+
+
+_handler: Callable[[], None] = show_in_dialog
+
+
+def set_handler(handler: Callable[[], None]) -> None:
+    global _handler
+    _handler = handler
+
+
+@contextlib.contextmanager
+def guard() -> Iterator[None]:
+    """Surrounds code that LibreOffice calls. Other errors, and the veto of a save, pass through."""
+    try:
+        yield
+    except Exception as error:
+        if not _is_unknown_api(error):
+            raise
+        traceback.print_exc()
+        _handler()
+
+
+def _is_unknown_api(error: Exception) -> bool:
+    if isinstance(error, AttributeError):
+        # LibreOffice returns None for a window that is closing, which is no lasting fault.
+        return error.obj is not None or error.name is None
+    is_python_error = isinstance(error, (ImportError, TypeError, UnknownService))
+    return is_python_error or getattr(error, "typeName", None) in _UNO_ERRORS

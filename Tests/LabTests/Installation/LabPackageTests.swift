@@ -155,7 +155,7 @@ extension LabSuite {
             let pid = "systemctl --user show --property MainPID bylined"
             let old = try machine.login("ada", pid).output
             try machine.administer("sed -i 's/^Description=.*/& (new)/' \(Self.unitSource)")
-            try machine.administer(#"apt-get install "$(REVISION=2 scripts/package)""#)
+            try machine.administer(#"apt-get install "$(REVISION=2 scripts/package --deb)""#)
             let unit = try machine.login("ada", "systemctl --user show -p Description bylined")
             #expect(unit.output.contains("(new)"), "systemd has read the new unit: \(unit)")
             try await eventually("watch goes on with the new daemon") {

@@ -125,7 +125,7 @@ extension LabSuite.SystemService {
         try machine.administer("systemd-analyze security --threshold=15 --no-pager \(Self.watcher)")
         for command in [
             "byline daemon stop; byline daemon start",
-            #"apt-get install "$(REVISION=2 scripts/package)""#,
+            #"apt-get install "$(REVISION=2 scripts/package --deb)""#,
         ] {
             let old = try watcherPID(on: machine)
             try machine.administer(command)

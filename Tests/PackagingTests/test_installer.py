@@ -1,0 +1,161 @@
+"""The tarball's installer, in prefixes of its own. machine/ tests it with systemd."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+
+
+def run(*command, **variables):
+    return subprocess.run(
+        command, env=os.environ | variables, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+
+
+def files_in(directory):
+    return {str(path.relative_to(directory)) for path in directory.rglob("*") if not path.is_dir()}
+
+
+def build_program(directory, soname, version):
+    """Returns a program that needs this version of a library, which is then deleted."""
+    library, script, program = directory / soname, directory / "versions", directory / "program"
+    script.write_text(f"{version} {{ global: needed; }};")
+    linking = f"-Wl,-soname,{soname},--version-script,{script}"
+    for source, options in (
+        ("void needed(void) {}", ["-shared", linking, "-o", library]),
+        ("void needed(void); int main(void) { needed(); }", [library, "-o", program]),
+    ):
+        (directory / "source.c").write_text(source)
+        subprocess.run(["clang", directory / "source.c", *options], check=True)
+    library.unlink()
+    return program
+
+
+def path_without(directory, *names):
+    """Returns a PATH that has every program except those whose names begin so."""
+    directory.mkdir()
+    for place in filter(os.path.isdir, os.environ["PATH"].split(":")):
+        for name in os.listdir(place):
+            if not name.startswith(names) and not os.path.lexists(directory / name):
+                (directory / name).symlink_to(os.path.join(place, name))
+    return str(directory)
+
+
+class Scratch(unittest.TestCase):
+    def setUp(self):
+        self.scratch = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="byline-")))
+
+    def assert_fails(self, result, status, *words):
+        self.assertEqual(result.returncode, status, result)
+        for word in words:
+            self.assertIn(word, result.stderr)
+
+
+class Installer(Scratch):
+    @classmethod
+    def setUpClass(cls):
+        cls.tree = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="byline-")))
+        subprocess.run([ROOT / "scripts/package.d/stage", os.environ["BYLINE_BIN"], cls.tree], check=True)
+
+    def install(self, *options, **variables):
+        result = run(self.tree / "install", *options, **variables)
+        self.assertEqual(result.returncode, 0, result)
+
+    def test_it_installs_upgrades_and_removes_only_its_own_files_without_python(self):
+        prefix = self.scratch / "R&D programs"
+        (prefix / "bin").mkdir(parents=True)
+        (prefix / "bin/other").touch()
+        path = path_without(self.scratch / "path", "python", "swift", "strip", "git")
+        self.install("--prefix", prefix, PATH=path)
+        self.assertEqual(run(prefix / "bin/byline", "--version").returncode, 0)
+        unit = (prefix / "share/systemd/user/default.target.wants/bylined.service").read_text()
+        self.assertIn(f'ExecStart="{prefix}/bin/bylined"\n', unit)
+        installed = files_in(prefix)
+        self.assertLessEqual({f"share/{name}" for name in files_in(self.tree / "files/share")}, installed)
+
+        (prefix / "share/byline/comparison/removed_module.py").touch()
+        self.install(f"--prefix={prefix}", PATH=path)
+        self.assertEqual(files_in(prefix), installed)
+        self.install("--prefix", prefix, "--uninstall", PATH=path)
+        self.assertEqual(files_in(prefix), {"bin/other"})
+
+    def test_it_labels_what_it_has_installed(self):
+        restorecon = self.scratch / "restorecon"
+        restorecon.write_text('#!/bin/sh\nprintf "%s\\n" "$@" >"$0.log"\n')
+        restorecon.chmod(0o755)
+        self.install("--user", HOME=str(self.scratch), PATH=f"{self.scratch}:{os.environ['PATH']}")
+        self.assertIn(f"{self.scratch}/.local/bin/bylined\n", (self.scratch / "restorecon.log").read_text())
+
+    def test_wrong_options_change_nothing(self):
+        (self.scratch / "file").touch()
+        for options, words in (
+            (["--prefix"], "needs a directory"),
+            (["--prefix", "--uninstall"], "needs a directory"),
+            (["--user", "--prefix", self.scratch / "a"], "one place"),
+            (["--prefix", self.scratch / "100%"], "cannot run from"),
+            (["--prefix", self.scratch / "file/a"], "is not a directory"),
+            (["--prefix", self.tree / "files"], "has the files to install"),
+            (["--user", "--everything"], "usage:"),
+        ):
+            with self.subTest(options):
+                self.assert_fails(run(self.tree / "install", *options, HOME=str(self.scratch)), 64, words)
+        path = path_without(self.scratch / ".path", "soffice", "libreoffice")
+        result = run(self.tree / "install", "--prefix", self.scratch / "a", "--libreoffice", PATH=path)
+        self.assert_fails(result, 1, "needs LibreOffice")
+        self.assertEqual(sorted(os.listdir(self.scratch)), [".path", "file"])
+
+    def refusal_of(self, program):
+        (self.scratch / "files/bin").mkdir(parents=True)
+        for name in ("byline", "bylined"):
+            shutil.copy(program, self.scratch / "files/bin" / name)
+        result = run(shutil.copy(self.tree / "install", self.scratch), "--prefix", self.scratch / "prefix")
+        self.assertFalse((self.scratch / "prefix").exists())
+        return result
+
+    def test_a_missing_library_is_named(self):
+        result = self.refusal_of(build_program(self.scratch, "libabsent.so.1", "ABSENT_1"))
+        self.assert_fails(result, 1, "libabsent.so.1", "apt", "dnf", "zypper", "pacman")
+
+    def test_an_old_system_is_named(self):
+        result = self.refusal_of(build_program(self.scratch, "libstdc++.so.6", "GLIBCXX_3.4.99"))
+        self.assert_fails(result, 1, "too old: it lacks GLIBCXX_3.4.99;")
+
+    def test_it_knows_the_packages_of_every_library_that_the_programs_need(self):
+        headers = run("objdump", "--private-headers", *(self.tree / "files/bin").iterdir()).stdout
+        needed = {line.split()[1] for line in headers.splitlines() if "NEEDED" in line}
+        # The shipped build has Swift's libraries inside, and every system has glibc.
+        others = ("libswift", "libFoundation", "lib_", "libdispatch", "libBlocks", "libc.", "libm.", "ld-")
+        libraries = {name for name in needed if not name.startswith(others)}
+        self.assertIn("libsqlite3.so.0", libraries)
+        installer = (self.tree / "install").read_text()
+        self.assertEqual({name for name in libraries if f"{name}) echo" not in installer}, set())
+
+
+class Portability(Scratch):
+    def test_programs_may_need_what_ubuntu_22_04_has_and_no_more(self):
+        for version, status in (
+            ("GLIBC_2.4", 0), ("GLIBC_2.35", 0), ("GLIBCXX_3.4.30", 0),
+            ("GLIBC_2.36", 1), ("GLIBC_ABI_DT_RELR", 1), ("GLIBCXX_3.4.31", 1), ("CXXABI_1.3.15", 1),
+        ):
+            with self.subTest(version):
+                program = build_program(self.scratch, "libstub.so.1", version)
+                result = run(ROOT / "scripts/package.d/check-portable", program)
+                self.assert_fails(result, status, version if status else "")
+
+
+class Bootstrap(Scratch):
+    def test_without_dpkg_it_lists_what_is_missing(self):
+        path = path_without(self.scratch / "path", "dpkg", "apt", "jq", "vim")
+        result = run(ROOT / "scripts/bootstrap", PATH=path)
+        self.assert_fails(result, 1, "the program jq", "the program vim")
+        self.assertNotIn("header", result.stderr)
+
+        for name in ("jq", "vim"):
+            (self.scratch / "path" / name).symlink_to("/bin/true")
+        self.assertEqual(run(ROOT / "scripts/bootstrap", PATH=path).returncode, 0)
+        # Clang then searches no system directory.
+        result = run(ROOT / "scripts/bootstrap", PATH=path, CCC_OVERRIDE_OPTIONS="+-nostdinc")
+        self.assert_fails(result, 1, "sqlite3.h", "avahi-core/core.h", "qrencode.h")

@@ -10,8 +10,8 @@ packages_of() {
             default) packages_of quick && echo chromium vim xdg-utils python3-gi ;;
             all)
                 packages_of default
-                echo systemd-container libpam-systemd lintian dpkg-dev python3-nftables prometheus \
-                    libreoffice-impress nginx-light
+                echo systemd-container libpam-systemd lintian dpkg-dev rpm rpmlint python3-nftables \
+                    prometheus libreoffice-impress nginx-light
                 ;;
 
             Desktop) packages_of browser windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 ;;
@@ -78,5 +78,9 @@ install_tier_tools() {
     if is_among Folders "$@"; then
         install_tools 'newer Syncthing' need_conda_packages .build/syncthing syncthing=2.0.15
     fi
-    [[ $1 != all ]] || install_tools 'systems for a release' install_release_systems
+    [[ $1 == all ]] || return 0
+    install_tools 'systems for a release' install_release_systems
+    install_tools 'oldest libraries' need_conda_packages .build/oldest sqlite=3.37.0 python=3.10
+    # Sid changes daily, and is at times not installable.
+    CI='' install_tools 'Debian sid system' scripts/debian-sid --install
 }

@@ -1,4 +1,4 @@
-"""Installs, upgrades and removes the tarball and the RPM, on a machine with its own systemd.
+"""Installs, upgrades and removes each format, on a machine with its own systemd.
 
 It needs root, and the files that `scripts/test --all` writes into .build/packages.
 """
@@ -129,6 +129,10 @@ class Installed(unittest.TestCase):
         self.live_through(
             root, f"{rpm} --install /opt/download/*.rpm", f"{rpm} --upgrade /opt/download/newer/*.rpm",
             f"{rpm} --erase byline byline-libreoffice")
+
+    def test_the_deb(self):
+        install = "dpkg --install .build/packages/byline_*.deb"
+        self.live_through(root, install, install, "dpkg --purge byline")
 
     def test_another_prefix_leaves_the_running_daemon_alone(self):
         root("/opt/download/install")

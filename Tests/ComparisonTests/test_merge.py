@@ -365,6 +365,7 @@ class ProgramTests(MergeTestCase):
         for content, reason in (
             (archive({"word/document.xml": "<w:document/>"}), "not DOCX$"), (b"%PDF-1.7", "not plain text"),
             (odt("a")[:-30], "^cannot read the base: it is damaged$"),
+            (odt("<undeclared:p>a</undeclared:p>"), "^cannot read the base: it is damaged$"),
             (odt("a", members=manifest), "encrypted$"),
             (odt("<text:span>" * 2000 + "</text:span>" * 2000), "nested too deeply"),
             ("a" * 4_000_001, "too large"),

@@ -25,6 +25,7 @@ SECTIONS = {
     "AsciiDoc": marked("== %s", "* "), "wiki": marked("== %s ==", "* ", "\n"), "HTML": marked("<h2>%s</h2>"),
     "LaTeX": marked("\\section{%s}", "\\item ", "\n"), "colon": marked("%s:", gap="\n"),
     "bare lines": marked("%s", "", "\n"), "unmarked": marked("%s"), "nested": marked("- %s", "  - ", "\n"),
+    "Org": marked("* %s", gap="\n"), "brackets": marked("[%s]", "", "\n"),
     "introduction": marked("The returning officer gave us these names last night as %s:"),
     "sentences": marked("%s", "We spoke to "), "ODT": in_odt('<text:h text:outline-level="2">%s</text:h>'),
     "ODT, unmarked": in_odt("<text:p>%s</text:p>"),
@@ -101,6 +102,11 @@ class HeadingTests(MeaningTestCase):
             (f"# One\n\n{LI}\n\n# Two\n\nOld pier\n\n{BERG}\n", END),
         ):
             self.merged(base, base.replace("Old", "Former"), base + added)
+
+    def test_a_new_row_keeps_its_subheading(self):
+        base = ["name|votes", "Elected|", "Berg|900", "Still counting|", "Moen|300", "Lund|200"]
+        formats = {name: TABLES[name] for name in (",", ";", "Markdown", "ODT")}
+        self.assert_refused_in(formats, base, base[:3] + base[4:], [*base, "Vik|100"], reason="another head")
 
     def test_a_corrected_word_is_no_new_text(self):
         base = f"## Elected\n\n{LI}\n\n{BERG}\n"

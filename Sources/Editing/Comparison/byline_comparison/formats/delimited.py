@@ -11,7 +11,7 @@ from byline_comparison.formats.sentences import FINAL_STOP
 BARS = r"(?<!\\)\|"
 SPACES = r"(?<![.!?:\s])  +"
 CSV = (r"\t", ";", ",")
-DELIMITERS = (BARS, *CSV, SPACES)
+DELIMITERS = {delimiter: re.compile(delimiter) for delimiter in (BARS, *CSV, SPACES)}
 QUOTED = re.compile('"[^"]*"')
 # A table's headings have at most this many words on average.
 HEADING_WORDS = 3
@@ -38,8 +38,6 @@ def lacks_spaces(line: str, delimiter: str) -> bool:
 
 def begins_table(block: list[str], index: int, delimiter: str) -> bool:
     line = block[index].strip()
-    if not re.search(delimiter, line):
-        return False
     columns = len(split_row(line, delimiter)[::2])
     if columns < 2 or ITEM.match(line):
         return False
@@ -57,8 +55,11 @@ def begins_table(block: list[str], index: int, delimiter: str) -> bool:
 
 def find_table(block: list[str]) -> tuple[int, str]:
     """Returns the first row's index and the delimiter. The rows last until the end of the block."""
-    candidates = itertools.product(range(len(block)), DELIMITERS)
-    return next((found for found in candidates if begins_table(block, *found)), (len(block), ""))
+    for index, line in enumerate(block):
+        for delimiter, pattern in DELIMITERS.items():
+            if pattern.search(line) and begins_table(block, index, delimiter):
+                return index, delimiter
+    return len(block), ""
 
 
 def is_row(line: str, delimiter: str) -> bool:

@@ -19,7 +19,7 @@ STANDS_ALONE = re.compile(rf"{HEADING.pattern}|{CODE_FENCE.pattern}|\W+$")
 # Tags, attributes, commands and the targets of links.
 MARKUP = re.compile(
     r"<[^<>]*>|\{[:%{#.][^{}]*\}|\]\([^()]*\)|\bhttps?://[^\s\[]*|\\(?:begin|end)\{\w*\*?\}|\\[a-z]+"
-    r"|^[> ]*(?:```|~~~|:::|\.\. [\w-]+::).*|^\[[\w,.=\" -]*\]$|^h[1-6]\. ")
+    r"|^[> ]*(?:```|~~~|:::|\.\. [\w-]+::).*|^\[(?![A-Z][a-z])[\w,.=\" -]*\]$|^h[1-6]\. ")
 
 
 def heading_level(line: str, following: str) -> int:

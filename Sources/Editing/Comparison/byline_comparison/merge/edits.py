@@ -4,7 +4,7 @@ import functools
 import itertools
 import subprocess
 import tempfile
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple, TypeVar, cast
@@ -45,10 +45,9 @@ def output_of(command: tuple[str, ...], contents: tuple[str, ...]) -> str:
 
 def run_diffutils(command: list[str], *sequences: Iterable[Hashable]) -> tuple[list[str], list[Hashable]]:
     """Runs a program on files with a number for each unit. Returns its lines, and the units by number."""
-    numbers: dict[Hashable, int] = {}
-    contents = tuple(
-        "".join(f"{numbers.setdefault(unit, len(numbers))}\n" for unit in units) for units in sequences)
-    return output_of(tuple(command), contents).splitlines(), list(numbers)
+    lines: defaultdict[Hashable, str] = defaultdict(lambda: f"{len(lines)}\n")
+    contents = tuple("".join(map(lines.__getitem__, units)) for units in sequences)
+    return output_of(tuple(command), contents).splitlines(), list(lines)
 
 
 def shortest_edits(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Edit]:

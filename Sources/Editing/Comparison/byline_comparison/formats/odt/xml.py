@@ -64,6 +64,10 @@ def digest(value: object) -> str:
     return hashlib.sha256(repr(value).encode()).hexdigest()[:16]
 
 
+def check_namespaces(markup: bytes) -> None:
+    expat.ParserCreate(namespace_separator=" ").Parse(markup, True)
+
+
 def parse(markup: bytes) -> Node:
     open_elements: list[list[Node | str]] = [[]]
     heads: list[tuple[tuple[str, str], ...]] = []
@@ -91,6 +95,7 @@ def parse(markup: bytes) -> Node:
     parser.CharacterDataHandler = lambda text: open_elements[-1].append(text)
     parser.EntityDeclHandler = reject_entities
     parser.Parse(markup, True)
+    check_namespaces(markup)
     return Node("", children=tuple(open_elements[0])).elements()[0]
 
 
@@ -105,5 +110,5 @@ def markup_of(node: Node | str) -> str:
 def serialize(root: Node) -> bytes:
     """Returns the markup, after checking that it is well formed and declares its namespaces."""
     markup = f'<?xml version="1.0" encoding="UTF-8"?>\n{markup_of(root)}'.encode()
-    expat.ParserCreate(namespace_separator=" ").Parse(markup, True)
+    check_namespaces(markup)
     return markup

@@ -20,21 +20,21 @@ from byline_comparison.merge.rules.spelling import is_respelled, is_typo
 
 # An unmarked heading has at most this many words.
 TITLE_WORDS = 8
+# A line in capitals with no more letters, such as "USA", is a name.
+ACRONYM_LETTERS = 3
 # These levels follow the six of marked headings. An item's depth is added to the last.
 PROMINENT_TITLE, LIST_TITLE, LABEL, FIRST_LINE, PLAIN_TITLE, INTRODUCTION = range(7, 13)
 # The levels of short lines without emphasis, each with its level in a text that has no such headings.
 GUESSES = {LIST_TITLE: INTRODUCTION, LABEL: 0, FIRST_LINE: 0, PLAIN_TITLE: 0}
 EMPHASIS = re.compile(r"(\*|_|<b>|<strong>).*(\*|_|>)\W*")
+# A row with words only in its first cell.
+SUBHEADING_ROW = re.compile(r"[| ]*[^|,;]*\w[^|,;\w]*[|,;][|,; ]*")
 TERM = re.compile(rf"{WORD.pattern}|[?<>%$€£]")
 
 
 class Heading(NamedTuple):
     level: int
     text: str
-
-
-def is_entry(paragraph: Paragraph) -> bool:
-    return paragraph.is_row or paragraph.depth > 0
 
 
 def is_title(paragraph: Paragraph) -> bool:
@@ -49,16 +49,23 @@ def is_title(paragraph: Paragraph) -> bool:
 
 def level_of(previous: Paragraph, paragraph: Paragraph, following: Paragraph) -> int:
     """Returns 0 for a paragraph that heads nothing."""
-    if paragraph.is_code or paragraph.is_row:
+    if paragraph.is_code:
         return 0
+    if paragraph.is_row:
+        is_bare, next_is_bare = (SUBHEADING_ROW.fullmatch(row.text) for row in (paragraph, following))
+        return INTRODUCTION + 1 if is_bare and following.is_row and not next_is_bare else 0
     if paragraph.level:
         return paragraph.level
+    # Org writes a heading as Markdown writes an item, and its lists with dashes.
+    if paragraph.text.startswith("*") and following.text.startswith(("- ", "+ ")) and is_title(paragraph):
+        return PROMINENT_TITLE
     opens_list = following.depth > paragraph.depth or following.is_row
     if paragraph.depth or not is_title(paragraph):
         introduces = is_title(paragraph) or paragraph.text.endswith(":")
         return INTRODUCTION + paragraph.depth if introduces and opens_list else 0
     has_colon = paragraph.text.endswith((":", "："))
-    if paragraph.text.isupper() or EMPHASIS.fullmatch(paragraph.text):
+    is_in_capitals = paragraph.text.isupper() and len(paragraph.text) > ACRONYM_LETTERS
+    if is_in_capitals or EMPHASIS.fullmatch(paragraph.text):
         return PROMINENT_TITLE
     if opens_list:
         return LIST_TITLE
@@ -67,7 +74,7 @@ def level_of(previous: Paragraph, paragraph: Paragraph, following: Paragraph) ->
     if has_colon or paragraph.stands_alone and following.stands_out:
         return LABEL
     # Among short lines in a row, such as names, only the first and the last can be told to head something.
-    follows_short_line = is_title(previous) and not is_entry(previous)
+    follows_short_line = is_title(previous) and not previous.is_row and not previous.depth
     return 0 if follows_short_line and not FINAL_STOP.search(following.text) else PLAIN_TITLE
 
 

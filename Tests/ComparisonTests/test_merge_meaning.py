@@ -223,6 +223,12 @@ class SeparateEditTests(MeaningTestCase):
         first, second = [*base[:2], "## Reactions", POLICE, *base[2:]], ["## Reactions", END]
         self.assert_merges_in({"Markdown": FORMATS["Markdown"]}, base, first, base + second, first + second)
 
+    def test_a_heading_that_both_moved_or_added_is_not_doubled(self):
+        title = "## Reactions"
+        sides = [LI, title, BERG, POLICE, END], [LI, BERG, POLICE, title, END]
+        for base in ([LI, BERG, POLICE, END], [title, LI, BERG, POLICE, END]):
+            self.assert_refused(*map(FORMATS["Markdown"], (base, *sides)), "same words|entangled")
+
     def test_nearly_the_same_sentence_is_not_added_twice(self):
         base, first = [LI, BERG, POLICE], "The council voted against it."
         for second in (

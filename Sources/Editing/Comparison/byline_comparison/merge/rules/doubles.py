@@ -29,11 +29,12 @@ def wording(text: str) -> list[str]:
 
 
 def statements(outline: Outline, base: set[str]) -> Iterator[Paragraph]:
-    """Leaves out code, the headings of tables, and the title of a section that begins with new text."""
+    """Leaves out code, the headings of tables, and a section's title that recurs or heads new text."""
     headings = [wording(" ".join(table[0])) for table in outline.tables if len(table) > 1]
-    for paragraph, following in itertools.pairwise([*outline.paragraphs, Paragraph("")]):
+    worded = (paragraph for paragraph in outline.paragraphs if words(paragraph.text))
+    for paragraph, following in itertools.pairwise([*worded, Paragraph("")]):
         has_new_text = bool(following.text) and following.text not in base
-        heads_section = paragraph.level and paragraph.text not in base and has_new_text
+        heads_section = paragraph.level and (paragraph.text in base or has_new_text)
         heads_table = paragraph.is_row and wording(paragraph.text) in headings
         if not (paragraph.is_code or heads_section or heads_table):
             yield paragraph

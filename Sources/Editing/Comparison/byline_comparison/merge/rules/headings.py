@@ -42,7 +42,7 @@ def is_title(paragraph: Paragraph) -> bool:
     text = without_markup(paragraph.text).strip()
     if not words(text) or len(text.split()) > TITLE_WORDS or EMBEDDING.match(text):
         return False
-    if ITEM.match(text) and not paragraph.depth:
+    if ITEM.match(paragraph.text) and not paragraph.depth:
         return False
     return text.endswith("?") or not (FINAL_STOP.search(text) or text.endswith((",", ";")))
 

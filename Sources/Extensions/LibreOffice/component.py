@@ -16,7 +16,7 @@ class Start(unohelper.Base, XJob):
 
     def execute(self, arguments: Any) -> None:
         # Even the import fails if LibreOffice lacks an interface.
-        with unknown_api.guard():
+        with unknown_api.Guard():
             from byline_office.extension import extension
             extension()
 

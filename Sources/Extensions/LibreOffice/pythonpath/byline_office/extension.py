@@ -104,7 +104,7 @@ class Extension(unohelper.Base, XTerminateListener):
     @contextlib.contextmanager
     def _opening(self, url: str, arguments: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
         path, plan = path_of(url), None
-        with unknown_api.guard():
+        with unknown_api.Guard():
             if is_in_folder(url) and path not in self._documents and not value_of("AsTemplate", arguments):
                 plan = plan_load(self._server, url, value_of("ReadOnly", arguments) or not is_writable(url))
             if plan:

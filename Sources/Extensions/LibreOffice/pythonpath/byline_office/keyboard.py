@@ -58,7 +58,7 @@ class Keyboard(unohelper.Base, XKeyHandler):
                 controller.ComponentWindow.setFocus()
 
     def keyPressed(self, event: Any) -> bool:
-        with unknown_api.guard():
+        with unknown_api.Guard():
             if self.is_stopped or (self.refuses_typing and _changes_text(event)):
                 return True
             self._has_typed = self._has_typed or _changes_text(event)

@@ -42,7 +42,7 @@ class MainThread(unohelper.Base, XCallback):
         if self._is_stopped:
             return
         try:
-            with unknown_api.guard():
+            with unknown_api.Guard():
                 self._tasks.popleft()()
         except Exception:
             # An exception that reaches the event loop ends LibreOffice.

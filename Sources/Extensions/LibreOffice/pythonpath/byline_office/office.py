@@ -18,7 +18,7 @@ class EventListener(unohelper.Base, XDocumentEventListener):
         self._handle = handle
 
     def documentEventOccured(self, event: Any) -> None:
-        with unknown_api.guard():
+        with unknown_api.Guard():
             self._handle(event.EventName, event.Source)
 
     def disposing(self, event: Any) -> None:

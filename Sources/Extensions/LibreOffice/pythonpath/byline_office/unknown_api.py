@@ -4,9 +4,8 @@ An extension that works only in part is worse than none, because the folder watc
 This module imports nothing else of the package, since that may be what has failed.
 """
 
-import contextlib
 import traceback
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 import uno
@@ -41,19 +40,24 @@ def set_handler(handler: Callable[[], None]) -> None:
     _handler = handler
 
 
-@contextlib.contextmanager
-def guard() -> Iterator[None]:
-    """Surrounds code that LibreOffice calls. Other errors, and the veto of a save, pass through."""
-    try:
-        yield
-    except Exception as error:
-        if not _is_unknown_api(error):
-            raise
+class Guard:
+    """Surrounds code that LibreOffice calls. Other errors, and the veto of a save, pass through.
+
+    It must not be a `contextlib.contextmanager`, which destroys a UNO exception by setting its traceback.
+    """
+
+    def __enter__(self) -> None:
+        pass
+
+    def __exit__(self, kind: object, error: BaseException | None, trace: object) -> bool:
+        if error is None or not _is_unknown_api(error):
+            return False
         traceback.print_exc()
         _handler()
+        return True
 
 
-def _is_unknown_api(error: Exception) -> bool:
+def _is_unknown_api(error: BaseException) -> bool:
     if isinstance(error, AttributeError):
         # LibreOffice returns None for a window that is closing, which is no lasting fault.
         return error.obj is not None or error.name is None

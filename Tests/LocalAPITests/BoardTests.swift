@@ -53,7 +53,8 @@ import Web
                     of: #/(?:from "\./|href="|src=")([\w.-]+)"/#)
                 waiting += named.map { "/\($0.output.1)" }
             }
-            let own = WebFiles.all.keys.filter { !$0.hasPrefix("setup.") && $0 != "index.html" }
+            let unnamed = ["index.html", "byline-socket.js"]
+            let own = WebFiles.all.keys.filter { !$0.hasPrefix("setup.") && !unnamed.contains($0) }
             #expect(seen == Set(own.map { "/\($0)" } + ["/", "/version.js"]))
             for path in ["/other.js", "/board", "/%2E%2E", "/index.html", "/setup.html"] {
                 let answer = try await browser.ask("GET \(path)")

@@ -56,6 +56,8 @@ enum Limits {
     static let boardTokenWriteInterval: TimeInterval = 3_600
     /// Maximum number of valid tokens: one per tab, plus some abandoned ones.
     static let boardTokens = 64
+    /// Maximum number of origins that an editor can allow on the board. She needs one for each CMS.
+    static let addedOrigins = 32
     /// Maximum concurrent connections to the metrics port, which strangers can reach. More wait in
     /// the backlog.
     static let metricsConnections = 16

@@ -37,7 +37,8 @@ servers:
       other than locks, presence, events, sessions and actions. It returns 415 (`notJSON`) for a POST whose
       content type is not `application/json`, even without a body. It returns 401 (`unauthorized`) for a /v1
       request without a valid token, except for POST /v1/board/token. Another site may only navigate to the
-      board's page, and only under the host name of this run's links.
+      board's page, and only under the host name of this run's links. Since 0.12.0, a tab that opens /?connect
+      is redirected there, and the board asks the editor whether the site may have a code.
 security: [{}, { token: [] }]
 tags:
   - name: Locks
@@ -101,6 +102,31 @@ paths:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The token, content: { application/json: { schema: { type: object, required: [token], properties: { token: { type: string } } } } } }
         '401': { $ref: '#/components/responses/Error', description: 'The code was already used, has expired, or was not issued by this daemon (`unauthorized`).' }
+  /v1/board/origins:
+    get:
+      tags: [The daemon and the board]
+      summary: Lists the origins whose pages may use the API. Since 0.12.0.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The origins, content: { application/json: { schema: { $ref: '#/components/schemas/AllowedOrigins' } } } }
+    post:
+      tags: [The daemon and the board]
+      summary: Allows an origin or removes it, at once and across restarts. It does not affect seats. Since 0.12.0.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [origin, allowed], properties: { origin: { type: string, description: 'As a browser writes it, such as https://cms.example' }, allowed: { type: boolean } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The origins afterwards, content: { application/json: { schema: { $ref: '#/components/schemas/AllowedOrigins' } } } }
+        '400': { $ref: '#/components/responses/Error', description: 'The origin is invalid, or is the board''s own (`badRequest`).' }
+        '403': { $ref: '#/components/responses/Error', description: 'The origin to remove is in the setting `allow-origin` (`forbidden`).' }
+  /v1/board/codes:
+    post:
+      tags: [The daemon and the board]
+      summary: Creates a single-use code for a page of an allowed origin, valid for five minutes. Since 0.12.0.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [origin], properties: { origin: { type: string } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The code, content: { application/json: { schema: { type: object, required: [code], properties: { code: { type: string } } } } } }
+        '403': { $ref: '#/components/responses/Error', description: 'The origin is not allowed (`forbidden`).' }
   /v1/status:
     get:
       tags: [The daemon and the board]
@@ -973,6 +999,14 @@ components:
       properties:
         state: { type: string, enum: [active, idle], description: 'active: the user has just done something; idle: the user is away' }
         viewing: { type: [array, 'null'], maxItems: 8, items: { $ref: '#/components/schemas/ArticleID' }, description: 'The articles on the screen, held or not' }
+    AllowedOrigins:
+      type: array
+      items:
+        type: object
+        required: [origin, fixed]
+        properties:
+          origin: { type: string }
+          fixed: { type: boolean, description: 'Whether it comes from the setting `allow-origin`, so that a request cannot remove it' }
     DaemonSettings:
       type: object
       required: [settings, file, changed]

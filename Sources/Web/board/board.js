@@ -7,6 +7,7 @@ import { request, signIn, signedOut } from "./api.js";
 import { Articles } from "./articles.js";
 import { Strip } from "./attention.js";
 import { useClock } from "./clock.js";
+import { connectSite } from "./connect.js";
 import { createByline, isSeat, kept, reloadOnNewLink } from "./connection.js";
 import { element } from "./controls.js";
 import { log, renderDetails } from "./details.js";
@@ -26,6 +27,7 @@ import { askToNotify, notify, notifyOnce } from "./notifications.js";
 import { isOwnError } from "./own-errors.js";
 import { People } from "./people.js";
 import { guarded } from "./pointer.js";
+import { followSites } from "./sites.js";
 import { conflictsOf, isWithoutFolders, pageReducer, selectBoard } from "./state.js";
 import { selectStatus } from "./status.js";
 import { attempt, say, unsay } from "./toast.js";
@@ -103,6 +105,7 @@ class Page {
 
   #followMachine() {
     new Links(request).start();
+    followSites();
     const search = new FolderSearch(this.#dispatch);
     setInterval(() => search.follow(this.#board()), 1000);
   }
@@ -234,7 +237,11 @@ const isFirstRun = location.hash.endsWith("&first");
 const sender = isSeat && new URLSearchParams(location.hash.slice(1)).get("return");
 document.body.classList.toggle("guest", isSeat);
 reloadOnNewLink();
-const problem = await (isSeat ? signInGuest() : signIn());
-if (problem) refuse(problem);
-else if (sender) refuse(await returnTo(sender));
-else new Page(isFirstRun).run();
+if (!isSeat && location.search === "?connect") {
+  await connectSite();
+} else {
+  const problem = await (isSeat ? signInGuest() : signIn());
+  if (problem) refuse(problem);
+  else if (sender) refuse(await returnTo(sender));
+  else new Page(isFirstRun).run();
+}

@@ -16,6 +16,15 @@ tokens.addEventListener("message", ({ data }) => (isSeat ? location.reload() : s
 /** The token of this tab; null where it was never let in. */
 export const kept = () => storage.getItem(key);
 
+const tokenRequests = new BroadcastChannel("byline-token-request");
+tokenRequests.addEventListener("message", () => !isSeat && kept() !== null && tokens.postMessage(kept()));
+
+/** Calls `onToken` whenever another tab shares its token, which those that have one do now. */
+export function borrowToken(onToken) {
+  tokens.addEventListener("message", onToken);
+  tokenRequests.postMessage(null);
+}
+
 /** The code in the page's address; null if it has none. */
 export const linkCode = () => new URLSearchParams(location.hash.slice(1)).get("code");
 

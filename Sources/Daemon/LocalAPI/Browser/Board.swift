@@ -31,7 +31,8 @@ public final class Board: Sendable {
     let keys: BoardKeys
     /// The file that `/` shows.
     let page: String
-    private let origins: Set<String>
+    /// The allowed origins of the daemon's settings.
+    let configuredOrigins: Set<String>
     /// The random host name that links use in this run. A program that had the port while no daemon
     /// ran could have installed a service worker that answers instead of the board. A new origin
     /// cannot have one.
@@ -64,7 +65,7 @@ public final class Board: Sendable {
         self.ports = ports
         self.page = page
         self.keys = keys
-        self.origins = Set(origins.map(\.description))
+        configuredOrigins = Set(origins.map(\.description))
     }
 
     /// The board's address, or the reason why it is unavailable.
@@ -88,8 +89,6 @@ public final class Board: Sendable {
         guard case .listening(let port) = state.withLock({ $0 }) else { return nil }
         return port
     }
-
-    func allows(_ origin: String) -> Bool { origins.contains(origin) }
 
     func setState(_ new: State) { state.withLock { $0 = new } }
 

@@ -3,7 +3,7 @@ internal import PrivateFiles
 
 /// The board's state in the home, which lets open pages keep working after a daemon restart. It
 /// holds no secrets, only digests of tokens. If it cannot be read or written, the only effect is
-/// that tabs need a new link after a restart.
+/// that tabs need a new link after a restart, and that added origins are no longer allowed then.
 struct BoardFile: Sendable {
     /// A token that was issued to a page.
     struct Token: Codable, Equatable {
@@ -18,6 +18,8 @@ struct BoardFile: Sendable {
         var port: UInt16?
         /// The tokens, least recently used first.
         var tokens: [Token] = []
+        /// The origins that the editor has allowed on the board. Files before 0.12.0 lack them.
+        var origins: [String]?
     }
 
     let path: String

@@ -61,6 +61,17 @@ package final class BoardKeys: Sendable {
 
     func record(port: UInt16) { change { $0.port = port } }
 
+    /// The origins that the editor has allowed on the board.
+    var addedOrigins: [String] { state.withLock { $0.kept.origins ?? [] } }
+
+    func setOrigin(_ origin: String, isAllowed: Bool) {
+        change { content in
+            var origins = (content.origins ?? []).filter { $0 != origin }
+            if isAllowed { origins.append(origin) }
+            content.origins = origins
+        }
+    }
+
     /// Returns a single-use code that is valid for ``Limits/boardCodeLifetime``. At the limit on
     /// codes, it evicts the oldest.
     func code() -> String {

@@ -32,11 +32,15 @@ struct BrowserGate: PageGate {
         let isLabelled = Self.isLabelled(host, port: port)
         let isOwn = hosts.contains(host) || isLabelled && host.hasPrefix(Board.hostPrefix)
         guard isOwn || isLabelled else { throw misdirected }
+        let opensPage =
+            request.method == .GET && request.path == "/"
+            && request.field("sec-fetch-dest") == "document"
         // The set-up page leads to the board with a link. No other site knows this run's name.
-        if host == "\(board.host):\(port)", request.method == .GET, request.path == "/",
-            request.field("sec-fetch-dest") == "document"
-        {
-            return nil
+        if opensPage, host == "\(board.host):\(port)" { return nil }
+        // A CMS sends its editor to the board for a code. It cannot read where its tab is sent.
+        if opensPage, hosts.contains(host), request.query == "connect" {
+            return Response(
+                status: .seeOther, headers: ["Location": "http://\(board.host):\(port)/?connect"])
         }
         let isAllowed = try checkOrigin(of: request, at: host)
         guard isOwn || isAllowed else { throw misdirected }
@@ -78,7 +82,8 @@ struct BrowserGate: PageGate {
             guard origin == "http://\(host)" else {
                 throw .forbidden(
                     "pages of \"\(origin.prefix(Limits.quotedCharacters))\" may not use the board; "
-                        + "to allow them, run `bylined --allow-origin ORIGIN`")
+                        + "to allow them, add the origin under Details on the board, or run "
+                        + "`bylined --allow-origin ORIGIN`")
             }
         }
         guard ["same-origin", "none", nil].contains(request.field("sec-fetch-site")) else {

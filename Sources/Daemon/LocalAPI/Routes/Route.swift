@@ -182,7 +182,17 @@ public struct Route: Sendable {
             Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
                 try .json(call.api.board.token(call.decode(BoardTokenRequest.self)))
             },
-        ] + page(isSeat: false)
+        ] + originRoutes + page(isSeat: false)
+
+    private static let originRoutes: [Route] = [
+        Route(.get, "/v1/board/origins", for: .all) { try .json($0.api.board.allowedOrigins) },
+        Route(.post, "/v1/board/origins", for: .all) { call in
+            try .json(call.api.board.apply(call.decode(OriginChange.self)))
+        },
+        Route(.post, "/v1/board/codes", for: .all) { call in
+            try .json(call.api.board.code(for: call.decode(OriginCodeRequest.self)))
+        },
+    ]
 
     /// Returns the routes of the board's files, for this machine's editor or for a guest.
     package static func page(isSeat: Bool) -> [Route] {

@@ -1,0 +1,67 @@
+// Asks the editor whether a site that sent her here may use Byline, and returns to it with a code.
+
+import { request } from "./api.js";
+import { borrowToken, kept } from "./connection.js";
+import { button, causeOf } from "./controls.js";
+import { showGate } from "./gate.js";
+
+/** Milliseconds for which an open board gets to share its token, before she is told to open one. */
+const borrowTime = 500;
+
+/**
+ * The page to return to, if its own site has sent her. Otherwise a foreign page could name an address of an
+ * allowed site that redirects to it, and the code would follow.
+ */
+function returnAddress() {
+  const address = new URLSearchParams(location.hash.slice(1)).get("return") ?? "";
+  try {
+    const url = new URL(address);
+    return /^https?:$/.test(url.protocol) && url.origin === new URL(document.referrer).origin ? url : null;
+  } catch {
+    return null;
+  }
+}
+
+/** @type {(site: URL, code: string) => void} */
+const returnWith = (site, code) => location.replace(`${site.href}#byline=${code}`);
+
+/** @type {(site: URL, label: string) => HTMLElement} */
+const backButton = (site, label) => button(label, () => returnWith(site, ""), { "data-verb": "decline" });
+
+/** @type {(site: URL, error: unknown) => void} */
+function showFailure(site, error) {
+  const isSignedOut = error instanceof Error && error.cause === 401;
+  const text = isSignedOut
+    ? `To connect ${site.host}, first choose Byline in the application menu. Then come back to this tab.`
+    : causeOf(error);
+  showGate(text, backButton(site, `Back to ${site.host}`));
+}
+
+/** @param {URL} site */
+async function askEditor(site) {
+  /** @type {{origin: string}[]} */
+  const allowed = await request("/v1/board/origins");
+  if (!allowed.some(({ origin }) => origin === site.origin)) {
+    const advice = "If it is your CMS, add it under Details on your board.";
+    throw new Error(`You have not allowed ${site.host} to use Byline. ${advice}`);
+  }
+  const connect = () =>
+    request("/v1/board/codes", { origin: site.origin }).then(
+      ({ code }) => returnWith(site, code),
+      (error) => showFailure(site, error),
+    );
+  showGate(
+    `May ${site.origin} see who has which article, and take and release articles in your name?`,
+    button("Connect", connect, { class: "primary", "data-verb": "connect" }),
+    backButton(site, "Not now"),
+  );
+}
+
+export async function connectSite() {
+  const site = returnAddress();
+  if (!site) return showGate("This link cannot connect a site to Byline. Open your CMS, and connect from there.");
+  const ask = () => askEditor(site).catch((error) => showFailure(site, error));
+  borrowToken(ask);
+  if (kept() === null) await new Promise((resolve) => setTimeout(resolve, borrowTime));
+  await ask();
+}

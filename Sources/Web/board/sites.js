@@ -1,0 +1,52 @@
+// The websites under Details. An address is only ever typed: no link fills it in.
+
+import { request } from "./api.js";
+import { Sheet, button, element, field, paragraph } from "./controls.js";
+import { make } from "./dom.js";
+import { attempt } from "./toast.js";
+
+/** @typedef {{origin: string, fixed: boolean}} Site */
+
+/**
+ * The origin of an address as people type or paste it: "cms.example/articles" gives "https://cms.example".
+ * @param {string} address
+ */
+export function originOf(address) {
+  try {
+    const { protocol, origin } = new URL(address.includes("://") ? address : `https://${address}`);
+    if (/^https?:$/.test(protocol)) return origin;
+  } catch {
+    // The error below says more.
+  }
+  throw new Error("this is not a site's address; type one such as https://cms.example");
+}
+
+/** @type {(origin: string, allowed: boolean) => Promise<void>} */
+const setAllowed = async (origin, allowed) => showSites(await request("/v1/board/origins", { origin, allowed }));
+
+/** @param {Site[]} sites */
+function showSites(sites) {
+  const items = sites.map(({ origin, fixed }) => {
+    if (fixed) return make("li", {}, paragraph(`${origin}: allowed in this machine's settings`));
+    const remove = () => attempt(() => setAllowed(origin, false));
+    const label = `Remove ${origin}`;
+    return make("li", {}, paragraph(origin), button("Remove", remove, { class: "quiet", "aria-label": label }));
+  });
+  element("sites").replaceChildren(...items);
+}
+
+function openAddition() {
+  new Sheet("Allow a site").fill(
+    [
+      paragraph("Allow only your newsroom's CMS. The site can then ask to see and take locks in your name."),
+      field("The site's address", "address", { required: true, inputmode: "url", spellcheck: "false" }),
+    ],
+    [{ label: "Allow", run: ({ address = "" }) => setAllowed(originOf(address), true) }],
+  );
+}
+
+export function followSites() {
+  element("add-site").addEventListener("click", openAddition);
+  // The status line reports a daemon that does not answer.
+  element("details").addEventListener("toggle", () => request("/v1/board/origins").then(showSites, () => {}));
+}

@@ -21,7 +21,15 @@ import Testing
         .full(path: "/h"), .busy(path: "/h"),
         .database(path: "/h", code: 14, message: "unable to open"), .closed(path: "/h"),
         .journal(path: "/h", reason: "broken"), .journalFull(path: "/h"),
+        .oldSQLite(path: "/h", version: "3.31.1"),
     ]
+
+    @Test func `an SQLite before 3.37 is named as the cause`() throws {
+        try SQLiteLibrary.requireSupport(for: "/h", version: 3_037_000)
+        #expect(throws: StorageError.oldSQLite(path: "/h", version: "3.31.1")) {
+            try SQLiteLibrary.requireSupport(for: "/h", version: 3_031_001)
+        }
+    }
 
     @Test(arguments: errors)
     func `every storage error names the path and a remedy`(_ error: StorageError) {

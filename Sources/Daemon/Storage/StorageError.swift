@@ -36,6 +36,8 @@ public enum StorageError: Error, Equatable, Sendable {
     case damaged(path: String, reason: String)
     case foreign(path: String)
     case newer(path: String)
+    /// The system's SQLite library is too old for the schema.
+    case oldSQLite(path: String, version: String)
     case full(path: String)
     case busy(path: String)
     /// SQLite failed for another reason. `code` is its extended result code.
@@ -141,6 +143,9 @@ extension StorageError: CustomStringConvertible {
         case .newer(let path):
             "\(path) was written by a newer Byline. Nothing was changed: install that version "
                 + "again, or choose another home with --home"
+        case .oldSQLite(let path, let version):
+            "\(path) needs SQLite 3.37 or later, but this system has \(version). Nothing was "
+                + "changed: install that version of libsqlite3, or upgrade the system"
         case .full(let path):
             """
             no room to write to \(path): the disk is full, your disk quota is used up, or the \

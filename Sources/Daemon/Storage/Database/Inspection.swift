@@ -17,6 +17,7 @@ enum Inspection: Equatable {
     /// - Throws: `StorageError` if it is damaged, belongs to another program, or was written by a
     ///   newer version.
     static func of(_ path: String, thoroughly: Bool) throws(StorageError) -> Inspection {
+        try SQLiteLibrary.requireSupport(for: path)
         for file in [path, path + "-wal", path + "-shm"] {
             // These files contain the newsroom key.
             try Files.requireOwn(file, isSecret: true)
@@ -37,9 +38,8 @@ enum Inspection: Equatable {
         }
         try Files.requireWritable(path)
         return try StorageError.naming(path) {
-            var configuration = Configuration()
+            var configuration = SQLiteLibrary.configuration
             configuration.readonly = true
-            configuration.busyMode = .timeout(StorageLimits.busySeconds)
             let queue = try DatabaseQueue(path: path, configuration: configuration)
             defer { try? queue.close() }
             return try queue.read { db in

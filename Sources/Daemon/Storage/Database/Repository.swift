@@ -21,9 +21,8 @@ public final class Repository: Sendable {
         self.path = path
         let found = try Inspection.of(path, thoroughly: true)
         (queue, backup) = try StorageError.naming(path) {
-            var configuration = Configuration()
+            var configuration = SQLiteLibrary.configuration
             configuration.label = "byline.storage"
-            configuration.busyMode = .timeout(StorageLimits.busySeconds)
             let queue = try DatabaseQueue(path: path, configuration: configuration)
             try queue.writeWithoutTransaction { db in
                 try db.execute(sql: "PRAGMA max_page_count = \(pages)")

@@ -29,7 +29,7 @@ struct Upgrade {
             try migrator.migrate(queue)
             return nil
         }
-        let copy = try DatabaseQueue()
+        let copy = try DatabaseQueue(configuration: SQLiteLibrary.configuration)
         try queue.backup(to: copy)
         try copy.write(convertFormat1)
         try migrator.migrate(copy)

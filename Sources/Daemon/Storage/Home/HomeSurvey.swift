@@ -11,6 +11,7 @@ public enum HomeSurvey {
     /// - Throws: `StorageError.noNewsroom`, or the error with which a daemon would refuse the home.
     public static func boot(at home: String) throws(StorageError) -> Boot? {
         let (key, path) = (home + "/identity.key", home + "/byline.sqlite")
+        try SQLiteLibrary.requireSupport(for: path)
         guard try Files.directoryExists(home) else { throw .noNewsroom(home: home) }
         try Files.requireOwnDirectory(home)
         guard let size = try Files.size(of: path) else { throw .noNewsroom(home: home) }
@@ -22,9 +23,8 @@ public enum HomeSurvey {
         // Even a read-only connection creates a missing write-ahead log and its index.
         let name = try Files.exists(path + "-wal") ? path : immutable(path)
         return try StorageError.naming(path) {
-            var configuration = Configuration()
+            var configuration = SQLiteLibrary.configuration
             configuration.readonly = true
-            configuration.busyMode = .timeout(StorageLimits.busySeconds)
             let queue = try DatabaseQueue(path: name, configuration: configuration)
             defer { try? queue.close() }
             return try queue.read { db in

@@ -72,9 +72,8 @@ public final class Journal: Sendable {
 
     private func open() throws {
         try Files.makePrivate(path)
-        var configuration = Configuration()
+        var configuration = SQLiteLibrary.configuration
         configuration.label = "byline.journal"
-        configuration.busyMode = .timeout(StorageLimits.busySeconds)
         configuration.qos = .utility
         let queue = try DatabaseQueue(path: path, configuration: configuration)
         let migrator = JournalSchema.migrator

@@ -40,6 +40,17 @@ import Testing
         #expect(MarkerName("~$ Editorial.docx")?.documents(among: numbered) == numbered)
     }
 
+    @Test(
+        arguments: [
+            ("e\u{301}ditorial.docx", "~$ditorial.docx"),
+            ("re\u{301}sume\u{301}.docx", "~$\u{301}sume\u{301}.docx"),
+            ("हिन्दी लेख.docx", "~$न्दी लेख.docx"), ("ข่าววันนี้.docx", "~$าววันนี้.docx"),
+            ("📰 front page.docx", "~$ front page.docx"),
+        ] as [(String, String)])
+    func `the marker name of Word counts UTF-16 units`(document: String, marker: String) {
+        #expect(MarkerName(marker)?.documents(among: [document]) == [document])
+    }
+
     @Test func `Byline's own marker keeps special characters, and is not recognized if truncated`()
         throws
     {

@@ -46,13 +46,15 @@ package struct MarkerName: Hashable, Sendable {
 
     /// Returns the part after `~$` in the name of Microsoft Office's marker for a document. Word
     /// drops the first character if the name has seven before its extension, and the first two if
-    /// it has more. Excel drops none.
+    /// it has more. It counts UTF-16 units, so it may separate a letter from its accent. Excel
+    /// drops none.
     private static func ownerName(of document: String) -> String {
         let ending = document.fileExtension
         guard ["doc", "docx", "docm", "dot", "dotx", "dotm", "rtf", "odt"].contains(ending) else {
             return document
         }
-        let length = document.count - ending.count - 1
-        return String(document.dropFirst(min(max(length - 6, 0), 2)))
+        let units = Array(document.utf16)
+        let length = units.count - ending.utf16.count - 1
+        return String(decoding: units.dropFirst(min(max(length - 6, 0), 2)), as: UTF16.self)
     }
 }

@@ -45,6 +45,38 @@ import Testing
         }
     }
 
+    @Test func `a certificate that is signed with RSA-PSS sets the URL, and is checked against it`()
+        throws
+    {
+        // From `openssl req -x509 -sigopt rsa_padding_mode:pss`, for desk.example and 10.0.0.5.
+        let text = """
+            -----BEGIN CERTIFICATE-----
+            MIICTzCCAYSgAwIBAgIUBq1IfhSLWuC/mxjLt0zeV0VbLeIwQQYJKoZIhvcNAQEK
+            MDSgDzANBglghkgBZQMEAgEFAKEcMBoGCSqGSIb3DQEBCDANBglghkgBZQMEAgEF
+            AKIDAgFeMA8xDTALBgNVBAMMBGRlc2swHhcNMjYxMjMxMDEzMzQxWhcNMzYxMjI4
+            MDEzMzQxWjAPMQ0wCwYDVQQDDARkZXNrMIGfMA0GCSqGSIb3DQEBAQUAA4GNADCB
+            iQKBgQDbmsbun5rpx92kogAfERRMX+NbO1JLky4FTkRhG1/UZrocGRS/iBmH11fk
+            6RxJlSasOjD0eWEAWaKn4JQeijrI6ZzkNlv6M6MRQvaXsHvrLJCMFAaAc71u6u2Y
+            7pB3ep6Gyr0qtChlipATMNlvbFY+s7z1knpbq4+Qu3aiC+Z6VwIDAQABo0AwPjAd
+            BgNVHREEFjAUggxkZXNrLmV4YW1wbGWHBAoAAAUwHQYDVR0OBBYEFB5aux7nzrTb
+            O4T6bloUcFqkAuj1MEEGCSqGSIb3DQEBCjA0oA8wDQYJYIZIAWUDBAIBBQChHDAa
+            BgkqhkiG9w0BAQgwDQYJYIZIAWUDBAIBBQCiAwIBXgOBgQAYX63CX8V04m+ZXiGn
+            aaprqQe5HKe1MRyKpFbM7Q+RMttGL5rou3Xh7TGmB9QzsXPljc4Ihkozvlp9ZF7t
+            GzGLhejwjO3KbmYEJqDmYmFvu2D3qwlWbj5EyRRsNNeQpsppNOXsJHRIS95iSq9+
+            CsSoOaf4nMLJFbcG6Wd0Du+53A==
+            -----END CERTIFICATE-----
+            """
+        let path = home + "/pss.pem"
+        try Data(text.utf8).write(to: URL(fileURLWithPath: path))
+        var settings = try GatewaySettings { ($0.certificate, $0.key) = (path, path) }
+            .completed(ownAddress: nil)
+        #expect(settings.url == "https://desk.example:7958")
+        for (host, isCovered) in [("10.0.0.5", true), ("other.example", false)] {
+            settings.url = "https://" + host
+            #expect((settings.certificateWarning == nil) == isCovered, "\(host)")
+        }
+    }
+
     @Test(arguments: [
         ("10.0.0.5", false), ("10.0.0.6", true), ("[fd00::5]", false), ("desk.example", false),
     ])

@@ -71,9 +71,18 @@ struct GatewayCertificate: Sendable {
             || hostNames(in: path).contains { [host, wildcard].contains($0) }
     }
 
+    /// Asks NIOSSL, because X509 cannot parse every certificate that browsers accept, such as one
+    /// that is signed with RSA-PSS.
     private static func names(in path: String) throws -> [GeneralName] {
-        let leaf = try Certificate(derEncoded: try chain(at: path)[0].toDERBytes())
-        return try leaf.extensions.subjectAlternativeNames.map(Array.init) ?? []
+        let leaf = try chain(at: path)[0]
+        return leaf._subjectAlternativeNames().compactMap { entry -> GeneralName? in
+            let bytes = [UInt8](entry.contents)
+            if entry.nameType == .dnsName {
+                return GeneralName.dnsName(String(decoding: bytes, as: UTF8.self))
+            }
+            guard entry.nameType == .ipAddress else { return nil }
+            return GeneralName.ipAddress(ASN1OctetString(contentBytes: bytes[...]))
+        }
     }
 
     private static func chain(at path: String) throws(Obstacle) -> [NIOSSLCertificate] {

@@ -49,6 +49,15 @@ import Testing
         #expect(report.path == path("My texts") && report.problem == nil && report.articles == 1)
     }
 
+    @Test func `a symbolic link to a directory is listed and searched`() throws {
+        try scratch.write(".disk/Texts/Articles/.byline", "Articles")
+        try scratch.sh("ln -s .disk/Texts Texts; ln -s . Loop; ln -s gone Broken")
+        try scratch.sh("ln -s Documents/private.md File")
+        let listed = try DirectoryReport(browsing: "~", setup).directories
+        #expect(listed == ["Documents", "Loop", "Texts"])
+        #expect(try offers.map(\.path) == [path(".disk/Texts/Articles")])
+    }
+
     @Test func `the folder in Syncthing's settings comes before a backup of it`() throws {
         try scratch.sh("mkdir -p 'R&D/Articles/.stfolder' Desktop; cp -r 'R&D/Articles' Desktop")
         try scratch.write("Desktop/Articles/.byline", "Articles")

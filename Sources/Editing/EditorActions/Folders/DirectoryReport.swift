@@ -49,7 +49,8 @@ package struct DirectoryReport: Encodable, Sendable {
     package init(browsing directory: String, _ setup: FolderSetup) throws {
         let report = unlessHung(after: ActionLimits.documentListing) {
             var report = DirectoryReport(directory, setup)
-            report.directories = (try? Files.list(report.path))?.entries.visibleDirectories ?? []
+            let entries = (try? Files.list(report.path))?.entries ?? []
+            report.directories = entries.visibleDirectories(in: report.path)
             return report
         }
         guard let report else {
@@ -62,7 +63,13 @@ package struct DirectoryReport: Encodable, Sendable {
 }
 
 extension [Files.Entry] {
-    var visibleDirectories: [String] {
-        filter { $0.isDirectory && !$0.name.hasPrefix(".") }.map(\.name).sorted()
+    /// Returns the names of directories and of symbolic links to them, as a file manager does.
+    func visibleDirectories(in parent: String) -> [String] {
+        filter { entry in
+            if entry.isFile || entry.name.hasPrefix(".") { return false }
+            if entry.isDirectory { return true }
+            let link = Path.join(parent, entry.name)
+            return unlessHung { FileStamp(link, followingLinks: true)?.isDirectory == true } == true
+        }.map(\.name).sorted()
     }
 }

@@ -54,11 +54,13 @@ package struct FolderSuggestions: Encodable {
         path: String, isNamed: Bool
     )] {
         let end = ContinuousClock.now + ActionLimits.folderSearch
-        var (directories, index) = ([Path.resolved(place)], 0)
+        var (directories, index) = ([place], 0)
+        var visited: Set<String> = []
         var found: [(path: String, isNamed: Bool)] = []
         while index < min(directories.count, FolderLimits.searchedDirectories), .now < end {
-            let path = directories[index]
+            let path = Path.resolved(directories[index])
             index += 1
+            guard visited.insert(path).inserted else { continue }
             let entries = (try? Files.list(path))?.entries ?? []
             if entries.contains(where: { $0.name == Folder.nameFile }),
                 let folder = try? Folder.at(path)
@@ -71,9 +73,8 @@ package struct FolderSuggestions: Encodable {
             {
                 found.append((path, false))
             }
-            directories += entries.visibleDirectories.map { Path.join(path, $0) }
+            directories += entries.visibleDirectories(in: path).map { Path.join(path, $0) }
         }
         return found
     }
-
 }

@@ -1,3 +1,4 @@
+internal import Documents
 internal import FoundationEssentials
 
 /// Byline's extension for LibreOffice.
@@ -7,8 +8,28 @@ package enum OfficeExtension {
         let environment = ProcessInfo.processInfo.environment
         let settings = environment["XDG_CONFIG_HOME"] ?? "\(environment["HOME"] ?? "")/.config"
         let list = "\(settings)/libreoffice/4/user/uno_packages/cache/uno_packages.pmap"
-        return Files.names(in: "/usr/lib/libreoffice/share/extensions").contains("byline")
-            || Files.text(of: list, limit: FolderLimits.settingsBytes)?.contains(
-                "org.byline.libreoffice") == true
+        let ownExtensions = Files.text(of: list, limit: FolderLimits.settingsBytes) ?? ""
+        if ownExtensions.contains("org.byline.libreoffice") { return true }
+        guard let office = officeDirectory() else { return false }
+        return Files.names(in: office + "/share/extensions").contains("byline")
+    }
+
+    /// Whether a LibreOffice that could have it lacks it.
+    package static var isLacking: Bool { officeDirectory() != nil && !isInstalled }
+
+    /// Returns the directory of LibreOffice, such as `/usr/lib64/libreoffice`. Its command is a
+    /// link to `program/soffice` there. That is not so for a Snap, which cannot have the extension.
+    static func officeDirectory(
+        searching path: String = (ProcessInfo.processInfo.environment["PATH"] ?? "") + ":/usr/bin"
+    ) -> String? {
+        for directory in path.split(separator: ":") {
+            for name in ["soffice", "libreoffice"] {
+                let command = Path.resolved(Path.join(String(directory), name))
+                if let office = command.between("", "/program/soffice"), !Files.isMissing(command) {
+                    return office
+                }
+            }
+        }
+        return nil
     }
 }

@@ -45,7 +45,7 @@ package struct FolderSuggestions: Encodable {
         }
         self.wanted = wanted
         candidates = offers
-        lacksExtension = FileStamp("/usr/lib/libreoffice") != nil && !OfficeExtension.isInstalled
+        lacksExtension = OfficeExtension.isLacking
     }
 
     /// Finds the folders with a wanted name and the directories that are called so. If none is

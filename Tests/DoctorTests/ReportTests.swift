@@ -62,6 +62,8 @@ import Testing
         let grace = Holder(member: "Grace", editor: "Grace", device: "laptop", isSelf: false)
         view.status.peerVersions = [PeerVersion(grace, version: nil, tooOld: true)]
         #expect(try diagnose(view: view).codes == ["mixed-versions"])
+        // Her machine may run any distribution.
+        #expect(try diagnose(view: view).findings.first?.commands == ["byline daemon restart"])
     }
 
     @Test func `the doctor classifies a daemon's warning by its code, not by its text`() throws {

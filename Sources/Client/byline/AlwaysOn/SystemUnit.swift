@@ -22,8 +22,8 @@ enum SystemUnit {
         guard prefixes.contains(where: { access("\($0)/systemd/system/\(name)", F_OK) == 0 }) else {
             throw Failure(
                 .other,
-                "the unit \(name) is not installed; install Byline's Debian package, or run "
-                    + "scripts/install as root")
+                "the unit \(name) is not installed; install Byline's package, or run its "
+                    + "installer as root without --user or --prefix")
         }
     }
 

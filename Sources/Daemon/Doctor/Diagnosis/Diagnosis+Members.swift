@@ -106,10 +106,9 @@ extension Diagnosis {
                     + (isBroken
                         ? "A machine with a version before 0.2.0 does not see the others' locks."
                         : "Locks work between these versions, but the older lacks some features."),
-                fix: "On each machine with an older version, install the newest package:",
-                commands: [
-                    "sudo apt install ./byline_\(newest ?? "")_amd64.deb", "byline daemon restart",
-                ])
+                fix: "On each machine with an older version, install Byline "
+                    + "\(newest ?? Version.current), and then run:",
+                commands: ["byline daemon restart"])
         ]
     }
 

@@ -11,7 +11,7 @@ package enum Desktop {
         else { throw Obstacle("no desktop was found (DISPLAY and WAYLAND_DISPLAY are not set)") }
         switch await statusOfOpener(url) {
         case 0: return
-        case 127: throw Obstacle("xdg-open is not installed (Debian package xdg-utils)")
+        case 127: throw Obstacle("xdg-open is not installed (it is part of xdg-utils)")
         default: throw Obstacle("xdg-open could not open \(program)")
         }
     }

@@ -101,6 +101,10 @@ public actor LSPServer {
             }
             wake()
         }
+        // An editor that disconnects without a shutdown may go on, and then needs the watcher.
+        if let editor, phase == .running, !Task.isCancelled {
+            DocumentNotes(in: home.state).unregister(editor)
+        }
     }
 
     func requireRunning(_ call: Call) throws(RPCError) {

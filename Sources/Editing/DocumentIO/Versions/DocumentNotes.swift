@@ -63,6 +63,10 @@ package struct DocumentNotes: Sendable {
         try? Files.create(Path.join(reporters, process.key), [], mode: 0o600)
     }
 
+    package func unregister(_ process: LocalProcess) {
+        unlink(Path.join(reporters, process.key))
+    }
+
     package func isRegistered(_ process: LocalProcess) -> Bool {
         FileStamp(Path.join(reporters, process.key)) != nil
     }

@@ -30,6 +30,8 @@ final class WatchedFolder {
     private var unresolved: [String: (generation: Int, at: ContinuousClock.Instant)] = [:]
     /// When a new marker was last compared with the running processes.
     private var lastSearch: [String: ContinuousClock.Instant] = [:]
+    /// The programs that report their documents themselves, by the paths of their markers.
+    private var reporters: [String: LocalProcess] = [:]
     /// When the document of a marker without a program was last opened.
     private var lastOpening: [String: ContinuousClock.Instant] = [:]
 
@@ -159,6 +161,12 @@ final class WatchedFolder {
         // LibreOffice and Kate name no process. A search through all is made only for a new marker.
         lastSearch = lastSearch.filter { table.markers[$0.key] != nil }
         lastOpening = lastOpening.filter { $0.value + FolderLimits.newMarker > context.now }
+        for (path, process) in reporters {
+            if table.markers[path] != nil, context.services.notes.isRegistered(process) { continue }
+            // Ada's extension has turned itself off, so her open document is searched again.
+            reporters[path] = nil
+            lastSearch[path] = nil
+        }
         for (path, seen) in table.markers where !known.contains(path) {
             if mayBeReused(seen, opened: opened) { lastOpening[path] = context.now }
             let isNew = seen.isNew(at: context.now) || lastOpening[path] != nil
@@ -170,9 +178,12 @@ final class WatchedFolder {
             (lastSearch[path], probeCount) = (context.now, probeCount + 1)
             guard let document = seen.document,
                 let probe = ProgramProbe(
-                    seen, at: path, id: probeCount, in: folder, user: context.user),
-                !context.services.notes.isRegistered(probe.process)
+                    seen, at: path, id: probeCount, in: folder, user: context.user)
             else { continue }
+            guard !context.services.notes.isRegistered(probe.process) else {
+                reporters[path] = probe.process
+                continue
+            }
             probe.lookBack(in: self)
             watch(document).probes.append(probe)
         }

@@ -79,7 +79,11 @@ struct AlwaysOnWatcher {
     /// The directive that shows a folder to the unit; nil if systemd.syntax(7) cannot quote it.
     private static func binding(of path: String) -> String? {
         guard path == path.withoutControls else { return nil }
-        let escapes: [Unicode.Scalar: String] = ["\\": "\\\\", "\"": "\\\"", "%": "%%"]
+        // systemd 262 splits at a colon even inside quotes. It rejects a backslash before a double
+        // quote, so that one stands between single quotes.
+        let escapes: [Unicode.Scalar: String] = [
+            "\\": "\\\\", ":": "\\:", "\"": "\"'\"'\"", "%": "%%",
+        ]
         return "BindPaths=-\"" + path.unicodeScalars.map { escapes[$0] ?? String($0) }.joined()
             + "\""
     }

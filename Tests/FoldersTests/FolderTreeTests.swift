@@ -89,4 +89,21 @@ import Testing
             tree.conflictFiles, in: Folder(root: scratch.root, name: "A"), listings: tree.listings)
         #expect(table.files(of: "a.md").map(\.name) == ["a" + suffix])
     }
+
+    @Test func `unpacking an old conflict file does not count as saving its text`() throws {
+        let scratch = try Scratch()
+        let suffix = ".sync-conflict-20270115-080102-ABCDEFG.md"
+        try scratch.sh("touch -d 2020-01-01 old\(suffix); touch new\(suffix)")
+        let tree = FolderTree(root: scratch.root, pollsOnly: true) {}
+        var table = ConflictTable()
+        table.recordLocalWrite(of: "old" + suffix)
+        table.recordLocalWrite(of: "new" + suffix)
+        table.update(
+            tree.conflictFiles, in: Folder(root: scratch.root, name: "A"), listings: tree.listings)
+        let longAgo = Duration.seconds(1_000)
+        let today = Duration.wallClock
+        #expect(!table.mayHaveSaved("old.md", modified: longAgo, listed: [], isPolled: false))
+        #expect(table.mayHaveSaved("old.md", modified: today, listed: [], isPolled: false))
+        #expect(table.mayHaveSaved("new.md", modified: longAgo, listed: [], isPolled: false))
+    }
 }

@@ -246,7 +246,7 @@ import Testing
         }
     }
 
-    @Test func `a rejected notification blocks no others, and a request skips the backlog`()
+    @Test func `a rejected notification blocks no others, and old alarms wait for newer ones`()
         async throws
     {
         try await withDesktop { notifier, service in
@@ -257,11 +257,11 @@ import Testing
             notifier.take(request(for: "a"))
             #expect(await eventually { notifier.counts == .init(shown: 12, dropped: 1) })
             // Plasma shows the oldest four, and GNOME keeps ten.
-            let first = ["1", "2", "4", "a", "5", "6", "7", "8", "9"]
+            let first = ["5", "6", "7", "a", "8", "9", "10", "11", "12"]
             #expect(await eventually { service.open.map(\.summary) == first })
             notifier.take(Event(.fileResolved, "", of: "1"))
-            notifier.take(Event(.fileResolved, "", of: "11"))
-            #expect(await eventually { service.open.map(\.summary) == first.dropFirst() + ["10"] })
+            notifier.take(Event(.fileResolved, "", of: "5"))
+            #expect(await eventually { service.open.map(\.summary) == first.dropFirst() + ["2"] })
             notifier.close()
             #expect(await eventually { !service.open.map(\.summary).contains("a") })
         }

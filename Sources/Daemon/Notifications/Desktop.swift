@@ -61,10 +61,7 @@ final class Desktop: @unchecked Sendable {
         backlog.removeAll {
             notification.topic != nil && $0.notification.topic == notification.topic
         }
-        if earlier == nil, notification.isAlarm, !hasRoom {
-            backlog = (backlog + [(number, notification)]).suffix(NotificationLimits.open)
-            return .shown
-        }
+        if earlier == nil, notification.isAlarm, !hasRoom { makeRoomForAlarm() }
         if earlier == nil, notification.isRequest { makeRoomForRequest() }
         func notify(replacing id: UInt32?) throws(SessionBus.Failure) -> Outcome {
             let id = try bus.notify(
@@ -87,6 +84,14 @@ final class Desktop: @unchecked Sendable {
 
     private var hasRoom: Bool {
         open.count(where: \.notification.isAlarm) < NotificationLimits.alarms
+    }
+
+    /// The oldest alarm waits, so that alarms which nobody has dismissed never hide a new one.
+    private func makeRoomForAlarm() {
+        guard let oldest = open.first(where: { $0.notification.isAlarm }) else { return }
+        withdraw(oldest.id)
+        backlog.append((number: oldest.number, notification: oldest.notification))
+        if backlog.count > NotificationLimits.open { backlog.removeFirst() }
     }
 
     /// Plasma shows only the oldest popups, so the later alarms are shown again after the request.

@@ -33,14 +33,27 @@ struct ConflictTable {
     /// Whether one of a document's texts may be from this machine. Without the kernel's reports,
     /// that is assumed once for each recent conflict file.
     ///
-    /// - Parameter listed: the names of the conflict files that were found earlier.
-    func mayHaveSaved(_ document: String, listed: [String], isPolled: Bool) -> Bool {
-        written[document].map { .wallClock - $0 < DocumentLimits.staleness } == true
-            || entries.values.contains {
-                $0.document == document && !listed.contains($0.file.name)
-                    && (isPolled || $0.stamp.modified < start)
-                    && .wallClock - $0.stamp.modified < DocumentLimits.staleness
-            }
+    /// Only a recent text counts. For example, Ada unpacks an archive into the folder. That writes
+    /// its old conflict files on her machine, but she has not saved any of their texts.
+    ///
+    /// - Parameters:
+    ///   - modified: the document's modification time; nil if it is missing.
+    ///   - listed: the names of the conflict files that were found earlier.
+    func mayHaveSaved(_ document: String, modified: Duration?, listed: [String], isPolled: Bool)
+        -> Bool
+    {
+        let recent = entries.values.filter {
+            $0.document == document && Self.isRecent($0.stamp.modified)
+        }
+        let hasRecentText = Self.isRecent(modified) || !recent.isEmpty
+        if hasRecentText, Self.isRecent(written[document]) { return true }
+        let unlisted = recent.filter { !listed.contains($0.file.name) }
+        return unlisted.contains { isPolled || $0.stamp.modified < start }
+    }
+
+    private static func isRecent(_ time: Duration?) -> Bool {
+        guard let time else { return false }
+        return Duration.wallClock - time < DocumentLimits.staleness
     }
 
     /// Reads those that are new or have changed.

@@ -90,7 +90,8 @@ final class WatchedFile {
             let stored = runner.services.conflicts.conflict(of: document.article)
             signs.mergedRevisions = stored?.endedTexts ?? []
             signs.mayHaveUnseenSave = folder.conflicts.mayHaveSaved(
-                path, listed: stored?.texts.compactMap(\.file) ?? [],
+                path, modified: signs.stamp?.modified,
+                listed: stored?.texts.compactMap(\.file) ?? [],
                 isPolled: folder.tree?.isPolled != false)
             signs.ownRevisions = Set(versions.filter { $0.reason == .saved }.map(\.revision))
         }

@@ -138,6 +138,20 @@ import Testing
         #expect(result.rivals.joined().allSatisfy { $0.base == 0 })
     }
 
+    @Test func `a restart does not report earlier overwrites again`() {
+        let overwrites = grace(.open, .type) + ada(.sed, .sed) + grace(.saveAnyway, .type)
+        let before = play(.nfs, [.vim, .vim], overwrites)
+        let after = play(.nfs, [.vim, .vim], overwrites, grace(.restartDaemon))
+        let count = before.texts(of: 1).count { $0.contains("overwritten") }
+        let countAfterRestart = after.texts(of: 1).count { $0.contains("overwritten") }
+        #expect(count > 0 && countAfterRestart == count)
+    }
+
+    @Test func `notices that a restart repeats do not replace their author's latest text`() {
+        let run = DocumentRun(Scenario(seed: 1_004_249_540))
+        #expect(run.violation?.text == nil)
+    }
+
     @Test func `an overwrite is still reported to the holder after a quick restart`() {
         let result = play(.syncthing, [.vim, .vim], ada(.open, .type, .upgradeDaemon), grace(.sed))
         #expect(result.texts(of: 0).contains { $0.contains("overwritten") })

@@ -14,6 +14,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     private var storedMerges: [Merge]?
     /// The revision and author of each text that is or was part of the conflict.
     private var authors: [ConflictText]?
+    /// The stamp of each member's latest ``ChangeNotice``. Nil in data stored before 0.12.0.
+    private var noticeStamps: [String: UInt64]?
 
     package init(of article: String) { self.article = article }
 
@@ -179,6 +181,19 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             return bare
         }
         return own.isEmpty ? nil : AncestryReport(article: article, texts: own, ancestry: ancestry)
+    }
+
+    /// Records a member's ``ChangeNotice`` by its Lamport stamp, and returns whether it is new.
+    ///
+    /// A restarted daemon delivers the last day's notices again. For example, Grace has overwritten
+    /// Ada's text twice. A repeated first notice would make Grace's first text look like her
+    /// latest, and so remove her second text from the list.
+    package mutating func recordNotice(stamp: UInt64, from member: String) -> Bool {
+        var stamps = noticeStamps ?? [:]
+        if let latest = stamps[member], stamp <= latest { return false }
+        stamps[member] = stamp
+        noticeStamps = stamps
+        return true
     }
 
     /// Stores the save history that a colleague has sent, without opening a conflict. Reported

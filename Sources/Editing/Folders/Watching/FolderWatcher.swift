@@ -121,7 +121,9 @@ public final class FolderWatcher {
     func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
         var (newsroom, events) = mirror.take()
         if newsroom.restoreShortTenures(from: events) { context.services.wake() }
-        let notices = events.compactMap(\.action).compactMap(\.changeNotice)
+        let notices = events.compactMap(\.action).compactMap {
+            $0.newChangeNotice(recordingIn: context.services.conflicts)
+        }
         for (notice, sender) in notices {
             context.holderAlerts.add(notice, by: sender, in: newsroom)
         }
@@ -319,14 +321,22 @@ extension FolderReport {
 }
 
 extension EmittedAction {
-    /// A watcher's message about a file; nil if it has a text that no watcher sends.
-    fileprivate var changeNotice: (notice: ChangeNotice, by: Holder)? {
+    /// A watcher's message about a file; nil if it is repeated, or has a text that no watcher
+    /// sends.
+    fileprivate func newChangeNotice(recordingIn store: ConflictStore)
+        -> (notice: ChangeNotice, by: Holder)?
+    {
         guard let payload = content.payload,
             let notice = try? APICoding.decode(ChangeNotice.self, from: APICoding.encode(payload)),
             [notice.article, notice.revision, notice.to, notice.base].allSatisfy({
                 $0?.utf8.count ?? 0 <= Limits.articleBytes
             })
         else { return nil }
-        return (notice, emission.by)
+        var isNew = true
+        _ = try? store.update(notice.article) { conflict in
+            isNew = conflict.recordNotice(stamp: emission.stamp, from: emission.by.member)
+        }
+        guard isNew else { return nil }
+        return (notice: notice, by: emission.by)
     }
 }

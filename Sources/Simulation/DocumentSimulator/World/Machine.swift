@@ -154,8 +154,10 @@ final class Machine {
             let sender = view.holder(action.id.member)
             if "\(action.type)" == AncestryReport.actionType {
                 conflict.apply(office.record.reports[index], by: "\(sender)")
-            } else {
-                watcher?.reports.append((office.record.notices[index], sender))
+            } else if let watcher,
+                conflict.recordNotice(stamp: action.id.lamport.value, from: sender.member)
+            {
+                watcher.reports.append((office.record.notices[index], sender))
             }
         default: break
         }

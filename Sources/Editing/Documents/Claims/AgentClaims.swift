@@ -24,7 +24,10 @@ package struct AgentClaims: Sendable {
     /// The name that the agent was given explicitly.
     private let name: String?
 
-    package init(process: String, name: String?) { (self.process, self.name) = (process, name) }
+    package init(process: String, name: String?) {
+        self.process = process
+        self.name = name
+    }
 
     /// Returns the JSON data to attach to a claim, which identifies the agent and its program.
     ///
@@ -42,18 +45,19 @@ package struct AgentClaims: Sendable {
     /// Returns whether this agent holds a lock through `program`.
     package func holds(_ lock: Lock?, through program: Program) -> Bool {
         guard let lock, lock.holder.isSelf, lock.agentProgram == program else { return false }
-        return !process.isEmpty && lock.contextField("process") == process
-            && name ?? lock.holder.agent == lock.holder.agent
+        guard !process.isEmpty, lock.contextField("process") == process else { return false }
+        guard let name else { return true }
+        return name == lock.holder.agent
     }
 
     /// Decides how the guard gets an article. It may replace a claim of the agent's parent or
     /// sub-agent, but not that of a sibling sub-agent, which runs at the same time.
     package func guardStep(at lock: Lock?, session: String, mainSession: String?) -> Step {
         if holds(lock, through: .mcp) { return .share }
-        guard let lock, lock.holder.isSelf, let other = lock.guardSession,
-            other == mainSession || lock.contextField("mainSession") == session
-        else { return .claim }
-        return .replace(session: other)
+        guard let lock, lock.holder.isSelf, let other = lock.guardSession else { return .claim }
+        let isParent = other == mainSession
+        let isSubAgent = lock.contextField("mainSession") == session
+        return isParent || isSubAgent ? .replace(session: other) : .claim
     }
 
     /// Decides how the MCP server gets an article. It replaces a claim that the agent's guard made

@@ -37,7 +37,8 @@ extension Document {
             isKept: isKept)
         save.isAnnounced = claim.save?.isAnnounced == true
         let wasStored = claim.save?.isStored == true
-        (claim.save, history.restart) = (save, nil)
+        claim.save = save
+        history.restart = nil
         if wasStored { storeSave() }
         if isByProgram, newsroom.obstacle == nil { claim.request() }
     }
@@ -52,9 +53,8 @@ extension Document {
 
     /// Stores, reports or drops the queued save while the session holds no confirmed lock.
     mutating func placeSave() -> Progress {
-        guard let save = claim.save, !claim.isHeld || claim.isPending || !newsroom.isLive else {
-            return .done
-        }
+        let hasConfirmedLock = claim.isConfirmed && newsroom.isLive
+        guard let save = claim.save, !hasConfirmedLock else { return .done }
         let age = now.wall - .milliseconds(save.time)
         guard age < DocumentLimits.staleness else { return forgetSave() }
         if !newsroom.isLive || age > DocumentLimits.flicker { storeSave() }
@@ -71,7 +71,8 @@ extension Document {
         // If the editor has undone the last save, her revision is already in the history, but it is
         // still a new save.
         let undoesLastSave = lastSave?.revision == save.base && save.base != save.revision
-        return !isRecorded || undoesLastSave ? .done : forgetSave()
+        if isRecorded, !undoesLastSave { return forgetSave() }
+        return .done
     }
 
     private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Progress {
@@ -84,15 +85,7 @@ extension Document {
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))
             return forgetSave()
         }
-        let isHeard =
-            newsroom.isHolderWatching || newsroom.holdersHost != nil
-            || age < DocumentLimits.failingClaim
-        // Just after the daemons reconnect, the lock shown may already have ended.
-        let isLockCurrent =
-            claim.inTouchSince.map {
-                !save.isAnnounced || self.age(of: $0) > DocumentLimits.catchUp
-            }
-        let isTold = isLockCurrent == true && isHeard
+        let isTold = canTellHolder(of: save, age: age)
         let base = save.isByProgram ? save.base : nil
         if isTold {
             storeConflict(
@@ -111,11 +104,23 @@ extension Document {
             return .done
         }
         var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
-        (notice.bytes, notice.byEditor, notice.base) = (save.bytes, true, base)
+        notice.bytes = save.bytes
+        notice.byEditor = true
+        notice.base = base
         watch.notices.markReported(.change(notice.outcome))
         emit(.broadcast(notice))
         claim.setNeeded(false)
         return forgetSave()
+    }
+
+    /// Whether a notice of this save without the lock would reach the article's current holder.
+    private func canTellHolder(of save: Save, age saveAge: Duration) -> Bool {
+        guard let inTouchSince = claim.inTouchSince else { return false }
+        // Just after the daemons reconnect, the lock shown may already have ended.
+        let isLockCurrent = !save.isAnnounced || age(of: inTouchSince) > DocumentLimits.catchUp
+        let hasListener = newsroom.isHolderWatching || newsroom.holdersHost != nil
+        let isHeard = hasListener || saveAge < DocumentLimits.failingClaim
+        return isLockCurrent && isHeard
     }
 
     mutating func finishRecording(of save: Save, remaining: ChangeState?, _ answer: LockAnswer?) {

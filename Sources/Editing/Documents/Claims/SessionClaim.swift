@@ -77,6 +77,8 @@ package struct SessionClaim: Sendable {
 
     package var isHeld: Bool { held != nil }
     package var isPending: Bool { if case .pending = hold { true } else { false } }
+    /// Whether the session holds the lock, and no longer waits for a majority.
+    var isConfirmed: Bool { if case .held = hold { true } else { false } }
     var isWaiting: Bool { if case .waiting = hold { true } else { false } }
     var isRequested: Bool { intent != .none }
     package var isLost: Bool { interruption == .lost }
@@ -88,7 +90,8 @@ package struct SessionClaim: Sendable {
 
     /// Sets whether the programs need the lock, without downgrading an explicit request.
     mutating func setNeeded(_ isNeeded: Bool) {
-        intent = !isNeeded ? .none : intent == .explicit ? .explicit : .automatic
+        guard isNeeded else { return intent = .none }
+        if intent != .explicit { intent = .automatic }
     }
 
     /// Downgrades an explicit request, so that later claims count as automatic.
@@ -104,7 +107,8 @@ package struct SessionClaim: Sendable {
 
     mutating func drop() {
         if isHeld { hold = .none }
-        (reported, owesYieldAnswer) = (nil, false)
+        reported = nil
+        owesYieldAnswer = false
     }
 
     mutating func end(_ ended: Interruption) { if interruption == ended { interruption = .none } }
@@ -120,7 +124,8 @@ extension Document {
     mutating func endSession(releases: Bool = false) -> Progress {
         claim.endedTenure = claim.held?.since ?? claim.endedTenure
         claim.drop()
-        (claim.session, claim.hold) = (.none, .none)
+        claim.session = .none
+        claim.hold = .none
         claim.end(.lapsed)
         return send(.endSession(releases: releases))
     }
@@ -142,21 +147,26 @@ extension Document {
     }
 
     private func needsClaim(_ demand: SessionClaim.Demand) -> Bool {
-        if claim.isHeld {
-            // If the watcher claimed at the same moment, the lock carries the watcher's data. Claim
-            // again, so that the lock shows that this program reports its own saves.
-            let isUnknown =
-                buffer != nil && lock?.claim == claim.held?.claim && lock?.isInferred == true
-            return claim.isPending || isUnknown
-                || claim.intent == .explicit && lock?.state == .unverified
-        }
+        if claim.isHeld { return needsToClaimAgain }
+        let isWantedByProgram = claim.isRequested && demand.mayClaim
         // A save made under an earlier claim can be recorded without claiming again.
-        let isWanted =
-            claim.isRequested && demand.mayClaim || claim.save.map { $0.claim == nil } == true
-        if let lock, lock.holder.isSelf, demand.joins, isWanted || lock.since != claim.endedTenure {
-            return true
+        let hasSaveWithoutClaim = claim.save != nil && claim.save?.claim == nil
+        let isWanted = isWantedByProgram || hasSaveWithoutClaim
+        if let lock, lock.holder.isSelf, demand.joins {
+            let isNewTenure = lock.since != claim.endedTenure
+            if isWanted || isNewTenure { return true }
         }
         return isWanted && newsroom.obstacle == nil
+    }
+
+    /// Whether to repeat the claim that the session already has.
+    private var needsToClaimAgain: Bool {
+        if claim.isPending { return true }
+        // If the watcher claimed at the same moment, the lock carries the watcher's data. Claim
+        // again, so that the lock shows that this program reports its own saves.
+        let hasWatchersData = lock?.claim == claim.held?.claim && lock?.isInferred == true
+        if buffer != nil, hasWatchersData { return true }
+        return claim.intent == .explicit && lock?.state == .unverified
     }
 
     /// Reports a save, a change of the unsaved flag, or that the program cannot save before a
@@ -178,9 +188,13 @@ extension Document {
     // MARK: Observations
 
     mutating func updateClaimFromLock() {
-        let isHeard = newsroom.isConnected && newsroom.isHolderHere || newsroom.holdersHost != nil
-        let isInTouch = newsroom.isLive && isHeard
-        claim.inTouchSince = isInTouch ? claim.inTouchSince ?? now.monotonic : nil
+        let hearsHolder = newsroom.isConnected && newsroom.isHolderHere
+        let hearsHolderOrHost = hearsHolder || newsroom.holdersHost != nil
+        if newsroom.isLive, hearsHolderOrHost {
+            claim.inTouchSince = claim.inTouchSince ?? now.monotonic
+        } else {
+            claim.inTouchSince = nil
+        }
         guard newsroom.isLive else { return }
         if let lock, lock.isEditorsOwn {
             if case .pending(let own) = claim.hold { claim.hold = .held(own) }
@@ -201,7 +215,8 @@ extension Document {
     mutating func handleSessionEvent(_ event: SessionEvent) {
         switch event {
         case .connected(let hasArticle):
-            (claim.session, claim.reported) = (.open, nil)
+            claim.session = .open
+            claim.reported = nil
             guard !hasArticle else { return }
             // The session expired while disconnected. Claim the article again if it was held.
             if claim.isHeld {
@@ -221,7 +236,8 @@ extension Document {
         case .lost(let token, let cause):
             // The daemon repeats old loss events after a reconnect, so ignore those of earlier
             // claims.
-            if token >= claim.held?.token ?? 0 { lose(because: cause) }
+            let currentToken = claim.held?.token ?? 0
+            if token >= currentToken { lose(because: cause) }
         case .released:
             endTenure()
             // After `byline give`, the colleague's lock may have been seen before this event.
@@ -252,7 +268,8 @@ extension Document {
             }
             return
         }
-        claim.interruption = !isWindow || buffer?.isDirty == true ? .lost : .none
+        let isCleanWindow = isWindow && buffer?.isDirty != true
+        claim.interruption = isCleanWindow ? .none : .lost
         keepUnsavedText()
         alert(.lost(cause: cause))
     }
@@ -315,7 +332,10 @@ extension Document {
         claim.hold = answer.outcome == .pending ? .pending(lock) : .held(lock)
         claim.interruption = .none
         claim.spendRequest()
-        if !claim.isPending { (newsroom.lock, claim.failure) = (lock, nil) }
+        if !claim.isPending {
+            newsroom.lock = lock
+            claim.failure = nil
+        }
         return true
     }
 }

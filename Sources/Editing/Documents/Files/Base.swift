@@ -17,7 +17,9 @@ struct ListedCopy: Codable, Hashable, Sendable {
     private let taken: Duration
 
     init(_ stamp: FileStamp?, at time: ClockReading) {
-        (size, modified, taken) = (stamp?.size, stamp?.modified, time.wall)
+        size = stamp?.size
+        modified = stamp?.modified
+        taken = time.wall
     }
 
     /// Accepts a new modification time if the size is unchanged and this record is recent, because
@@ -29,7 +31,8 @@ struct ListedCopy: Codable, Hashable, Sendable {
     }
 
     func isReplaced(by new: FileStamp?) -> Bool {
-        new.map { ($0.size, $0.modified) != (size, modified) } ?? false
+        guard let new else { return false }
+        return (new.size, new.modified) != (size, modified)
     }
 }
 
@@ -47,10 +50,11 @@ extension Document {
     /// Returns the recorded save with this revision, if it contains somebody else's changes. That
     /// is true of a colleague's save, an agent's save, and a merge by this editor.
     func othersSave(of revision: String?) -> Revision? {
-        let save = ((revisions?.saves ?? []) + [lastSave]).last { $0?.revision == revision } ?? nil
-        return save.flatMap {
-            !$0.by.isSelf || $0.by.agent != nil || merge(into: revision) != nil ? $0 : nil
-        }
+        let saves = (revisions?.saves ?? []) + [lastSave].compactMap(\.self)
+        guard let save = saves.last(where: { $0.revision == revision }) else { return nil }
+        guard save.by.isThisEditor else { return save }
+        let isMerge = merge(into: revision) != nil
+        return isMerge ? save : nil
     }
 
     /// Warns both editors that this editor has overwritten a newer save with text based on an older
@@ -66,7 +70,9 @@ extension Document {
         alert(.savedOverNewer(save))
         guard let save else { return }
         var notice = ChangeNotice(article: article, kind: .written, revision: revision)
-        (notice.byEditor, notice.replaced, notice.base) = (true, save.revision, base)
+        notice.byEditor = true
+        notice.replaced = save.revision
+        notice.base = base
         emit(.broadcast(notice))
     }
 }

@@ -76,7 +76,6 @@ package enum EditorProgram: String, CaseIterable, Sendable {
 }
 
 extension MarkerName {
-    /// The marker's format.
     package enum Kind: CaseIterable, Sendable {
         case libreOffice
         /// The swap file of Vim, which nano imitates.

@@ -4,9 +4,9 @@ package enum FileName {
     package static func isDocument(_ name: String) -> Bool {
         guard let first = name.utf8.first, let last = name.utf8.last else { return false }
         if first == UInt8(ascii: ".") || last == UInt8(ascii: "~") { return false }
-        if first == UInt8(ascii: "#") && last == first { return false }
+        if first == UInt8(ascii: "#"), last == first { return false }
+        if first == UInt8(ascii: "~"), MarkerName(name) != nil { return false }
         return name.between("", ".tmp") == nil && name != "4913"
-            && (first != UInt8(ascii: "~") || MarkerName(name) == nil)
     }
 
     /// Whether this names a temporary file into which Syncthing or Nextcloud downloads.
@@ -56,7 +56,7 @@ extension String {
     /// The lower-case text after the last dot of a file name; empty if there is none.
     package var fileExtension: String {
         let parts = utf8.split(separator: UInt8(ascii: "."))
-        return parts.count < 2
-            ? "" : String(decoding: parts[parts.count - 1], as: UTF8.self).lowercased()
+        guard parts.count >= 2 else { return "" }
+        return String(decoding: parts[parts.count - 1], as: UTF8.self).lowercased()
     }
 }

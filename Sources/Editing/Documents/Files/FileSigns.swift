@@ -7,7 +7,10 @@ package struct FileStamp: Hashable, Sendable {
         package let device: UInt64
         package let inode: UInt64
 
-        package init(device: UInt64, inode: UInt64) { (self.device, self.inode) = (device, inode) }
+        package init(device: UInt64, inode: UInt64) {
+            self.device = device
+            self.inode = inode
+        }
     }
 
     package let identity: Identity
@@ -20,9 +23,10 @@ package struct FileStamp: Hashable, Sendable {
     package var mode: UInt32 = 0
 
     package init(identity: Identity, size: Int64, modified: Duration, changed: Duration) {
-        (self.identity, self.size, self.modified, self.changed) = (
-            identity, size, modified, changed
-        )
+        self.identity = identity
+        self.size = size
+        self.modified = modified
+        self.changed = changed
     }
 
     /// Whether this is `other` renamed. Size and time must match too, because inodes are reused.
@@ -72,14 +76,15 @@ package struct FileActivity: Sendable {
     /// The activity of a write by a local program, as opposed to a sync tool's download.
     package static var written: FileActivity {
         var activity = FileActivity()
-        (activity.wasChanged, activity.wasDownloaded) = (true, false)
+        activity.wasChanged = true
+        activity.wasDownloaded = false
         return activity
     }
 
     package mutating func add(_ later: FileActivity) {
-        wasChanged = wasChanged || later.wasChanged
+        if later.wasChanged { wasChanged = true }
         wasDownloaded = later.wasDownloaded ?? wasDownloaded
-        hasGap = hasGap || later.hasGap
+        if later.hasGap { hasGap = true }
     }
 }
 

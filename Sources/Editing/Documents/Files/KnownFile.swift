@@ -18,10 +18,12 @@ extension Document {
 
     mutating func see(_ signs: FileSigns?) { file.signs = signs }
 
-    /// Reads the file at once if it has changed.
     mutating func readIfChanged() -> Progress {
         guard let signs = file.signs, signs.stamp != file.stamp else { return .done }
-        (file.stamp, file.content, file.written) = (signs.stamp, nil, now.monotonic)
-        return signs.stamp == nil || !isSafeToRead ? .done : ask(.content, .read(isIdle: false))
+        file.stamp = signs.stamp
+        file.content = nil
+        file.written = now.monotonic
+        guard signs.stamp != nil, isSafeToRead else { return .done }
+        return ask(.content, .read(isIdle: false))
     }
 }

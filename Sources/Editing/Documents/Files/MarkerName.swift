@@ -5,7 +5,8 @@ package struct MarkerName: Hashable, Sendable {
     package let document: String
 
     package init(_ kind: Kind, of document: String) {
-        (self.kind, self.document) = (kind, document)
+        self.kind = kind
+        self.document = document
     }
 
     /// Parses a file name; returns nil if it is not the name of a marker.

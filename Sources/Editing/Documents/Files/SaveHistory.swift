@@ -15,13 +15,13 @@ struct SaveHistory: Sendable {
 extension Document {
     var revisions: RevisionList? { history.records?.revisions }
 
-    /// The last recorded save.
     package var lastSave: Revision? { revisions?.last }
 
     /// A colleague's save that has not reached this copy of the file. Always nil on a share, where
     /// everybody has the same file.
     package var missingSave: Revision? {
-        setup.isCopy ? missingGuestSave ?? saveThatMayArrive : nil
+        guard setup.isCopy else { return nil }
+        return missingGuestSave ?? saveThatMayArrive
     }
 
     /// A guest's save that this copy may lack. A guest's saves have no revision, so the copy counts
@@ -61,9 +61,8 @@ extension Document {
     mutating func compareWithHistory() {
         guard let revisions, let last = revisions.last else { return }
         let conflicts = file.signs?.conflictFiles.map(\.revision) ?? []
-        if !last.by.isSelf, history.arrived != last.revision,
-            revision == last.revision || conflicts.contains(last.revision)
-        {
+        let isOnThisMachine = revision == last.revision || conflicts.contains(last.revision)
+        if !last.by.isSelf, history.arrived != last.revision, isOnThisMachine {
             history.arrived = last.revision
             emit(.storeArrival(revision: last.revision))
         }
@@ -82,7 +81,8 @@ extension Document {
     /// Returns the base to report with a save: `base` itself, unless that text was restored on
     /// purpose. See ``SaveHistory/restart``.
     func reportedBase(_ base: String?) -> String? {
-        history.restart.flatMap { $0.base == base ? $0.last : nil } ?? base
+        guard let restart = history.restart, restart.base == base else { return base }
+        return restart.last
     }
 }
 
@@ -102,11 +102,14 @@ extension RevisionList {
         // An old modification time suggests a delayed sync, because sync tools preserve that time.
         // Git and cp set the current time.
         let hasOldTime = stamp.modified < saved
-        guard isCheckout || saves?.contains(where: { $0.revision == revision }) != false else {
+        let isNeverSaved = saves?.contains { $0.revision == revision } == false
+        if isNeverSaved, !isCheckout {
             // Nobody has saved this text, so it may be a template.
-            return hasOldTime && stamp.changed - saved < DocumentLimits.lateSync ? last : nil
+            let cameSoonAfterSave = stamp.changed - saved < DocumentLimits.lateSync
+            return hasOldTime && cameSoonAfterSave ? last : nil
         }
-        return hasOldTime || now - stamp.changed < DocumentLimits.lateSync ? last : nil
+        let cameRecently = now - stamp.changed < DocumentLimits.lateSync
+        return hasOldTime || cameRecently ? last : nil
     }
 }
 

@@ -51,7 +51,7 @@ extension Alert {
                     + "lack your changes", "compare the two",
             ]
         case .changed(let notice, let holder, let source, let isKept):
-            let isOwn = holder.isSelf && holder.agent == nil
+            let isOwn = holder.isThisEditor
             return [
                 words.change(notice, source)
                     + (isOwn ? " while you hold it" : " while \(words.name(holder)) holds it"),
@@ -83,7 +83,7 @@ extension Wording {
     /// Returns "Grace saved" or "you merged". The editor's own save makes her window stale only if
     /// it was a merge.
     fileprivate func saver(of save: Revision) -> String {
-        save.by.isSelf && save.by.agent == nil ? "you merged" : "\(name(save.by)) saved"
+        save.by.isThisEditor ? "you merged" : "\(name(save.by)) saved"
     }
 
     fileprivate func staleSave(over save: Revision?) -> [String?] {

@@ -36,7 +36,10 @@ package struct Document: Sendable {
         /// no sign of closing a document.
         package var quietTime = Duration.seconds(120)
 
-        package init(_ role: Role, access: Access) { (self.role, self.access) = (role, access) }
+        package init(_ role: Role, access: Access) {
+            self.role = role
+            self.access = access
+        }
     }
 
     /// The kind of read or search whose result the document is waiting for.
@@ -64,7 +67,9 @@ package struct Document: Sendable {
     /// - Parameter isNew: whether the file was created while somebody held the article. Its first
     ///   content then counts as a change.
     package init(_ article: String, _ setup: Setup, isNew: Bool = false) {
-        (self.article, self.setup, watch) = (article, setup, Watch(isNew: isNew))
+        self.article = article
+        self.setup = setup
+        watch = Watch(isNew: isNew)
     }
 
     package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
@@ -86,7 +91,8 @@ package struct Document: Sendable {
             // The lock may already name a new save whose event has not arrived. Fetch the history
             // again in that case.
             if scan.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
-            (newsroom, pause) = (scan.newsroom, DocumentLimits.idlePause)
+            newsroom = scan.newsroom
+            pause = DocumentLimits.idlePause
             if scan.hasNews { history.isCurrent = false }
             see(scan.file)
             updateClaimFromLock()
@@ -116,7 +122,9 @@ package struct Document: Sendable {
         case .lookedUp(let records):
             request = nil
             updateHistory(records)
-        case .checked(let outcome): (request, writer.check) = (nil, outcome)
+        case .checked(let outcome):
+            request = nil
+            writer.check = outcome
         case .answered(let answer): if let sent = request.take() { handleAnswer(answer, to: sent) }
         }
     }
@@ -136,7 +144,10 @@ package struct Document: Sendable {
     var lock: Lock? { newsroom.lock }
     var isMine: Bool { lock?.holder.isSelf == true }
     var isHeldByAgent: Bool { isMine && lock?.holder.agent != nil }
-    var isDaemonAway: Bool { newsroom.absence ?? .zero > DocumentLimits.briefAbsence }
+    var isDaemonAway: Bool {
+        guard let absence = newsroom.absence else { return false }
+        return absence > DocumentLimits.briefAbsence
+    }
     var isSafeToRead: Bool { setup.access == .always }
 
     func age(of moment: Duration) -> Duration { now.monotonic - moment }
@@ -184,7 +195,8 @@ package struct ClockReading: Hashable, Sendable {
     package let wall: Duration
 
     package init(monotonic: Duration, wall: Duration) {
-        (self.monotonic, self.wall) = (monotonic, wall)
+        self.monotonic = monotonic
+        self.wall = wall
     }
 }
 

@@ -1,5 +1,10 @@
 package import BylineClient
 
+extension Holder {
+    /// Whether this is this machine's editor, and not a colleague or a local agent.
+    var isThisEditor: Bool { isSelf && agent == nil }
+}
+
 /// Builds and reads a claim's context, which describes the holder's program to other processes.
 extension Lock {
     /// The context that the language server attaches to a claim for a code editor's buffer.
@@ -25,7 +30,7 @@ extension Lock {
     package var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
 
     /// Whether this machine's editor holds the lock, and not a colleague or a local agent.
-    package var isEditorsOwn: Bool { holder.isSelf && holder.agent == nil }
+    package var isEditorsOwn: Bool { holder.isThisEditor }
 
     /// Whether this machine holds the lock by a manual claim, so that no program reports its saves.
     package var isClaimedByHand: Bool { holder.isSelf && lasting == true && context == nil }
@@ -40,7 +45,8 @@ extension Lock {
 
     /// Whether the holder's saves have no revision, because that machine cannot read the file.
     var savesWithoutRevision: Bool {
-        field("hashes") == .bool(false) || changes?.state == .saved && changes?.revision == nil
+        if field("hashes") == .bool(false) { return true }
+        return changes?.state == .saved && changes?.revision == nil
     }
 
     /// The revision that the holder's program has opened.

@@ -47,7 +47,8 @@ package struct Scan: Sendable {
     package var holdsFormerArticle = false
 
     package init(_ newsroom: ArticleView, _ file: FileSigns?) {
-        (self.newsroom, self.file) = (newsroom, file)
+        self.newsroom = newsroom
+        self.file = file
     }
 }
 
@@ -73,15 +74,15 @@ package struct ArticleView: Sendable {
 
     /// The lock that keeps this editor out: a colleague's, or that of a local agent.
     package var obstacle: Lock? {
-        lock.flatMap { !$0.isEditorsOwn && $0.keepsOthersOut ? $0 : nil }
+        guard let lock, !lock.isEditorsOwn, lock.keepsOthersOut else { return nil }
+        return lock
     }
 
     /// A colleague's lock that keeps this editor out. It is nil while the daemon is unreachable or
     /// hears no colleague, because the lock may have ended since.
     var colleaguesLock: Lock? {
-        guard isLive, isConnected || isHolderHere, obstacle?.holder.isSelf == false else {
-            return nil
-        }
+        let hearsColleagues = isConnected || isHolderHere
+        guard isLive, hearsColleagues, obstacle?.holder.isSelf == false else { return nil }
         return lock
     }
 
@@ -106,7 +107,9 @@ package struct Records: Sendable {
     package var merges: [Merge] = []
 
     package init(lock: Lock?, revisions: RevisionList, arrived: String?) {
-        (self.lock, self.revisions, self.arrived) = (lock, revisions, arrived)
+        self.lock = lock
+        self.revisions = revisions
+        self.arrived = arrived
     }
 }
 

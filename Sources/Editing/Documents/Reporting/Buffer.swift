@@ -21,7 +21,8 @@ package struct BufferText: Sendable {
     package var storedBase: Base?
 
     package init(_ id: TextID?, revision: String? = nil) {
-        (self.id, self.revision) = (id, revision)
+        self.id = id
+        self.revision = revision
     }
 }
 
@@ -74,7 +75,8 @@ package struct Buffer: Sendable {
     package var isClosed: Bool { closed != nil }
 
     fileprivate var changes: ChangeState {
-        isDirty ? .unsaved : isSaveInDoubt && !isClosed ? .possiblyUnsaved : .unchanged
+        if isDirty { return .unsaved }
+        return isSaveInDoubt && !isClosed ? .possiblyUnsaved : .unchanged
     }
 }
 
@@ -83,9 +85,9 @@ package struct Buffer: Sendable {
 extension Document {
     /// Whether the file has changed since the buffer was loaded or saved.
     package var isBehindFile: Bool {
-        buffer?.base.listed?.isReplaced(by: file.stamp) ?? revision.map {
-            $0 != buffer?.base.revision
-        } ?? false
+        if let listed = buffer?.base.listed { return listed.isReplaced(by: file.stamp) }
+        guard let revision else { return false }
+        return revision != buffer?.base.revision
     }
 
     /// The marker of a program that has the file open without using Byline, if there is one.
@@ -93,7 +95,8 @@ extension Document {
 
     mutating func queueBufferEvent(_ event: Buffer.Event, _ text: BufferText) {
         var new = buffer ?? Buffer()
-        (new.text, new.due) = (text, event)
+        new.text = text
+        new.due = event
         buffer = new
     }
 
@@ -161,8 +164,8 @@ extension Document {
             _ = hold(demand)
             return
         }
-        guard report(demand.changes) == .done, claim.session == .none || endSession() == .done
-        else { return }
+        guard report(demand.changes) == .done else { return }
+        if claim.session != .none, endSession() == .waiting { return }
         leaveSave()
         if buffer?.hasEnded == false, !isWindow { emit(.storeBase(nil)) }
         buffer = nil
@@ -189,20 +192,29 @@ extension Document {
     private mutating func openBuffer() {
         guard let text = buffer?.text else { return }
         var new = Buffer(text: text, base: base(of: text))
-        let onDisk =
-            file.stamp == nil ? .empty : file.content.flatMap { $0.isComparable ? $0.text : nil }
-        // If the file cannot be compared, treat a different text just after a close as a reload.
-        let differs =
-            onDisk.map { text.id ?? $0 != $0 }
-            ?? (text.revision == nil && buffer?.isClosed == false && text.storedBase != nil)
-        if differs {
-            new.base.text = onDisk
-            (new.base, new.isBaseGuessed) = (text.storedBase ?? new.base, text.storedBase == nil)
+        if isOpenedWithChanges(text) {
+            new.base.text = textOnDisk
+            new.base = text.storedBase ?? new.base
+            new.isBaseGuessed = text.storedBase == nil
             new.isDirty = text.id != new.base.text
         }
-        (buffer, file.written) = (new, nil)
+        buffer = new
+        file.written = nil
         claim.setNeeded(new.isDirty)
         claim.end(.lost)
+    }
+
+    /// The hash of the file's text; nil if it cannot be compared with a buffer's.
+    private var textOnDisk: TextID? {
+        guard file.stamp != nil else { return .empty }
+        guard let content = file.content, content.isComparable else { return nil }
+        return content.text
+    }
+
+    private func isOpenedWithChanges(_ text: BufferText) -> Bool {
+        if let textOnDisk { return text.id != nil && text.id != textOnDisk }
+        // If the file cannot be compared, treat a different text just after a close as a reload.
+        return text.revision == nil && buffer?.isClosed == false && text.storedBase != nil
     }
 
     /// Stores the buffer's base. If saving the buffer would overwrite somebody else's save, also
@@ -215,7 +227,8 @@ extension Document {
             buffer?.storedBase = known.base
             emit(.storeBase(known.base))
         }
-        guard known.isDirty, isBehindFile || known.isBaseGuessed, known.endangered != revision,
+        let mayLackFilesText = isBehindFile || known.isBaseGuessed
+        guard known.isDirty, mayLackFilesText, known.endangered != revision,
             othersSave(of: revision) != nil
         else { return }
         buffer?.endangered = file.content?.revision
@@ -226,7 +239,8 @@ extension Document {
     private mutating func changeBuffer() {
         guard let before = buffer else { return }
         followListing()
-        if matchesFile || isBehindFile && before.text.revision != nil {
+        let seemsReloaded = isBehindFile && before.text.revision != nil
+        if matchesFile || seemsReloaded {
             adoptFile()
             if isRecent(before.unconfirmedSave) { confirmSave() }
         } else {
@@ -235,19 +249,23 @@ extension Document {
         let isDirty = buffer?.isDirty == true
         claim.setNeeded(isDirty || claim.save != nil)
         if isDirty, !before.isDirty { claim.request() }
-        if !isDirty, buffer?.base.revision == revision, othersSave(of: revision) != nil {
+        guard !isDirty else { return }
+        if buffer?.base.revision == revision, othersSave(of: revision) != nil {
             buffer?.endangered = nil
         }
-        if !isDirty, before.isDirty || before.base.revision != buffer?.base.revision {
-            claim.end(.lost)
-        }
+        let hasNewBase = before.base.revision != buffer?.base.revision
+        if before.isDirty || hasNewBase { claim.end(.lost) }
     }
 
     private mutating func followFile() {
         followListing()
-        guard matchesFile, isBehindFile || buffer?.isDirty == true else { return }
+        guard matchesFile else { return }
         // The file now matches the buffer. If the buffer had changes, they must have been saved.
-        if buffer?.isDirty == true { confirmSave() } else { adoptFile() }
+        if buffer?.isDirty == true {
+            confirmSave()
+        } else if isBehindFile {
+            adoptFile()
+        }
     }
 
     private mutating func followListing() { buffer?.base.listed?.follow(file.stamp, at: now) }
@@ -256,20 +274,24 @@ extension Document {
     private mutating func adoptFile() {
         guard var buffer else { return }
         if isBehindFile { buffer.formerBase = (buffer.base.revision, now.monotonic) }
-        (buffer.base, buffer.isDirty, buffer.isBaseGuessed) = (base(of: buffer.text), false, false)
+        buffer.base = base(of: buffer.text)
+        buffer.isDirty = false
+        buffer.isBaseGuessed = false
         buffer.isSaveInDoubt = false
         self.buffer = buffer
     }
 
     private func isRecent(_ moment: Duration?) -> Bool {
-        moment.map { age(of: $0) < DocumentLimits.lateChange } ?? false
+        guard let moment else { return false }
+        return age(of: moment) < DocumentLimits.lateChange
     }
 
     /// Records a save if the file holds the program's text.
     private mutating func confirmSave() {
         guard let content = file.content, let before = buffer else { return }
         let isComparable = content.isComparable && before.text.id != nil
-        guard matchesFile || !isComparable && isRecent(file.written) else {
+        let seemsSaved = !isComparable && isRecent(file.written)
+        guard matchesFile || seemsSaved else {
             buffer?.unconfirmedSave = now.monotonic
             return
         }
@@ -282,13 +304,13 @@ extension Document {
         buffer?.endangered = nil
         buffer?.unconfirmedSave = nil
         let isNew = base != content.revision && lastSave?.revision != content.revision
-        guard isNew || claim.isHeld && isRecent(file.written) else {
+        let isWrittenUnderClaim = claim.isHeld && isRecent(file.written)
+        guard isNew || isWrittenUnderClaim else {
             return claim.setNeeded(claim.save != nil)
         }
-        if let replaced = othersSave(of: before.endangered),
-            replaced.revision != base || before.isBaseGuessed
-        {
-            reportStaleSave(over: replaced, from: before.isBaseGuessed ? nil : base)
+        if let replaced = othersSave(of: before.endangered) {
+            let knownBase = before.isBaseGuessed ? nil : base
+            if replaced.revision != knownBase { reportStaleSave(over: replaced, from: knownBase) }
         }
         let isKept = keep(content, because: .saved)
         queueSave(of: content.revision, from: base, under: claim.held?.claim, isKept: isKept)
@@ -297,9 +319,9 @@ extension Document {
     private mutating func confirmUnreadSave() {
         guard let before = buffer else { return }
         let hasSize = before.text.revision != nil
-        guard isBehindFile && hasSize || isRecent(file.written) && (isBehindFile || hasSize) else {
-            return
-        }
+        // The file cannot be read, so require two of the three signs of a save.
+        let signsOfSave = [isBehindFile, hasSize, isRecent(file.written)]
+        guard signsOfSave.count(where: \.self) >= 2 else { return }
         adoptFile()
         guard before.isDirty || claim.isHeld else { return }
         buffer?.isSaveInDoubt = !hasSize && before.changes.isUnsaved

@@ -38,11 +38,12 @@ extension LockView {
     /// The error bar for unsaved changes that must not be saved to the file.
     private var dangerBar: Message? {
         let advice = "Save a copy to keep your changes."
+        let isLockedOut = document.claim.isLost || document.newsroom.obstacle != nil
         var bar: Message
         if document.window?.saving == .refused, let saveRefusal {
             bar = Message(
                 .refused, .error, "The document was not saved, because \(saveRefusal). \(advice)")
-        } else if isDirty, document.claim.isLost || document.newsroom.obstacle != nil {
+        } else if isDirty, isLockedOut {
             var kept = ""
             if case .answered(.copied, let moment)? = document.window?.yield {
                 let time = Timestamp(since1970: document.now.wall - document.age(of: moment))
@@ -67,7 +68,8 @@ extension LockView {
 
     private var holderBar: Message? {
         guard let lock = document.newsroom.obstacle else { return nil }
-        let (holder, since) = (subject(lock.holder), lock.since.minute(now: now))
+        let holder = subject(lock.holder)
+        let since = lock.since.minute(now: now)
         let hasSaved = document.window?.savedForTenure == lock.since && !isDirty
         let isUnreachable = document.claim.mayTakeOffline(lock.claim)
         let beginning =
@@ -80,7 +82,7 @@ extension LockView {
             lock.state == .orphaned ? "is offline" : nil,
             lock.away.map { "is away: \"\($0.note)\"" },
         ]
-        let hasAsked = lock.line.contains { $0.who.isSelf && $0.who.agent == nil && $0.asks }
+        let hasAsked = lock.line.contains { $0.who.isThisEditor && $0.asks }
         let sentences = [
             details.compactMap(\.self).joined(separator: ", and ") + ".",
             hasSaved ? "Your changes were saved." : nil,
@@ -90,8 +92,9 @@ extension LockView {
             },
             lock.note.map { "Note: \"\($0)\"" },
         ]
+        let severityIfClean: Severity = hasSaved ? .information : .warning
         var bar = Message(
-            .held, isDirty ? .error : hasSaved ? .information : .warning,
+            .held, isDirty ? .error : severityIfClean,
             sentences.compactMap(\.self).joined(separator: " "))
         let take = isUnreachable ? "Take over anyway" : "Take over"
         let titles: [LockAction: String] = [.ask: "Ask", .wait: "Wait", .take: take]
@@ -150,18 +153,18 @@ extension LockView {
 
     /// Shows the previous holder's note and unsaved changes, until this editor's first save.
     private var handoverBar: Message? {
-        guard let lock, lock.isEditorsOwn, let handover = lock.handover, !handover.from.isSelf,
-            lock.lastRevision.map({ !$0.by.isSelf || $0.at < lock.since }) ?? true
+        guard let lock, lock.isEditorsOwn, let handover = lock.handover, !handover.from.isSelf
         else { return nil }
-        let (last, isUnsaved) = (subject(handover.from), handover.state.isUnsaved)
+        if let save = lock.lastRevision, save.by.isSelf, save.at >= lock.since { return nil }
+        let last = subject(handover.from)
+        let isUnsaved = handover.state.isUnsaved
         let verb = handover.state == .unsaved ? "has" : "may have"
         let sentences = [
             isUnsaved ? "\(last) \(verb) changes that are not in this document." : nil,
             handover.note.map { "\(last) left a note: \"\($0)\"" },
         ].compactMap(\.self)
-        return sentences.isEmpty
-            ? nil
-            : Message(.note, isUnsaved ? .warning : .information, sentences.joined(separator: " "))
+        guard !sentences.isEmpty else { return nil }
+        return Message(.note, isUnsaved ? .warning : .information, sentences.joined(separator: " "))
     }
 
     private func bar(for asker: Holder) -> Message {

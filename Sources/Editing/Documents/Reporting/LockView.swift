@@ -36,7 +36,9 @@ package struct LockView {
         package var offersCopy = false
 
         init(_ code: Code, _ severity: Severity, _ text: String) {
-            (self.code, self.severity, self.text) = (code, severity, text.withoutControls)
+            self.code = code
+            self.severity = severity
+            self.text = text.withoutControls
         }
     }
 
@@ -61,11 +63,12 @@ package struct LockView {
     private var article: String { document.article }
 
     package var askers: [Holder] {
-        lock?.isEditorsOwn == true ? lock?.line.filter(\.asks).map(\.who) ?? [] : []
+        guard let lock, lock.isEditorsOwn else { return [] }
+        return lock.line.filter(\.asks).map(\.who)
     }
 
     var placeInLine: Int? {
-        lock?.line.firstIndex { $0.who.isSelf && $0.who.agent == nil }.map { $0 + 1 }
+        lock?.line.firstIndex(where: \.who.isThisEditor).map { $0 + 1 }
     }
 
     package var diagnostics: [Message] {
@@ -73,8 +76,8 @@ package struct LockView {
             let text =
                 "Your lock on \(article) is unverified, because the Byline daemon is not running. "
                 + "Run `byline daemon start`."
-            return document.claim.isHeld || isDirty
-                ? [Message(.unverified, .warning, text)] : []
+            guard document.claim.isHeld || isDirty else { return [] }
+            return [Message(.unverified, .warning, text)]
         }
         let note =
             document.claim.isHeld
@@ -107,10 +110,8 @@ package struct LockView {
                 .pending, .information,
                 "Your claim of \(article) is pending until a majority acknowledges it.")
         }
-        return document.claim.problem.flatMap {
-            document.claim.isRequested
-                ? Message(.unprotected, .error, "You do not hold \(article): \($0).") : nil
-        }
+        guard let problem = document.claim.problem, document.claim.isRequested else { return nil }
+        return Message(.unprotected, .error, "You do not hold \(article): \(problem).")
     }
 
     private func describe(_ lock: Lock) -> String {

@@ -84,22 +84,30 @@ extension Document {
         }
         if case .opening = window.mode { return false }
         // Wait for the previous holder's marker to disappear, to avoid reloading twice.
-        if isMine, window.markedSince.map({ age(of: $0) < DocumentLimits.reopening }) == true {
+        if isMine, let since = window.markedSince, age(of: since) < DocumentLimits.reopening {
             return false
         }
         // A save takes several steps, so wait for the file to settle before reloading.
-        let isSettled = file.written.map { age(of: $0) >= DocumentLimits.settle } ?? true
-        guard !isBehindFile || isSettled || revision != nil && revision == lastSave?.revision else {
-            return false
-        }
+        if isBehindFile, !isFileSettled { return false }
+        if window.mode == .detached { return true }
+        let isReadOnly = window.mode == .readOnly
+        if shouldBeReadOnly != isReadOnly { return true }
         // On SMB, a reload could break the holder's save.
-        return window.mode == .detached || shouldBeReadOnly != (window.mode == .readOnly)
-            || isBehindFile && (isSafeToRead || newsroom.obstacle == nil)
+        let isSafeToReload = isSafeToRead || newsroom.obstacle == nil
+        return isBehindFile && isSafeToReload
+    }
+
+    /// Whether the file's last write is complete: it is a recorded save, or nothing has followed.
+    private var isFileSettled: Bool {
+        if let revision, revision == lastSave?.revision { return true }
+        guard let written = file.written else { return true }
+        return age(of: written) >= DocumentLimits.settle
     }
 
     /// Whether the window's marker, on a share, keeps a colleague's window read-only.
     package var isInColleaguesWay: Bool {
-        window?.mode == .editable && (readOnlyReason == .held || readOnlyReason == .laterViewer)
+        guard window?.mode == .editable else { return false }
+        return readOnlyReason == .held || readOnlyReason == .laterViewer
     }
 
     var isSaving: Bool { window?.saving == .permitted || window?.yield == .asked(saves: true) }
@@ -201,7 +209,7 @@ extension Document {
     mutating func yieldWindow() {
         if case .asked? = window?.yield { return }
         guard buffer?.isDirty == true, buffer?.isClosed == false else { return }
-        let saves = claim.isHeld && !claim.isPending && refusal == nil && window?.mode != .detached
+        let saves = claim.isConfirmed && refusal == nil && window?.mode != .detached
         window?.yield = .asked(saves: saves)
         emit(.yield(saves: saves))
     }
@@ -222,15 +230,17 @@ extension Document {
         if let lock = newsroom.obstacle {
             window.ignoresWarnings = false
             if case .answered(.saved, _) = window.yield {
-                (window.yield, window.savedForTenure) = (.none, lock.since)
+                window.yield = .none
+                window.savedForTenure = lock.since
             }
         }
-        window.markedSince = readOnlyReason == .marker ? window.markedSince ?? now.monotonic : nil
+        if readOnlyReason == .marker {
+            window.markedSince = window.markedSince ?? now.monotonic
+        } else {
+            window.markedSince = nil
+        }
         if window.saving == .refused, refusal == nil { window.saving = .idle }
-        if case .asked(let since) = window.saving,
-            refusal != nil || claim.isHeld && !claim.isPending || isDaemonAway
-                || age(of: since) > DocumentLimits.savePermission
-        {
+        if case .asked(let since) = window.saving, canAnswerSave(askedAt: since) {
             // Keep the file's text even after a refusal, because the program may save anyway.
             keep(file.content, because: refusal == nil ? .opened : .replaced)
             window.saving = refusal == nil ? .permitted : .refused
@@ -242,6 +252,13 @@ extension Document {
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             closeBuffer(isDiscarded: true)
         }
+    }
+
+    /// Whether a window's request to save needs to wait no longer for the lock.
+    private func canAnswerSave(askedAt since: Duration) -> Bool {
+        let isDecided = refusal != nil || claim.isConfirmed
+        let isOverdue = age(of: since) > DocumentLimits.savePermission
+        return isDecided || isOverdue || isDaemonAway
     }
 
     /// Why the window must not save; nil if it may.

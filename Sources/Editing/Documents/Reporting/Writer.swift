@@ -42,7 +42,10 @@ extension Document {
     package var writersBase: String? { reportedBase(writer.copy?.revision) }
 
     mutating func queueWriterEvent(_ event: WriterEvent) {
-        (writer.due, writer.hasRead, writer.check, history.isCurrent) = (event, false, nil, false)
+        writer.due = event
+        writer.hasRead = false
+        writer.check = nil
+        history.isCurrent = false
     }
 
     mutating func advanceWriter() {
@@ -80,15 +83,16 @@ extension Document {
 
     private mutating func read(for event: WriterEvent) -> Progress {
         guard !exchange(&writer.hasRead, with: true) else { return .done }
-        (file.stamp, file.content) = (file.signs?.stamp, nil)
+        file.stamp = file.signs?.stamp
+        file.content = nil
         let isIdle =
             switch event {
             case .claimed, .asksToWrite, .hookAsks, .inherits: false
             case .saved(let isIdle), .commandStarts(let isIdle), .commandEnded(let isIdle): isIdle
             }
-        guard file.stamp != nil, isSafeToRead || isIdle && setup.access == .whenIdle else {
-            return .done
-        }
+        guard file.stamp != nil else { return .done }
+        let isSafeNow = isIdle && setup.access == .whenIdle
+        guard isSafeToRead || isSafeNow else { return .done }
         return ask(.content, .read(isIdle: isIdle))
     }
 
@@ -116,7 +120,8 @@ extension Document {
     /// time, because the lock ends with the command.
     private mutating func recordCommandsSave() {
         guard let copy = writer.copy else { return }
-        if let revision, copy.revision != nil || isSafeToRead {
+        let comparesRevisions = copy.revision != nil || isSafeToRead
+        if let revision, comparesRevisions {
             // Ignore an unchanged file, and a known revision that a sync tool may have delivered.
             guard revision != copy.revision, revisions?.known.contains(revision) == false else {
                 return

@@ -17,14 +17,19 @@ struct FileWrites: Sendable {
     private(set) var conflicts: [Conflict] = []
 
     mutating func begin(with stamp: FileStamp?, at now: Duration) {
-        (firstStamp, lastTouched, activity) = (stamp, now, FileActivity())
+        firstStamp = stamp
+        lastTouched = now
+        activity = FileActivity()
     }
 
     /// Resets ``firstStamp`` to a text that arrived while no program had the file open.
     mutating func restart(with stamp: FileStamp?) { firstStamp = stamp }
 
     /// Treats the text found at the first scan as a local write, as after Save As.
-    mutating func judgeFirstText() { (firstStamp, activity) = (nil, .written) }
+    mutating func judgeFirstText() {
+        firstStamp = nil
+        activity = .written
+    }
 
     mutating func add(_ report: FileActivity, at now: Duration) {
         activity.add(report)
@@ -69,10 +74,16 @@ struct FileWrites: Sendable {
     mutating func updateChange(newName: NewName?) { change?.newName = .some(newName) }
 
     /// Drops the pending change without classifying it as a save or an overwrite.
-    mutating func skipChange(at now: Duration) { (change, lastTouched) = (nil, now) }
+    mutating func skipChange(at now: Duration) {
+        change = nil
+        lastTouched = now
+    }
 
     /// Clears the pending change and the inotify events, once the change has been classified.
-    mutating func conclude() { (change, activity) = (nil, FileActivity()) }
+    mutating func conclude() {
+        change = nil
+        activity = FileActivity()
+    }
 }
 
 /// A change of the file that has not yet been classified as a save or an overwrite.
@@ -94,4 +105,10 @@ struct PendingChange: Sendable {
     /// The answers to ``Effect/askGit`` and ``Effect/findName(_:)``, once there are any.
     var isCheckout: Bool?
     var newName: NewName??
+
+    /// The ``unexplainedSince`` of a write that replaces this change.
+    var firstUnexplainedWrite: Duration? {
+        if let unexplainedSince { return unexplainedSince }
+        return content == nil ? nil : at
+    }
 }

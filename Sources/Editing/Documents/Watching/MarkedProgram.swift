@@ -44,7 +44,10 @@ package struct ProgramSigns: Hashable, Sendable {
     /// The stamp of the file that now has the old name, if there is one.
     package var oldNameStamp: FileStamp?
 
-    package init(id: Int, _ program: EditorProgram) { (self.id, self.program) = (id, program) }
+    package init(id: Int, _ program: EditorProgram) {
+        self.id = id
+        self.program = program
+    }
 }
 
 /// A program that has the document open, judging by its marker file and process.
@@ -89,8 +92,11 @@ package struct MarkedProgram: Hashable, Sendable {
     private var newerOutput: Int64?
 
     init(_ signs: ProgramSigns, at now: Duration) {
-        (self.signs, lastSeenOpen, isSavingAs) = (signs, now, signs.hasWritten)
-        (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
+        self.signs = signs
+        lastSeenOpen = now
+        isSavingAs = signs.hasWritten
+        olderOutput = signs.bytesWritten
+        newerOutput = signs.bytesWritten
         if signs.wasSaving { markerChanged = now }
         if case .own(let isDirty, _) = signs.marker { self.isDirty = isDirty }
         if case .replaced(let revision) = signs.marker { base = revision }
@@ -99,7 +105,10 @@ package struct MarkedProgram: Hashable, Sendable {
     var program: EditorProgram { signs.program }
     var rules: EditorProgram.Rules { program.rules }
     /// Whether the document is closed or about to be: LibreOffice deletes its marker first.
-    var isClosing: Bool { closed != nil || rules.opensDocument && signs.marker == nil }
+    var isClosing: Bool {
+        if closed != nil { return true }
+        return rules.opensDocument && signs.marker == nil
+    }
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
 
@@ -116,21 +125,21 @@ package struct MarkedProgram: Hashable, Sendable {
             case .stickyFlag: !signs.readsMarker || hasSaved
             case .presence: false
             }
-        return isUnknown ? .possiblyUnsaved : isDirty ? .unsaved : .unchanged
+        if isUnknown { return .possiblyUnsaved }
+        return isDirty ? .unsaved : .unchanged
     }
 
     /// Whether the document has been closed for long enough to rule out a save or a reload.
     func hasEnded(at now: Duration) -> Bool {
+        guard let closed else { return false }
         // The kernel's report of the last write may come a scan after the end of the process.
         let isCertain = !signs.isRunning && signs.readsMarker
-        return closed.map {
-            now - $0 >= (isCertain ? DocumentLimits.busyPause : DocumentLimits.flicker)
-        }
-            ?? false
+        let patience = isCertain ? DocumentLimits.busyPause : DocumentLimits.flicker
+        return now - closed >= patience
     }
 
     mutating func update(_ new: ProgramSigns, at time: ClockReading, quietTime: Duration) {
-        let (now, wall) = (time.monotonic, time.wall)
+        let now = time.monotonic
         if new.markerStamp != signs.markerStamp {
             wasUsed = true
             switch new.marker {
@@ -144,39 +153,54 @@ package struct MarkedProgram: Hashable, Sendable {
         }
         if signs.isWriting || new.isWriting { lastSeenWriting = now }
         signs = new
-        if hasOwnMarker || new.marker == nil && rules.changes != .stickyFlag {
-            let isDirtyNow = if case .own(true, _) = new.marker { true } else { false }
-            becameDirty = becameDirty || isDirtyNow && !isDirty
-            if isDirty, !isDirtyNow { becameClean = wall }
-            isDirty = isDirtyNow
-        }
+        updateDirtyFlag(at: time.wall)
         hasCrashed = !new.isRunning && hasOwnMarker
-        closed = new.isRunning && isOpen(at: now, quietTime) ? nil : closed ?? now
+        if new.isRunning, isOpen(at: now, quietTime) {
+            closed = nil
+        } else {
+            closed = closed ?? now
+        }
+    }
+
+    private mutating func updateDirtyFlag(at wall: Duration) {
+        let isCleanWithoutMarker = signs.marker == nil && rules.changes != .stickyFlag
+        guard hasOwnMarker || isCleanWithoutMarker else { return }
+        let isDirtyNow = if case .own(true, _) = signs.marker { true } else { false }
+        if !isDirty, isDirtyNow { becameDirty = true }
+        if isDirty, !isDirtyNow { becameClean = wall }
+        isDirty = isDirtyNow
     }
 
     /// Updates the program while the folder is unavailable. Only its exit then counts as a close.
     mutating func updateWithoutFolder(isRunning: Bool, at now: Duration) {
         lastSeenOpen = now
-        if !isRunning { (hasCrashed, closed) = (true, closed ?? now) }
+        if !isRunning {
+            hasCrashed = true
+            closed = closed ?? now
+        }
     }
 
     private mutating func isOpen(at now: Duration, _ quietTime: Duration) -> Bool {
         switch (rules.process, rules.changes) {
         case (.opensDocument, _):
             if signs.hasFileOpen { lastSeenOpen = now }
-            let patience =
-                hasOwnMarker
-                ? DocumentLimits.abandonedMarker
-                : signs.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
-            return now - lastSeenOpen < patience
+            return now - lastSeenOpen < timeToReopen
         case (_, .presence):
             // Emacs and Kate delete their marker at each save, and give no sign of closing. Assume
             // that the document stays open for `quietTime`.
             if hasOwnMarker { lastSeenOpen = now }
             return hasOwnMarker || now - lastSeenOpen < quietTime
-        case (.opensMarker, _): return hasOwnMarker && signs.readsMarker || signs.hasFileOpen
+        case (.opensMarker, _):
+            if signs.hasFileOpen { return true }
+            return hasOwnMarker && signs.readsMarker
         default: return signs.marker != nil
         }
+    }
+
+    /// How long the document counts as open after the process has closed its file.
+    private var timeToReopen: Duration {
+        if hasOwnMarker { return DocumentLimits.abandonedMarker }
+        return signs.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
     }
 
     // MARK: One-time events
@@ -213,14 +237,16 @@ package struct MarkedProgram: Hashable, Sendable {
     mutating func updateStoredBase() -> (isNew: Bool, base: String?) {
         // If a marker exists only during unsaved changes, no base is stored while it is absent: the
         // next change starts from the file's current text.
-        let hasNone =
-            rules.changes == .presence && !hasOwnMarker
-            || closed != nil && rules.changes != .stickyFlag
-        let new = hasNone ? nil : base
+        let startsFromFile = rules.changes == .presence && !hasOwnMarker
+        let hasDroppedText = closed != nil && rules.changes != .stickyFlag
+        let new = startsFromFile || hasDroppedText ? nil : base
         return (exchange(&storedBase, with: new) != new, new)
     }
 
-    mutating func beginSaveAs() { (base, isSavingAs) = (nil, true) }
+    mutating func beginSaveAs() {
+        base = nil
+        isSavingAs = true
+    }
 
     mutating func setBase(to revision: String) { base = revision }
 
@@ -230,9 +256,14 @@ package struct MarkedProgram: Hashable, Sendable {
 
     /// After a scan that found the file unchanged, updates the base if the program has reloaded.
     mutating func detectReload(_ file: FileStamp?, revision: String?, at now: Duration) {
-        (olderOutput, newerOutput) = (newerOutput, signs.bytesWritten)
-        (hasLoadedChange, isSavingAs) = (false, false)
-        if let file, hasReloaded(file, at: now) { (base, hasMissedWrite) = (revision, false) }
+        olderOutput = newerOutput
+        newerOutput = signs.bytesWritten
+        hasLoadedChange = false
+        isSavingAs = false
+        if let file, hasReloaded(file, at: now) {
+            base = revision
+            hasMissedWrite = false
+        }
         newDocumentTime = nil
     }
 
@@ -240,9 +271,7 @@ package struct MarkedProgram: Hashable, Sendable {
         // A reload in Emacs or Kate cannot be detected. Assume one while there are no unsaved
         // changes, because both programs warn before an outdated text is edited.
         if rules.changes == .presence, signs.marker == nil { return true }
-        if newDocumentTime == file.vimTime {
-            return true
-        }
+        if newDocumentTime == file.vimTime { return true }
         guard let markerChanged, seemsToHaveRead(file) else { return false }
         // Wait before assuming a reload: LibreOffice also rewrites its marker just before a save.
         return rules.saves == .documentTime || now - markerChanged > DocumentLimits.reopening
@@ -260,7 +289,8 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     func isMarked(after file: FileStamp) -> Bool {
-        signs.markerStamp.map { $0.changed > file.changed } ?? false
+        guard let marker = signs.markerStamp else { return false }
+        return marker.changed > file.changed
     }
 
     /// Whether a change of the file is part of this program's unfinished save. Vim waits for the
@@ -268,7 +298,8 @@ package struct MarkedProgram: Hashable, Sendable {
     func isSaving(_ new: FileStamp?, over old: FileStamp?, at now: Duration) -> Bool {
         guard closed == nil else { return false }
         guard new != nil else { return signs.backup?.hasSizeAndTime(of: old) == true }
-        return lastSeenWriting.map { now - $0 < DocumentLimits.settle } ?? false
+        guard let lastSeenWriting else { return false }
+        return now - lastSeenWriting < DocumentLimits.settle
     }
 
     /// Whether this program may have made the write that left the file with this metadata.
@@ -283,9 +314,9 @@ package struct MarkedProgram: Hashable, Sendable {
         case .documentTime:
             // Vim writes its swap file after the document, or deletes it on exit. Typing also
             // updates the swap file, but leaves the document's old modification time in it.
-            let time = file.vimTime
-            return isMarked && signs.markerStamp?.changed ?? file.changed >= file.changed
-                && (!isDirty || signs.marker == .own(isDirty: true, documentTime: time))
+            guard isMarked else { return false }
+            if let marker = signs.markerStamp, marker.changed < file.changed { return false }
+            return !isDirty || signs.marker == .own(isDirty: true, documentTime: file.vimTime)
         case .output:
             // Judge by bytes written: polling can miss a marker that exists only briefly before a
             // save.
@@ -305,19 +336,28 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Whether the file changed so soon after this program's save that a formatter is the likely
     /// cause.
     func hasJustSaved(before file: FileStamp) -> Bool {
-        !isDirty && becameClean.map { file.changed - $0 < DocumentLimits.formatting } == true
+        guard !isDirty, let becameClean else { return false }
+        return file.changed - becameClean < DocumentLimits.formatting
     }
 
     /// Clears the evidence of a save once a change is classified, so that it is not used again.
     mutating func resetSignsOfSave(_ revision: String?, isOwnSave: Bool, at now: Duration) {
-        if hasLoadedChange { (base, hasMissedWrite) = (revision, false) }
-        (hasLoadedChange, isSavingAs) = (false, false)
+        if hasLoadedChange {
+            base = revision
+            hasMissedWrite = false
+        }
+        hasLoadedChange = false
+        isSavingAs = false
         if isOwnSave { newDocumentTime = nil }
         if let revision, isOwnSave {
-            (base, hasSaved, wasUsed, lastSeenOpen) = (revision, true, true, now)
+            base = revision
+            hasSaved = true
+            wasUsed = true
+            lastSeenOpen = now
         }
         if closed == nil { markerChanged = nil }
-        (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
+        olderOutput = signs.bytesWritten
+        newerOutput = signs.bytesWritten
     }
 }
 

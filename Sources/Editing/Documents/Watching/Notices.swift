@@ -74,7 +74,7 @@ struct Notices: Sendable {
     /// out.
     mutating func warnsOfHolder(at now: Duration) -> Bool {
         due.remove(.holder)
-        guard lastHolderWarning.map({ now - $0 > DocumentLimits.heldAlertPause }) ?? true else {
+        if let lastHolderWarning, now - lastHolderWarning <= DocumentLimits.heldAlertPause {
             return false
         }
         lastHolderWarning = now

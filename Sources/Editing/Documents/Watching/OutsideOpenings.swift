@@ -26,9 +26,11 @@ package struct OutsideOpenings: Sendable {
         }
         guard let marker = new.last else { return nil }
         // Replace a remembered marker that names no user: Word may not have finished writing it.
-        let own = explained.flatMap { $0.user == nil ? nil : $0 } ?? marker
+        let remembered = explained?.user == nil ? nil : explained
+        let own = remembered ?? marker
         explained = own
-        let isAnotherUser = marker.program == own.program && marker.user ?? own.user != own.user
+        let namesAnotherUser = marker.user != nil && marker.user != own.user
+        let isAnotherUser = marker.program == own.program && namesAnotherUser
         return markers.count > 1 || isAnotherUser ? .openedElsewhere(marker) : nil
     }
 }

@@ -11,7 +11,8 @@ extension Document {
         guard let lock, watch.notices.markReported(.change(notice.outcome)) else { return }
         if lock.holder.isSelf { markAnnounced() }
         // On a share, every watcher sees the change, so only the writer's machine broadcasts it.
-        let isHere = origin == .local || setup.isCopy && origin != .remote
+        let mayBeFromThisCopy = setup.isCopy && origin != .remote
+        let isHere = origin == .local || mayBeFromThisCopy
         if isHere {
             var notice = notice
             notice.byEditor = origin == .local
@@ -19,24 +20,28 @@ extension Document {
         } else {
             watch.notices.rememberUnattributed(notice.outcome)
         }
-        let program =
-            watch.own.programs.first?.program.rawValue ?? (hasReporter ? "your editor" : nil)
-        let source: Alert.Source =
-            if !lock.holder.isSelf {
-                isHere ? .thisMachine : .unknown
-            } else {
-                origin == .remote ? .anotherMachine : program.map(Alert.Source.outside) ?? .unknown
-            }
+        let source: Alert.Source
+        if lock.holder.isSelf {
+            source = sourceUnderOwnLock(from: origin, hasReporter: hasReporter)
+        } else {
+            source = isHere ? .thisMachine : .unknown
+        }
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
+    }
+
+    private func sourceUnderOwnLock(from origin: ChangeOrigin, hasReporter: Bool) -> Alert.Source {
+        if origin == .remote { return .anotherMachine }
+        if let open = watch.own.programs.first { return .outside(open.program.rawValue) }
+        return hasReporter ? .outside("your editor") : .unknown
     }
 
     mutating func handleChangeNotice(_ notice: ChangeNotice, by sender: Holder) {
         guard notice.replaced == nil else { return watch.notices.addStaleSave(notice, by: sender) }
         let isNew = watch.notices.markReported(.change(notice.outcome))
         // Do not alert twice if the sync tool delivered the change before this notice arrived.
-        guard let lock, lock.holder.isSelf, watch.notices.takeUnattributed() != notice.outcome,
-            isNew || notice.kind != .written
+        guard let lock, lock.holder.isSelf, watch.notices.takeUnattributed() != notice.outcome
         else { return }
+        if notice.kind == .written, !isNew { return }
         let isKept = keep(file.content, because: .replaced)
         let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
         storeConflict(

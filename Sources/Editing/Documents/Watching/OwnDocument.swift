@@ -57,7 +57,8 @@ struct OwnDocument: Sendable {
     }
 
     mutating func update(with scan: Scan, quietTime: Duration, at now: ClockReading) {
-        wasReportedOn = scan.newsroom.hasReporter || wasReportedOn && !programs.isEmpty
+        if programs.isEmpty { wasReportedOn = false }
+        if scan.newsroom.hasReporter { wasReportedOn = true }
         if !scan.holdsFormerArticle { formerArticle = nil }
         for signs in scan.programs {
             guard let index = programs.firstIndex(where: { $0.id == signs.id }) else {
@@ -92,9 +93,8 @@ struct OwnDocument: Sendable {
 
     /// Returns whether to tell the daemon now that the editor is at work.
     mutating func reportsWork(at now: Duration) -> Bool {
-        guard case .unreported(let last) = work,
-            last.map({ now - $0 > DocumentLimits.activity }) ?? true
-        else { return false }
+        guard case .unreported(let last) = work else { return false }
+        if let last, now - last <= DocumentLimits.activity { return false }
         work = .reported(now)
         return true
     }

@@ -5,7 +5,8 @@ extension Document {
     mutating func compareWithLastScan() {
         let stamp = file.signs?.stamp
         // Where the file cannot be read, an inotify event may be the only sign of a save.
-        guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
+        let hasUnreadSave = !isSafeToRead && wasWrittenHere && stamp != nil
+        guard stamp != file.stamp || hasUnreadSave else {
             watch.writes.conclude()
             watch.own.updatePrograms { [revision, now] in
                 $0.detectReload(
@@ -23,9 +24,7 @@ extension Document {
         let change = PendingChange(
             stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
             ownClaim: isMine ? lock?.claim : watch.lock.lastOwnClaim,
-            unexplainedSince: earlier.flatMap {
-                $0.unexplainedSince ?? ($0.content == nil ? nil : $0.at)
-            })
+            unexplainedSince: earlier?.firstUnexplainedWrite)
         watch.writes.beginChange(change)
     }
 
@@ -81,7 +80,8 @@ extension Document {
             $0.resetSignsOfSave(
                 new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
-        (file.stamp, file.content) = (watch.writes.change?.stamp, new)
+        file.stamp = watch.writes.change?.stamp
+        file.content = new
         watch.writes.conclude()
         // The file exists again, so a later deletion or rename must be reported again.
         if file.stamp != nil { watch.notices.forget(.change(ChangeNotice.nothing)) }

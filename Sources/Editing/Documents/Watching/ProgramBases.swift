@@ -6,12 +6,15 @@ extension Document {
     /// program, as with Save As. The kernel may report that write one scan later.
     mutating func detectSaveAs() {
         guard let first = watch.writes.firstStamp, first == file.stamp,
-            let stamp = file.signs?.stamp,
-            // Accept a file that was only renamed since the read, as the last step of the save.
-            stamp == first || file.content?.stamp?.isRename(of: stamp) == true,
+            let stamp = file.signs?.stamp
+        else { return }
+        // Accept a file that was only renamed since the read, as the last step of the save.
+        let hasFirstText = stamp == first || file.content?.stamp?.isRename(of: stamp) == true
+        guard hasFirstText,
             let index = watch.own.programs.firstIndex(where: \.signs.hasWritten)
         else { return }
-        (file.stamp, file.content) = (nil, nil)
+        file.stamp = nil
+        file.content = nil
         watch.writes.judgeFirstText()
         watch.own[index].beginSaveAs()
     }
@@ -30,9 +33,9 @@ extension Document {
             return .done
         }
         for (index, program) in watch.own.programs.enumerated()
-        where program.closed == nil && !program.isBlocked && program.announcedFile != file.stamp
-            && (program.base != revision || program.hasMissedWrite)
-        {
+        where program.closed == nil && !program.isBlocked {
+            let isOutdated = program.base != revision || program.hasMissedWrite
+            guard isOutdated, program.announcedFile != file.stamp else { continue }
             guard lookUp() == .done else { return .waiting }
             let save = othersSave(of: revision)
             guard save != nil || program.hasMissedWrite else { continue }

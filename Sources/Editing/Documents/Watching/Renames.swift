@@ -8,7 +8,9 @@ package struct NewName: Hashable, Sendable {
     package let isRespelled: Bool
 
     package init(path: String, article: String, isRespelled: Bool = false) {
-        (self.path, self.article, self.isRespelled) = (path, article, isRespelled)
+        self.path = path
+        self.article = article
+        self.isRespelled = isRespelled
     }
 }
 
@@ -30,11 +32,12 @@ extension Document {
             return ask(.newName, .findName(stamp))
         }
         let found = change.newName ?? nil
-        let (old, stamp, origin, isHeld) = (file.content, file.stamp, origin, isMine)
+        let old = file.content
+        let stamp = file.stamp
+        let origin = origin
+        let isHeld = isMine
         let lock = isHeld ? lock : change.newsroom.colleaguesLock
-        let isSuspect =
-            origin == .local
-            || origin == .unknown && isSafeToRead && change.newsroom.isHolderWatching
+        let isSuspect = mayBeRemovedHere(change)
         if !isHeld, lock != nil, isSuspect, setup.isCopy, change.isCheckout == nil {
             return ask(.git, .askGit)
         }
@@ -51,13 +54,25 @@ extension Document {
         guard lock != nil else { return .done }
         let notice = ChangeNotice(
             article: article, kind: found == nil ? .deleted : .renamed, to: found?.article)
-        if isHeld, let found, origin == .local || setup.isCopy || found.isRespelled {
+        let mayBeByHolder = origin == .local || setup.isCopy || found?.isRespelled == true
+        let ignoresLock = isSuspect && change.isCheckout != true
+        if isHeld, found != nil, mayBeByHolder {
             // A rename by the holder is announced, and raises no alarm.
             if watch.notices.markReported(.change(notice.outcome)) { emit(.broadcast(notice)) }
-        } else if isHeld || isSuspect && change.isCheckout != true {
+        } else if isHeld || ignoresLock {
             raise(notice, under: lock, from: origin, isKept: isKept)
         }
         return .done
+    }
+
+    /// Whether to suspect this machine of renaming or deleting the file. If the origin is unknown,
+    /// that needs a holder with a watcher, which would announce her own rename.
+    private func mayBeRemovedHere(_ change: PendingChange) -> Bool {
+        switch origin {
+        case .local: true
+        case .remote: false
+        case .unknown: isSafeToRead && change.newsroom.isHolderWatching
+        }
     }
 
     /// Moves this editor's programs and lock to the file's new name.

@@ -8,42 +8,17 @@ extension Document {
 
     mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Progress {
         guard age(of: watch.writes.lastTouched) > DocumentLimits.settle else { return .done }
-        if !wasWrittenHere, stamp.size == file.stamp?.size,
-            stamp.modified == file.stamp?.modified
-                || age(of: watch.writes.lastTouched) < DocumentLimits.lateTime
-        {
+        if isKnownText(stamp) {
             accept(nil)
             return .done
         }
         let notice = ChangeNotice(article: article, kind: .written, bytes: stamp.size)
-        let (origin, age) = (origin, age(of: change.at))
-        // Count a local write as made under the lock even if the lock ended right after it.
-        let wasMine = isMine || origin == .local && change.ownClaim != nil
-        var facts = WriteFacts(
-            holder: wasMine ? .me : newsroom.obstacle == nil ? .nobody : .colleague, origin: origin,
-            isByOwnProgram: origin == .local && !watch.own.programs.isEmpty
-                && !isHeldByAgent && (wasMine || newsroom.obstacle == nil) ? true : nil,
-            isReported: origin != .local && watch.notices.has(.change(notice.outcome)),
-            holderRecordsSaves: false)
-        if wasMine, origin == .local, newsroom.hasReporter || change.newsroom.hasReporter {
-            // Attribute the write to the program that reports its saves, unless that program still
-            // reports the same unsaved changes as before.
-            let before = change.newsroom.lock?.changes
-            facts.hasReporter = true
-            facts.isLastRevision =
-                before?.state != .unsaved || lock?.changes != before || !newsroom.isLive
-                || before.map { $0.since.since1970 > now.wall - age - DocumentLimits.flicker }
-                    == true
-        }
-        // Delay the alarm: the writer's watcher or program may still report this write.
-        let patience =
-            facts.hasReporter
-            ? revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
-        guard facts.verdict != .overwrite || age >= patience else { return .done }
+        let facts = facts(aboutUnread: change, notice)
+        if facts.verdict == .overwrite, age(of: change.at) < alarmDelay(facts) { return .done }
         let wasOutdated = watch.own.programs.contains {
             $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)
         }
-        markUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
+        markUnreadWrite(isMissed: facts.origin != .local && facts.verdict != .ownSave)
         accept(nil)
         if facts.isReported, isMine { markAnnounced() }
         watch.writes.markText(isOwn: facts.verdict == .ownSave)
@@ -57,10 +32,56 @@ extension Document {
                 from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
             raise(
-                notice, under: lock, from: origin == .local ? .local : .remote, isKept: false,
+                notice, under: lock, from: facts.origin == .local ? .local : .remote, isKept: false,
                 hasReporter: facts.hasReporter)
         }
         return .done
+    }
+
+    /// Whether the file is assumed to have the text that it had before, although its stamp differs.
+    private func isKnownText(_ stamp: FileStamp) -> Bool {
+        guard !wasWrittenHere, stamp.size == file.stamp?.size else { return false }
+        let mayBeLateTime = age(of: watch.writes.lastTouched) < DocumentLimits.lateTime
+        return stamp.modified == file.stamp?.modified || mayBeLateTime
+    }
+
+    private func facts(aboutUnread change: PendingChange, _ notice: ChangeNotice) -> WriteFacts {
+        let isLocal = origin == .local
+        // Count a local write as made under the lock even if the lock ended right after it.
+        let wasUnderOwnClaim = isLocal && change.ownClaim != nil
+        let wasMine = isMine || wasUnderOwnClaim
+        var facts = WriteFacts(
+            holder: .init(isMe: wasMine, isColleague: newsroom.obstacle != nil), origin: origin,
+            holderRecordsSaves: false)
+        guard isLocal else {
+            facts.isReported = watch.notices.has(.change(notice.outcome))
+            return facts
+        }
+        if !watch.own.programs.isEmpty, !isHeldByAgent, facts.holder != .colleague {
+            facts.isByOwnProgram = true
+        }
+        let hasReporter = newsroom.hasReporter || change.newsroom.hasReporter
+        if wasMine, hasReporter {
+            facts.hasReporter = true
+            facts.isLastRevision = mayBeReportersSave(change)
+        }
+        return facts
+    }
+
+    /// Whether to attribute a local write to the program that reports its saves. The answer is yes,
+    /// unless that program still reports the unsaved changes that it had before the write.
+    private func mayBeReportersSave(_ change: PendingChange) -> Bool {
+        guard newsroom.isLive, let before = change.newsroom.lock?.changes,
+            before.state == .unsaved, lock?.changes == before
+        else { return true }
+        let written = now.wall - age(of: change.at)
+        return before.since.since1970 > written - DocumentLimits.flicker
+    }
+
+    /// How long to delay an alarm, because the writer's watcher or program may still report it.
+    private func alarmDelay(_ facts: WriteFacts) -> Duration {
+        if facts.hasReporter { return revisionDelay }
+        return facts.origin == .local ? .zero : DocumentLimits.flicker
     }
 
     /// Takes the file's current state as known when this editor gets the lock. For an unreadable
@@ -86,10 +107,10 @@ extension Document {
         guard lookUp() == .done else { return .waiting }
         watch.writes.markText(isOwn: false)
         guard watch.own.state != .rewritten, !watch.own.programs.contains(where: \.signs.isRunning),
-            let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held,
-            // After a manual claim, a program unknown to the watcher may still be saving.
-            lock.lasting != true || watch.lock.isFromColleague
+            let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held
         else { return .done }
+        // After a manual claim, a program unknown to the watcher may still be saving.
+        if lock.lasting == true, !watch.lock.isFromColleague { return .done }
         return ask(.lastSave, .read(isIdle: true))
     }
 

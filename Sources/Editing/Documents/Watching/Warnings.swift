@@ -61,11 +61,8 @@ extension Document {
         guard lookUp() == .done else { return .waiting }
         // Remove the markers unless the article is free and its last save is still on its way. A
         // lock that exists at this point needs no marker: it is local, orphaned or unconfirmed.
-        if lock != nil || missingSave == nil
-            || age(of: ended) > DocumentLimits.linger
-        {
-            watch.lock.show(.nothing)
-        }
+        let awaitsLastSave = lock == nil && missingSave != nil
+        if !awaitsLastSave || age(of: ended) > DocumentLimits.linger { watch.lock.show(.nothing) }
         return .done
     }
 
@@ -75,9 +72,8 @@ extension Document {
         for program in watch.own.programs
         where program.program == .libreOffice && program.closed == nil {
             if program.hasOwnMarker {
-                guard isMine || newsroom.colleaguesLock != nil || lookUp() == .done else {
-                    return .waiting
-                }
+                let isHolderKnown = isMine || newsroom.colleaguesLock != nil
+                if !isHolderKnown, lookUp() == .waiting { return .waiting }
                 watch.own.allowResuming(false)
                 watch.notices.forget(.blockedSave)
                 guard let (holder, since) = successor(of: program) else { continue }
@@ -86,7 +82,8 @@ extension Document {
                         program: program.id, revision: program.base ?? "", holder: holder,
                         since: since))
             } else if case .replaced(let base) = program.signs.marker {
-                guard lock == nil || isMine, newsroom.isLive, watch.writes.change == nil else {
+                let isFreeOrMine = lock == nil || isMine
+                guard isFreeOrMine, newsroom.isLive, watch.writes.change == nil else {
                     watch.own.allowResuming(false)
                     continue
                 }

@@ -40,16 +40,17 @@ struct Watch: Sendable {
 extension Document {
     /// Whether the watcher can stop tracking this document.
     package var isFinished: Bool {
-        lock == nil && watch.own.programs.isEmpty && claim.session == .none && claim.save == nil
-            && watch.lock.shown.lock == nil && watch.notices.awaitedSave == nil
-            && watch.writes.change == nil
-            && watch.own.formerArticle == nil && file.signs?.conflictFiles.isEmpty != false
+        guard lock == nil, watch.lock.shown.lock == nil else { return false }
+        guard watch.own.programs.isEmpty, watch.own.formerArticle == nil else { return false }
+        guard claim.session == .none, claim.save == nil else { return false }
+        guard watch.notices.awaitedSave == nil, watch.writes.change == nil else { return false }
+        return file.signs?.conflictFiles.isEmpty != false
     }
 
     /// Whether a save or a close is in progress, and has yet to be reported to the daemon.
     package var isSettling: Bool {
-        newsroom.isLive && claim.isHeld
-            && (watch.writes.change != nil || watch.own.programs.contains(where: \.isClosing))
+        guard newsroom.isLive, claim.isHeld else { return false }
+        return watch.writes.change != nil || watch.own.programs.contains(where: \.isClosing)
     }
 
     /// The colleague's lock for which Byline creates markers, so that local programs warn of it.

@@ -73,7 +73,9 @@ struct WatchedLock: Sendable {
     mutating func restartReservation() { reservedUntil = nil }
 
     mutating func endSession() {
-        (wasOpenWithoutLock, reservedUntil, buttonsUntil) = (false, nil, .zero)
+        wasOpenWithoutLock = false
+        reservedUntil = nil
+        buttonsUntil = .zero
     }
 
     /// Returns whether the session is still needed with no document open: to wait in line, to

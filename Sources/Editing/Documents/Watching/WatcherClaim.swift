@@ -6,11 +6,11 @@ extension Document {
         let time = now.monotonic
         let isSettled = watch.writes.change == nil || file.signs == nil
         let hasOpenProgram = watch.own.programs.contains { !$0.hasEnded(at: time) }
-        let isOpen =
-            hasOpenProgram || !isSettled && !watch.own.programs.isEmpty
-            || watch.own.formerArticle != nil
+        let awaitsLastWrite = !isSettled && !watch.own.programs.isEmpty
+        let isOpen = hasOpenProgram || awaitsLastWrite || watch.own.formerArticle != nil
         if hasOpenProgram, isSettled { watch.own.removePrograms { $0.hasEnded(at: time) } }
-        if isOpen || claim.save != nil && newsroom.obstacle == nil {
+        let canRecordSave = claim.save != nil && newsroom.obstacle == nil
+        if isOpen || canRecordSave {
             return holdForPrograms(isOpen: isOpen, isSettled: isSettled)
         }
         guard keepLastSave() == .done, endIdleSession() == .done else { return .waiting }
@@ -32,8 +32,8 @@ extension Document {
             demand.context = Lock.context(
                 program.program, revision: program.base, hashes: isSafeToRead)
         }
-        demand.mayClaim =
-            isOpen && (watch.own.mayResume || !watch.own.programs.contains(where: \.isBlocked))
+        let maySave = watch.own.mayResume || !watch.own.programs.contains(where: \.isBlocked)
+        demand.mayClaim = isOpen && maySave
         if newsroom.colleaguesLock != nil, !claim.isHeld {
             watch.lock.markOpenWithoutLock()
             // An editor who is only reading must not get the lock when the colleague releases it.
@@ -61,11 +61,12 @@ extension Document {
         claim.setNeeded(false)
         claim.failure = nil
         watch.notices.forget(.failingClaim)
-        guard claim.session != .none,
-            claim.isHeld
-                || !watch.lock.keepsSession(
-                    under: lock, endedTenure: claim.endedTenure, at: now.monotonic)
-        else { return .done }
+        guard claim.session != .none else { return .done }
+        if !claim.isHeld,
+            watch.lock.keepsSession(under: lock, endedTenure: claim.endedTenure, at: now.monotonic)
+        {
+            return .done
+        }
         var releases = false
         if claim.isHeld, newsroom.isLive {
             if !watch.own.programs.contains(where: \.hasCrashed), report(.unchanged) == .waiting {

@@ -10,10 +10,20 @@ enum ChangeOrigin: Hashable, Sendable {
 /// The evidence about a write to a watched file. Linux does not tell an ordinary user which process
 /// wrote a file, so the author must be inferred.
 struct WriteFacts: Hashable, Sendable {
-    enum Holder: Sendable { case me, colleague, nobody }
+    enum Holder: Sendable {
+        case me, colleague, nobody
+
+        /// This editor comes first: her lock may have passed to a colleague right after the write.
+        init(isMe: Bool, isColleague: Bool) {
+            if isMe {
+                self = .me
+            } else {
+                self = isColleague ? .colleague : .nobody
+            }
+        }
+    }
 
     enum Verdict: Sendable {
-        /// The write is this editor's save.
         case ownSave
         /// The write is a recorded save, or there is no evidence that it ignored a lock.
         case expected
@@ -60,10 +70,12 @@ struct WriteFacts: Hashable, Sendable {
             if predatesHandover, origin != .local, isByOwnProgram == nil, !hasReporter {
                 return .expected
             }
-            return isFromElsewhere || isByOwnProgram == false || hasReporter ? .overwrite : .ownSave
+            let isByOtherProgram = isByOwnProgram == false || hasReporter
+            return isFromElsewhere || isByOtherProgram ? .overwrite : .ownSave
         case .colleague:
             if origin == .local { return .overwrite }
-            return isFromElsewhere || isLateArrival || !holderRecordsSaves ? .expected : .overwrite
+            if isFromElsewhere || isLateArrival { return .expected }
+            return holderRecordsSaves ? .overwrite : .expected
         }
     }
 }

@@ -50,16 +50,16 @@ extension Document {
     private func startOfWait(for change: PendingChange) -> Duration {
         let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != lastSave?.revision
         let holderWritesThisFile = isMine || !setup.isCopy
-        return hasNewRecord && holderWritesThisFile
-            ? change.at : change.unexplainedSince ?? change.at
+        if hasNewRecord, holderWritesThisFile { return change.at }
+        return change.unexplainedSince ?? change.at
     }
 
     /// Whether to ask git if it made the write. For example, a `git pull` while a colleague holds
     /// the article looks like an overwrite.
     private func mayBeCheckout(_ change: PendingChange, _ facts: WriteFacts) -> Bool {
+        guard setup.isCopy, change.isCheckout == nil else { return false }
         let ignoresLock = facts.verdict == .overwrite && facts.holder == .colleague
-        return (ignoresLock || facts.bypassesLastKnownLock) && setup.isCopy
-            && change.isCheckout == nil
+        return ignoresLock || facts.bypassesLastKnownLock
     }
 
     /// Records whether one of the editor's programs may have made the pending change.
@@ -68,8 +68,9 @@ extension Document {
         let time = now.monotonic
         // On a share, assume a formatter only for a local write: a colleague's may look the same.
         let isHere = setup.isCopy || origin == .local
-        let isByOwnProgram = watch.own.programs.contains {
-            $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
+        let isByOwnProgram = watch.own.programs.contains { program in
+            let mayBeFormatter = isHere && program.hasJustSaved(before: stamp)
+            return program.mayHaveSaved(stamp, at: time) || mayBeFormatter
         }
         watch.writes.updateChange(isByOwnProgram: isByOwnProgram)
     }
@@ -124,14 +125,20 @@ extension Document {
     mutating func queueOwnSave(
         from base: String?, _ change: PendingChange, isByProgram: Bool, isKept: Bool
     ) {
-        // A save by the editor's program while her agent holds the lock is a save without the lock.
-        let ownClaim = isByProgram && isHeldByAgent ? nil : isMine ? lock?.claim : change.ownClaim
+        let ownClaim = claimOfSave(change, isByProgram: isByProgram)
         if ownClaim != nil {
             watch.notices.forgetChanges()
             watch.lock.restartReservation()
         }
         queueSave(
             of: revision, from: base, under: ownClaim, isKept: isKept, isByProgram: isByProgram)
+    }
+
+    /// Returns the claim under which this editor made a save; nil for a save without the lock.
+    private func claimOfSave(_ change: PendingChange, isByProgram: Bool) -> String? {
+        // A save by the editor's program while her agent holds the lock is a save without the lock.
+        if isByProgram, isHeldByAgent { return nil }
+        return isMine ? lock?.claim : change.ownClaim
     }
 
     private mutating func handleExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
@@ -144,9 +151,8 @@ extension Document {
         if facts.predatesHandover { keep(file.content, because: .opened) }
         // A colleague held the article at the last contact. Keep this unknown text, because the
         // editor may have saved it in a program that leaves no marker.
-        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote,
-            revisions?.known.contains(revision ?? "") != true
-        {
+        let isKnown = revisions?.known.contains(revision ?? "") == true
+        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote, !isKnown {
             keep(file.content, because: .conflicting)
         }
         compareWithHistory()
@@ -155,9 +161,8 @@ extension Document {
             return
         }
         watch.notices.stopExpecting()
-        guard facts.isLastRevision || facts.origin == .remote || awaited.isUnnamed,
-            !newsroom.hasReporter
-        else { return }
+        let mayBeAwaitedSave = facts.isLastRevision || facts.origin == .remote || awaited.isUnnamed
+        guard mayBeAwaitedSave, !newsroom.hasReporter else { return }
         alert(.arrived(awaited))
         markAnnounced()
     }
@@ -165,64 +170,105 @@ extension Document {
     // MARK: The facts
 
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
-        let change = watch.writes.change
         // Count the write as made under the lock even if that has just ended, as with `byline
         // edit`.
-        let wasMine = isMine || change?.ownClaim != nil
+        let wasMine = isMine || watch.writes.change?.ownClaim != nil
         var facts = WriteFacts(
-            holder: wasMine ? .me : newsroom.colleaguesLock == nil ? .nobody : .colleague)
-        (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
-        // An agent leaves no marker, so a write that no marker explains may be the agent's save.
-        if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
-        // A local save is new even if its text equals one that was reported as an overwrite.
-        let isSavedHere =
-            setup.recognizesArrivals && watch.writes.activity.wasDownloaded == false
-            && facts.isByOwnProgram == true
-        facts.isReported = !isSavedHere && watch.notices.has(.change(new.revision))
-        let isKnown = revisions?.known.contains(new.revision) == true
-        // Treat a merge's result as the last save, although it is recorded only after the write.
-        let isNewMerge = !isKnown && merge(into: new.revision) != nil
-        facts.isLastRevision = lastSave?.revision == new.revision || isNewMerge
-        guard !wasMine, let lock = newsroom.colleaguesLock else {
-            facts.bypassesLastKnownLock =
-                !wasMine && newsroom.obstacle != nil && setup.recognizesArrivals && !isKnown
-                && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
-                && change?.isCheckout != true
-            // Another local program's write counts as an overwrite only while the buffer has
-            // unsaved changes. Otherwise nothing is lost, and it may be a formatter.
-            facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
-            // While the daemon is unreachable, raise no alarm: the program may have recorded this
-            // save.
-            facts.isLateArrival =
-                isKnown && watch.notices.awaitedSave != nil || mayBeGuestSave(stamp)
-                || facts.hasReporter && revisions == nil
-            if !setup.isCopy, watch.lock.isFromColleague, let lock {
-                facts.predatesHandover =
-                    change?.ownClaim == nil || stamp.changed < lock.since.since1970
-            }
+            holder: .init(isMe: wasMine, isColleague: newsroom.colleaguesLock != nil))
+        facts.origin = origin
+        facts.isByOwnProgram = isWrittenByOwnProgram
+        facts.isReported = isReportedAsOverwrite(new)
+        facts.isLastRevision = isLastRevision(new)
+        if !wasMine, let lock = newsroom.colleaguesLock {
+            facts.isLateArrival = mayArriveLate(new, stamp, under: lock)
+            facts.holderRecordsSaves = wouldHaveRecordedSave(holderOf: lock)
             return facts
         }
-        let predatesLock =
-            lock.openedRevision.map { $0 == new.revision }
-            ?? (stamp.modified < lock.since.since1970)
-        facts.isLateArrival =
-            setup.isCopy
-            && (isKnown || predatesLock || mayBeGuestSave(stamp) || change?.isCheckout == true)
-            // A new file has overwritten nothing, unless the holder's text is known to differ.
-            || file.content == nil && lock.openedRevision == nil
-        facts.holderRecordsSaves =
-            newsroom.isHolderWatching && (setup.isCopy || !lock.savesWithoutRevision)
-            // A guest's saves arrive as downloads, so a local write cannot be hers.
-            || newsroom.isHolderHostedElsewhere && setup.recognizesArrivals
-                && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
+        facts.bypassesLastKnownLock = !wasMine && bypassesLastKnownLock(new)
+        // Another local program's write counts as an overwrite only while the buffer has unsaved
+        // changes. Otherwise nothing is lost, and it may be a formatter.
+        facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
+        let isAwaitedSave = isKnown(new) && watch.notices.awaitedSave != nil
+        // While the daemon is unreachable, raise no alarm: the program may have recorded this save.
+        let mayBeRecordedUnseen = facts.hasReporter && revisions == nil
+        facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(stamp)
+        facts.predatesHandover = predatesHandover(stamp)
         return facts
+    }
+
+    private var isWrittenByOwnProgram: Bool? {
+        let isByOwnProgram = watch.writes.change?.isByOwnProgram
+        // An agent leaves no marker, so a write that no marker explains may be the agent's save.
+        if isHeldByAgent, isByOwnProgram == false { return nil }
+        return isByOwnProgram
+    }
+
+    /// Whether the last write was not a sync tool's download, where every download is recognized.
+    private var isNoDownload: Bool {
+        setup.recognizesArrivals && watch.writes.activity.wasDownloaded == false
+    }
+
+    /// Whether a local program made the write, and no missed event can hide a later download.
+    private var isCertainlyLocal: Bool { isNoDownload && !watch.writes.activity.hasGap }
+
+    /// Whether the article's history has this content's revision.
+    private func isKnown(_ content: FileContent) -> Bool {
+        revisions?.known.contains(content.revision) == true
+    }
+
+    private func isReportedAsOverwrite(_ new: FileContent) -> Bool {
+        // A local save is new even if its text equals one that was reported as an overwrite.
+        if isNoDownload, isWrittenByOwnProgram == true { return false }
+        return watch.notices.has(.change(new.revision))
+    }
+
+    private func isLastRevision(_ new: FileContent) -> Bool {
+        // Treat a merge's result as the last save, although it is recorded only after the write.
+        let isNewMerge = !isKnown(new) && merge(into: new.revision) != nil
+        return lastSave?.revision == new.revision || isNewMerge
+    }
+
+    /// Whether a local program wrote a new text while the last known lock kept this editor out.
+    private func bypassesLastKnownLock(_ new: FileContent) -> Bool {
+        guard newsroom.obstacle != nil, isCertainlyLocal else { return false }
+        return !isKnown(new) && watch.writes.change?.isCheckout != true
+    }
+
+    /// Whether the file on a share was written before a colleague passed the lock to this editor.
+    private func predatesHandover(_ stamp: FileStamp) -> Bool {
+        guard !setup.isCopy, watch.lock.isFromColleague, let lock else { return false }
+        let wasSeenBeforeClaim = watch.writes.change?.ownClaim == nil
+        return wasSeenBeforeClaim || stamp.changed < lock.since.since1970
+    }
+
+    /// Whether a write under a colleague's lock may only deliver a text that existed before.
+    ///
+    /// For example, Grace saves, and later claims the article again. Syncthing then delivers that
+    /// save to Ada's copy. The file changes under Grace's lock, but nothing is overwritten.
+    private func mayArriveLate(_ new: FileContent, _ stamp: FileStamp, under lock: Lock) -> Bool {
+        // A new file has overwritten nothing, unless the holder's text is known to differ.
+        if file.content == nil, lock.openedRevision == nil { return true }
+        guard setup.isCopy else { return false }
+        if isKnown(new) || mayBeGuestSave(stamp) { return true }
+        if watch.writes.change?.isCheckout == true { return true }
+        if let opened = lock.openedRevision { return opened == new.revision }
+        return stamp.modified < lock.since.since1970
+    }
+
+    /// Whether a write without a record cannot be a save by the colleague who holds the lock.
+    private func wouldHaveRecordedSave(holderOf lock: Lock) -> Bool {
+        let recordsRevisions = setup.isCopy || !lock.savesWithoutRevision
+        if newsroom.isHolderWatching, recordsRevisions { return true }
+        // A guest's saves arrive as downloads, so a local write cannot be hers.
+        return newsroom.isHolderHostedElsewhere && isCertainlyLocal
     }
 
     /// Whether a new text may be a guest's save that has just been synced. This is judged by its
     /// modification time, which sync tools preserve.
     private func mayBeGuestSave(_ stamp: FileStamp) -> Bool {
         guard let save = revisions?.guestSave, setup.isCopy else { return false }
-        return stamp.modified < save.at.since1970 + DocumentLimits.fileClockLag
-            && stamp.modified > file.stamp?.modified ?? .zero
+        let previous = file.stamp?.modified ?? .zero
+        let latest = save.at.since1970 + DocumentLimits.fileClockLag
+        return previous < stamp.modified && stamp.modified < latest
     }
 }

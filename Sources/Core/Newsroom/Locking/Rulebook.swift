@@ -37,38 +37,46 @@ package struct CommonRules: Sendable {
 
     // MARK: The layers below
 
-    package var hasRoomForStamps: @Sendable (LamportClock, UInt64) -> Bool = { $0.hasRoom(for: $1) }
-    package var advanceClock: ClockRule = { $0.push(&$1, to: $2, by: $3, at: $4) }
+    package var hasRoomForStamps: @Sendable (LamportClock, UInt64) -> Bool = { clock, count in
+        clock.hasRoom(for: count)
+    }
+    package var advanceClock: ClockRule = { budgets, clock, stamp, sender, moment in
+        budgets.push(&clock, to: stamp, by: sender, at: moment)
+    }
     package var membership = MembershipRules()
     package var connectivity = ConnectivityRules()
 
     // MARK: Claims
 
-    package var isCurrent: @Sendable (Ack, FactSet) -> Bool = { $1.isCurrent($0) }
+    package var isCurrent: @Sendable (Ack, FactSet) -> Bool = { ack, facts in facts.isCurrent(ack) }
     package var establishes: @Sendable (Certificate, Claim, FactSet) -> Bool = {
-        $2.certifies($0, $1)
+        certificate, claim, facts in facts.certifies(certificate, claim)
     }
     /// Returns whether only a take-over gets an article from this holder, even if it is absent.
     package var needsTakeover: @Sendable (Claim) -> Bool = { $0.isUnsaved }
     /// Returns whether a claim ends when a session closes, given the remaining owners and whether
     /// that session was the newest.
     package var endsClaim: @Sendable (ClaimOwners, Bool) -> Bool = { owners, _ in owners.isEmpty }
-    package var isHeldExclusively: @Sendable (LockLayer, Claim) -> Bool = {
-        $0.isHeldExclusively($1)
+    package var isHeldExclusively: @Sendable (LockLayer, Claim) -> Bool = { state, claim in
+        state.isHeldExclusively(claim)
     }
     package var lockAfterYield: @Sendable (LockLayer, Claim, Moment) -> Claim? = {
-        $0.lockAfterYield(of: $1, since: $2)
+        state, claim, moment in state.lockAfterYield(of: claim, since: moment)
     }
 
     // MARK: The wait line
 
-    package var rivalHeir: ArticleRule<MemberID?> = { $0.rivalHeir(of: $1) }
-    package var mayTakeTurns: Rule<Bool> = { $0.mayTakeTurns }
-    package var isHolderUnknown: ArticleRule<Bool> = { $0.isHolderUnknown(of: $1) }
-    package var isAgentRequest: @Sendable (LockLayer, WaitEntry) -> Bool = {
-        $0.isAgentRequest($1)
+    package var rivalHeir: ArticleRule<MemberID?> = { state, article in
+        state.rivalHeir(of: article)
     }
-    package var acceptsGift: @Sendable (LockLayer, MemberID) -> Bool = {
-        $0.giftQuota.hasRoom(forGiftOf: $1, in: $0.lockTable)
+    package var mayTakeTurns: Rule<Bool> = { $0.mayTakeTurns }
+    package var isHolderUnknown: ArticleRule<Bool> = { state, article in
+        state.isHolderUnknown(of: article)
+    }
+    package var isAgentRequest: @Sendable (LockLayer, WaitEntry) -> Bool = { state, entry in
+        state.isAgentRequest(entry)
+    }
+    package var acceptsGift: @Sendable (LockLayer, MemberID) -> Bool = { state, giver in
+        state.giftQuota.hasRoom(forGiftOf: giver, in: state.lockTable)
     }
 }

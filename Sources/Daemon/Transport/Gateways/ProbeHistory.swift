@@ -45,6 +45,7 @@ struct ProbeHistory {
             responsive[network] = nil
         }
         let newest = [responsive[network]?.answered, confirmed].compactMap(\.self).max()
-        return newest.flatMap { $0 >= woke ?? $0 ? $0 : nil }
+        if let newest, let woke, newest < woke { return nil }
+        return newest
     }
 }

@@ -89,19 +89,32 @@ extension LockLayer {
         else { return }
         let mine = lockTable.claim(of: stored.article, by: member)
         if let mine, mine.isHeld, mine.id <= stored.id {
-            guard stored.isHeld else {
-                node.mark(.releaseRecalled)
-                return lose(mine, to: nil, .undone, &out)
-            }
-            // The same tenure under a later token, which peers have already seen.
-            if mine.id < stored.id { claimAgain(mine, naming: [mine.id, stored.id], &out) }
-        } else if stored.isHeld, mine.map({ $0.id < stored.id }) ?? true,
-            stored.since >= log.pastRuns.lastAlive, stored.id.lamport > lockTable.forgotten,
-            // Otherwise the clock was set far back, and `lastAlive` says nothing.
-            stored.since.isWithin(NewsroomLimits.horizon, after: now.wall)
-        {
-            node.mark(.claimRecalled)
-            reportLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)
+            return reconcile(mine, with: stored, &out)
         }
+        if let mine, mine.id >= stored.id { return }
+        guard wasNeverWritten(stored) else { return }
+        node.mark(.claimRecalled)
+        reportLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)
+    }
+
+    /// Brings a held claim up to date with what peers remember of an earlier run.
+    private mutating func reconcile(_ mine: Claim, with stored: Claim, _ out: inout Outbox) {
+        guard stored.isHeld else {
+            node.mark(.releaseRecalled)
+            return lose(mine, to: nil, .undone, &out)
+        }
+        // The same tenure under a later token, which peers have already seen.
+        if mine.id < stored.id { claimAgain(mine, naming: [mine.id, stored.id], &out) }
+    }
+
+    /// Returns whether a claim that only peers remember was made just before an earlier run ended.
+    ///
+    /// For example, Ada claims an article, and her machine loses power before the claim is on disk.
+    /// Grace's daemon has heard the claim, and reminds Ada's next run of it.
+    private func wasNeverWritten(_ stored: Claim) -> Bool {
+        guard stored.isHeld, stored.id.lamport > lockTable.forgotten else { return false }
+        guard stored.since >= log.pastRuns.lastAlive else { return false }
+        // Otherwise the clock was set far back, and `lastAlive` says nothing.
+        return stored.since.isWithin(NewsroomLimits.horizon, after: now.wall)
     }
 }

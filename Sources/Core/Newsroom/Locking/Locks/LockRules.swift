@@ -30,20 +30,28 @@ extension LockPolicy {
 extension AdvisoryPolicy {
     /// Every claim counts, and the deciding claim is acknowledged once per term.
     static let rules = LockRules(
-        counting: { $0 }, deciding: { deciding($0) }, pending: { _ in [] },
-        settle: { settle($0, among: $1) }, names: { $2 },
+        counting: { contender in contender },
+        deciding: { contenders in deciding(contenders) },
+        pending: { _ in [] },
+        settle: { mine, contenders in settle(mine, among: contenders) },
+        names: { _, _, requested in requested },
         judge: { state, claim, _ in
             state.lockTable.promises[claim.article]?[claim.term] == nil
                 ? .acknowledge : .refuse(Obstacles(claims: [], isOutranked: true))
         },
-        persistsClaimsBeforeSending: false, acknowledge: { $0.queueAck(of: $1, &$2) })
+        persistsClaimsBeforeSending: false,
+        acknowledge: { state, article, out in state.queueAck(of: article, &out) })
 }
 
 extension QuorumPolicy {
     /// A claim is pending until a majority has promised it.
     static let rules = LockRules(
-        counting: certified, deciding: { deciding($0) }, pending: pending,
-        settle: { settle($0, among: $1) }, names: { $0.supersededUnderQuorum($1, $2) },
-        judge: { $0.judge($1, under: $2) }, persistsClaimsBeforeSending: true,
-        acknowledge: { $0.judgePending($1, &$2) })
+        counting: certified,
+        deciding: { contenders in deciding(contenders) },
+        pending: pending,
+        settle: { mine, contenders in settle(mine, among: contenders) },
+        names: { state, article, requested in state.supersededUnderQuorum(article, requested) },
+        judge: { state, claim, configuration in state.judge(claim, under: configuration) },
+        persistsClaimsBeforeSending: true,
+        acknowledge: { state, article, out in state.judgePending(article, &out) })
 }

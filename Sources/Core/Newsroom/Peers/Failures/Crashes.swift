@@ -23,13 +23,13 @@ extension PeerLayer {
 
     /// Returns whether the member closed its link to this node, and listened at this address.
     private func isWitness(to other: MemberID, at endpoint: Endpoint) -> Bool {
+        guard detector.peers[other]?.hasClosedLink == true else { return false }
         // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
-        // Neither does one at the port of an earlier run, such as that of `byline join`.
-        let isCurrent =
-            detector.currentBeacon(of: other)?.port ?? endpoint.port == endpoint.port
-            || linkTable.addresses.configured.contains(endpoint)
-        return detector.peers[other]?.hasClosedLink == true && isCurrent
-            && linkTable.addresses.addresses[endpoint]?.isKept == true
+        guard linkTable.addresses.addresses[endpoint]?.isKept == true else { return false }
+        if linkTable.addresses.configured.contains(endpoint) { return true }
+        // Neither does a refusal at the port of an earlier run, such as that of `byline join`.
+        guard let currentPort = detector.currentBeacon(of: other)?.port else { return true }
+        return currentPort == endpoint.port
     }
 
     /// Handles the probe that followed a refused dial. Returns nil if nobody has come or gone.
@@ -54,8 +54,7 @@ extension PeerLayer {
             for member in recentCrashes.keys.sorted() { detector.doubtCrash(of: member) }
             return FailureDetector.Changes()
         }
-        guard monitor.networks.isEnabled || needsMajority || hasPeer(besides: other) else {
-            // Under `alone = false`, only a goodbye accounts for the last peer.
+        if needsGoodbye(from: other) {
             detector.doubtCrash(of: other)
             return nil
         }
@@ -64,6 +63,12 @@ extension PeerLayer {
         let changes = markDown(of: other, saysGoodbye: false)
         if isNews { reportCrash(of: other, isWitness: isWitness, &out) }
         return changes
+    }
+
+    /// Under `alone = false`, only a goodbye accounts for the last peer.
+    private func needsGoodbye(from other: MemberID) -> Bool {
+        if monitor.networks.isEnabled || needsMajority { return false }
+        return !hasPeer(besides: other)
     }
 
     private func hasPeer(besides other: MemberID) -> Bool {

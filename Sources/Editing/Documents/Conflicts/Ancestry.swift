@@ -37,8 +37,9 @@ struct Ancestry: Codable, Hashable, Sendable {
         // Keep one record per run (one author's consecutive saves): it names the run's origin.
         var runs: Set<String> = []
         let others = records.filter { record in
-            !revisions.contains(record.save.revision)
-                && record.save.run.map { runs.insert($0).inserted } != false
+            if revisions.contains(record.save.revision) { return false }
+            guard let run = record.save.run else { return true }
+            return runs.insert(run).inserted
         }
         let kept = Set(others.suffix(DocumentLimits.lineage))
         records.removeAll { !revisions.contains($0.save.revision) && !kept.contains($0) }
@@ -48,9 +49,10 @@ struct Ancestry: Codable, Hashable, Sendable {
     /// its revision and base, and gets its stamp when a daemon records it.
     private mutating func add(_ new: Record) {
         let known = records.firstIndex { old in
-            old.save.revision == new.save.revision && old.base?.revision == new.base?.revision
-                && (old.save.stamp == new.save.stamp || old.save.stamp == nil
-                    || new.save.stamp == nil)
+            guard old.save.revision == new.save.revision, old.base?.revision == new.base?.revision
+            else { return false }
+            let lacksStamp = old.save.stamp == nil || new.save.stamp == nil
+            return lacksStamp || old.save.stamp == new.save.stamp
         }
         guard let known else { return records.append(new) }
         if records[known].save.stamp == nil { records[known] = new }

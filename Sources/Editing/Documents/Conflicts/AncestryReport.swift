@@ -16,6 +16,6 @@ package struct AncestryReport: Codable, Hashable, Sendable {
         let saves = ancestry.records.flatMap { [$0.save, $0.base, $0.origin] }
         let names = [article] + texts.map(\.revision) + saves.flatMap { [$0?.revision, $0?.run] }
         return ancestry.records.count <= 2 * DocumentLimits.lineage
-            && names.allSatisfy { $0?.utf8.count ?? 0 <= Limits.articleBytes }
+            && names.compactMap(\.self).allSatisfy { $0.utf8.count <= Limits.articleBytes }
     }
 }

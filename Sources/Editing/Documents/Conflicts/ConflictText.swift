@@ -24,7 +24,9 @@ package struct ConflictText: Codable, Hashable, Sendable {
     var isBesideFile: Bool?
 
     package init(_ revision: String?, author: String? = nil, at: Timestamp? = nil) {
-        (self.revision, self.author, self.at) = (revision, author, at)
+        self.revision = revision
+        self.author = author
+        self.at = at
     }
 
     package init(_ save: Revision) {
@@ -61,18 +63,26 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package func label(now: Timestamp) -> String { label(Wording(terminalAbout: "", now: now)) }
 
     func label(_ wording: Wording) -> String {
-        let unnamed = file == nil ? "the article's text" : "the displaced text"
-        let words =
-            isOwn
-            ? "your text"
-            : author.map { "the text of \(wording.name(ofMember: $0))" } ?? name ?? unnamed
-        return words + (at.map { " (\(wording.time($0)))" } ?? "")
+        guard let at else { return title(wording) }
+        return "\(title(wording)) (\(wording.time(at)))"
+    }
+
+    private func title(_ wording: Wording) -> String {
+        if isOwn { return "your text" }
+        if let author { return "the text of \(wording.name(ofMember: author))" }
+        if let name { return name }
+        return file == nil ? "the article's text" : "the displaced text"
     }
 
     /// Fills in missing details from another record of the same text.
     mutating func learn(from other: Self) {
-        (author, at, name) = (author ?? other.author, at ?? other.at, name ?? other.name)
-        if other.file != nil { (file, directory) = (other.file, other.directory) }
+        author = author ?? other.author
+        at = at ?? other.at
+        name = name ?? other.name
+        if other.file != nil {
+            file = other.file
+            directory = other.directory
+        }
         if other.ancestors.count > ancestors.count { lineage = other.lineage }
         if !other.isOnlyTheFile { isBesideFile = nil }
     }
@@ -107,7 +117,8 @@ extension Document {
     ) -> ConflictText {
         let saves = (revisions?.saves ?? []) + [lock?.lastRevision].compactMap(\.self)
         var text = ConflictText(revision, madeFrom: base, among: saves)
-        (text.author, text.name) = (text.author ?? author, name)
+        text.author = text.author ?? author
+        text.name = name
         text.at = text.at ?? Timestamp(since1970: now.wall)
         return text
     }

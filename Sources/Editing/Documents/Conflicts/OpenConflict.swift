@@ -156,18 +156,22 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     /// Whether one text continues the other. Two texts by the same author are assumed to do so,
     /// unless the later text's lineage shows a different base.
     private func areOneLine(_ one: ConflictText, _ other: ConflictText) -> Bool {
-        guard one.author ?? one.name == other.author ?? other.name else { return false }
+        let oneSource = one.author ?? one.name
+        let otherSource = other.author ?? other.name
+        guard oneSource == otherSource else { return false }
         let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)
-        return last.ancestors.contains(first.key)
-            || !last.ancestors.contains { revision in
-                first.ancestors.contains(revision) || texts.contains { $0.key == revision }
-            }
+        if last.ancestors.contains(first.key) { return true }
+        let hasDifferentBase = last.ancestors.contains { revision in
+            first.ancestors.contains(revision) || texts.contains { $0.key == revision }
+        }
+        return !hasDifferentBase
     }
 
     private func isEarlier(_ text: ConflictText, than other: ConflictText) -> Bool {
-        guard !text.ancestors.contains(other.key) else { return false }
-        return other.ancestors.contains(text.key)
-            || text.at.flatMap { time in other.at.map { time < $0 } } == true
+        if text.ancestors.contains(other.key) { return false }
+        if other.ancestors.contains(text.key) { return true }
+        guard let time = text.at, let otherTime = other.at else { return false }
+        return time < otherTime
     }
 
     // MARK: Other machines
@@ -265,9 +269,9 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         let lines = texts.filter { text in
             !text.isOnlyTheFile && !texts.contains { hasLed(text, to: $0) }
         }
-        if lines.count < 2, !texts.contains(where: { $0.file != nil }) || texts.count < 2 {
-            close()
-        }
+        let hasDisplacedRival = texts.count >= 2 && texts.contains { $0.file != nil }
+        let isDisputed = lines.count >= 2 || hasDisplacedRival
+        if !isDisputed { close() }
     }
 
     package mutating func close() { forget(exchange(&texts, with: []).map(\.key)) }

@@ -19,8 +19,9 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// The merge that this resolution records; nil if the text was discarded.
     package var merge: Merge? {
         guard let result, let file = continued.first else { return nil }
+        if let merged { return Merge(result: result, file: file, other: merged) }
         // Versions before 0.11.0 do not send `merged`. Assume a merge if the file has changed.
-        let other = merged ?? (result == file ? nil : ended.first)
-        return other.map { Merge(result: result, file: file, other: $0) }
+        guard result != file, let other = ended.first else { return nil }
+        return Merge(result: result, file: file, other: other)
     }
 }

@@ -138,8 +138,9 @@ struct SaveGraph {
 
     private func previousInRun(of save: Revision.Reference) -> Int? {
         guard let run = save.run, let stamp = save.stamp else { return nil }
-        return saves.indices.filter { saves[$0].run == run && saves[$0].stamp ?? 0 < stamp }
-            .max { saves[$0].stamp ?? 0 < saves[$1].stamp ?? 0 }
+        let stamps = saves.map { $0.stamp ?? 0 }
+        let earlier = saves.indices.filter { saves[$0].run == run && stamps[$0] < stamp }
+        return earlier.max { stamps[$0] < stamps[$1] }
     }
 
     /// Links each child to every save with its parent's revision, except its own descendants.

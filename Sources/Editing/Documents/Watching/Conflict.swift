@@ -5,10 +5,12 @@ package struct ConflictFile: Hashable, Sendable {
     package let name: String
     /// The revision of the conflict file's text; nil if the file cannot be read.
     package let revision: String?
-    /// The conflict file's modification time.
     package var modified: Timestamp?
 
-    package init(name: String, revision: String?) { (self.name, self.revision) = (name, revision) }
+    package init(name: String, revision: String?) {
+        self.name = name
+        self.revision = revision
+    }
 }
 
 /// A sync tool's conflict: the article and a conflict file have texts of which neither was made
@@ -54,7 +56,10 @@ extension Document {
         }
         guard watch.writes.change == nil, newsroom.isLive else { return .done }
         guard lookUp() == .done else { return .waiting }
-        let competing = files.filter { file.stamp != nil && ($0.revision ?? "") != revision }
+        let competing = files.filter { other in
+            let otherRevision = other.revision ?? ""
+            return file.stamp != nil && otherRevision != revision
+        }
         let earlier = watch.writes.replaceConflicts(with: competing.map(conflict))
         for conflict in watch.writes.conflicts where !earlier.contains(conflict) {
             emit(.storeConflict(conflict.texts))
@@ -77,13 +82,17 @@ extension Document {
     }
 
     private func conflict(with other: ConflictFile) -> Conflict {
-        let (displaced, current) = (author(of: other.revision), author(of: revision))
+        let displaced = author(of: other.revision)
+        let current = author(of: revision)
         var texts = [revision, other.revision].map {
             ConflictText($0, among: revisions?.saves ?? [])
         }
-        (texts[0].author, texts[0].isBesideFile) = (current.name, true)
+        texts[0].author = current.name
+        texts[0].isBesideFile = true
         texts[0].at = file.stamp.map { Timestamp(since1970: $0.modified) }
-        (texts[1].author, texts[1].at, texts[1].file) = (displaced.name, other.modified, other.name)
+        texts[1].author = displaced.name
+        texts[1].at = other.modified
+        texts[1].file = other.name
         return Conflict(file: other, displaced: displaced, current: current, texts: texts)
     }
 

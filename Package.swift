@@ -272,7 +272,7 @@ let testTargets: [Target] = [
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
     tests("TidyTests"),
     tests(
-        "OfficeTests",
+        "DaemonTests",
         on: nio + [
             "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
             "Hooks", "JSONRPC", "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node",

@@ -1,13 +1,18 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let strict: [SwiftSetting] = [
-    .swiftLanguageMode(.v6),
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .treatAllWarnings(as: .error),
-]
+/// `scripts/fuzz` asks for the fuzzer, and for libFuzzer's instrumentation in Byline's own modules.
+let wantsFuzzer = Context.environment["BYLINE_FUZZ"] != nil
+let instrumentation: [SwiftSetting] = wantsFuzzer ? [.unsafeFlags(["-sanitize=fuzzer"])] : []
+
+let strict: [SwiftSetting] =
+    instrumentation + [
+        .swiftLanguageMode(.v6),
+        .enableUpcomingFeature("ExistentialAny"),
+        .enableUpcomingFeature("InternalImportsByDefault"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+        .treatAllWarnings(as: .error),
+    ]
 
 let nio: [Target.Dependency] = [
     .product(name: "NIOCore", package: "swift-nio"),
@@ -114,7 +119,7 @@ let daemon: [Target] = [
     module(
         "Daemon/Transport",
         on: nio + certificates + [
-            "NewsroomValues", "Replication", logging, crypto, tls,
+            "AcceptPause", "NewsroomValues", "Replication", logging, crypto, tls,
             .product(name: "NIOTLS", package: "swift-nio"),
         ]),
     module(
@@ -122,7 +127,9 @@ let daemon: [Target] = [
         on: ["NewsroomValues", "PrivateFiles", "Replication", "Wire", crypto, grdb]),
     module(
         "Daemon/LocalAPI",
-        on: nio + ["BylineClient", "PrivateFiles", "Web", logging, crypto, http, lifecycle],
+        on: nio + [
+            "AcceptPause", "BylineClient", "PrivateFiles", "Web", logging, crypto, http, lifecycle,
+        ],
         exclude: ["openapi.yaml"]),
     module("Daemon/Hooks", on: subprocess + ["BylineClient", "PrivateFiles", logging]),
     module("Daemon/Notifications", on: ["BylineClient", "CDBus", logging]),
@@ -137,14 +144,14 @@ let daemon: [Target] = [
         "Daemon/NewsroomAPI",
         on: [
             "BylineClient", "Hooks", "LocalAPI", "Newsroom", "Node", "Notifications", "Redux",
-            "Replication", "Storage", "Transport", "Wire", logging,
+            "Replication", "Storage", "TimeLimits", "Transport", "Wire", logging,
             .product(name: "NIOCore", package: "swift-nio"), lifecycle,
         ]),
     module(
         "Daemon/Doctor",
         on: subprocess + [
             "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
-            "Replication", "Storage", "Transport", "Wire",
+            "Replication", "Storage", "TimeLimits", "Transport", "Wire",
         ]),
     module(
         "Daemon/Seats",
@@ -158,7 +165,7 @@ let daemon: [Target] = [
         on: nio + subprocess + [
             "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "Hooks", "LocalAPI",
             "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
-            "Seats", "StandardStreams", "Storage", "Transport", "TypedNames", "Wire",
+            "Seats", "StandardStreams", "Storage", "TimeLimits", "Transport", "TypedNames", "Wire",
             argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
         ]),
@@ -166,14 +173,15 @@ let daemon: [Target] = [
 
 let clients: [Target] = [
     module(
-        "Client/BylineClient", on: nio + ["PrivateFiles", http], exclude: ["BylineClient.docc"]),
+        "Client/BylineClient", on: nio + ["PrivateFiles", "Vocabulary", http],
+        exclude: ["BylineClient.docc"]),
     module("Client/TypedNames", on: ["BylineClient", "Vocabulary"]),
     program(
         "Client/byline",
         on: [
             "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
-            "Folders", "JSONRPC", "LanguageServer", "QRCodes", "StandardStreams", "TypedNames",
-            "Vocabulary",
+            "Folders", "JSONRPC", "LanguageServer", "PrivateFiles", "QRCodes", "StandardStreams",
+            "TimeLimits", "TypedNames", "Vocabulary",
             argumentParser, signals,
         ]),
     module(
@@ -210,7 +218,9 @@ let simulation: [Target] = [
 ]
 
 let support: [Target] = [
+    module("Support/AcceptPause", on: [logging, .product(name: "NIOCore", package: "swift-nio")]),
     module("Support/StandardStreams"),
+    module("Support/TimeLimits"),
     module("Support/PrivateFiles"),
     module("Support/QRCodes", on: ["CQREncode"]),
     // SwiftPM warns of a flag in Avahi's pkg-config files, so the header names the packages.
@@ -244,7 +254,8 @@ let testTargets: [Target] = [
         on: nio + ["Newsroom", "Replication", "TestSupport", "Transport", logging, crypto, tls]),
     tests("StorageTests", on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
     tests("LocalAPITests", on: nio + apiSupport + ["LocalAPI", "Web", logging]),
-    tests("ClientTests", on: apiSupport + ["Newsroom"]),
+    tests("ClientTests", on: apiSupport + ["Newsroom", "Replication"]),
+    tests("CommandTests", on: ["byline", argumentParser]),
     tests("ManualTests", on: apiSupport),
     tests("WebTests", on: ["TestSupport"], exclude: ["redux"]),
     tests("SeatsTests", on: ["BylineClient", "Seats", logging]),
@@ -260,7 +271,7 @@ let testTargets: [Target] = [
         "LanguageServerTests",
         on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom", "TestSupport"]),
     tests("LogindTests", on: ["Logind", "TestSupport", logging]),
-    tests("DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "Transport"]),
+    tests("DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "TimeLimits", "Transport"]),
     tests(
         "BylinedTests",
         on: [
@@ -298,6 +309,16 @@ let slowTests: [Target] = [
 ]
 let wantsSlowTests = Context.environment["BYLINE_SLOW_TESTS"] != nil
 
+let fuzzer: Target = .executableTarget(
+    name: "Fuzzer",
+    dependencies: withLayers(
+        nio + [
+            "Agents", "BylineClient", "Discovery", "DocumentIO", "Documents", "Hooks", "JSONRPC",
+            "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Redux", "Replication", "Seats",
+            "Storage", "Transport", "Wire", logging,
+        ]), path: "Tests/Fuzzer", swiftSettings: instrumentation,
+    linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])])
+
 let package = Package(
     name: "byline",
     products: [
@@ -323,5 +344,5 @@ let package = Package(
         .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2"),
     ],
     targets: Array([core, daemon, clients, editing, simulation, support, testTargets].joined())
-        + (wantsSlowTests ? slowTests : [])
+        + (wantsSlowTests ? slowTests : []) + (wantsFuzzer ? [fuzzer] : [])
 )

@@ -14,11 +14,11 @@ import Testing
     }
 
     @Test func `a response yields its instances, and a goodbye or a query yields none`() {
-        #expect(DNSMessage.instances(in: Self.response()) == ["abc"])
-        #expect(DNSMessage.instances(in: Self.response(lifetime: 0)).isEmpty)
+        #expect(DNSMessage.response(Self.response()).instances == ["abc"])
+        #expect(DNSMessage.response(Self.response(lifetime: 0)).instances.isEmpty)
         var knownAnswer = Self.response()
         knownAnswer[2] = 0
-        #expect(DNSMessage.instances(in: knownAnswer).isEmpty)
+        #expect(DNSMessage.response(knownAnswer).instances.isEmpty)
     }
 
     @Test func `a response yields the port and the address in its additional records`() {
@@ -37,10 +37,10 @@ import Testing
     @Test func `a truncated response, or one with a name compression loop, yields no instances`() {
         var response = Self.response()
         for length in response.indices {
-            #expect(DNSMessage.instances(in: Array(response.prefix(length))).isEmpty)
+            #expect(DNSMessage.response(Array(response.prefix(length))).instances.isEmpty)
         }
         response[response.count - 1] = UInt8(response.count - 6)
-        #expect(DNSMessage.instances(in: response).isEmpty)
+        #expect(DNSMessage.response(response).instances.isEmpty)
     }
 
     @Test func `a response with any byte changed yields at most one instance`() {
@@ -48,7 +48,7 @@ import Testing
             let counts = (0...255).map { (byte: UInt8) in
                 var response = Self.response()
                 response[index] = byte
-                return DNSMessage.instances(in: response).count
+                return DNSMessage.response(response).instances.count
             }
             #expect(counts.max() == 1)
         }
@@ -143,6 +143,38 @@ struct FreshQueryTests {
             }
             let found = try await answered
             #expect(found == ["m3"])
+        }
+    }
+
+    @Test func `a daemon behind a reflector answers, and the reflector's cache does not`()
+        async throws
+    {
+        try await LAN.with(hosts: 3) { hosts in
+            let (cable, router, laptop) = (hosts[0], hosts[1], hosts[2])
+            try laptop.run("ip", "link", "delete", "eth0")
+            try router.run(
+                "ip", "link", "add", "wlan0", "type", "veth", "peer", "name", "eth0", "netns",
+                "\(laptop.thread.id)")
+            for (host, name, address) in [(router, "wlan0", "1"), (laptop, "eth0", "2")] {
+                try host.run("ip", "address", "add", "10.99.0.\(address)/24", "dev", name)
+                try host.run("ip", "link", "set", name, "up")
+            }
+            try await router.startBus()
+            try await router.startAvahi(configuration: "[reflector]\nenable-reflector=yes\n")
+            let asker = try cable.node(.embedded, member: "m1")
+            _ = try laptop.node(.embedded, member: "m3")
+            try await asker.awaitMembers("m3")
+            asker.discovery.stop()
+            for lost in ["udp dport 5353", "udp dport != 5353"] {
+                try drop(lost, on: cable)
+                #expect(try responders(cable) == ["m3"], "\(lost)")
+            }
+            try cable.run("nft", "flush ruleset")
+            // The lid closes, and the router's own interface stays up.
+            try laptop.run(
+                "nft",
+                "table inet t { chain c { type filter hook output priority 0; policy drop; }; }")
+            #expect(try responders(cable) == [])
         }
     }
 

@@ -52,8 +52,12 @@ final class LANHost {
         }
     }
 
-    func startAvahi() async throws {
-        let flags = ["--no-chroot", "--no-drop-root", "--no-rlimits"]
+    func startAvahi(configuration: String? = nil) async throws {
+        var flags = ["--no-chroot", "--no-drop-root", "--no-rlimits"]
+        if let configuration {
+            try run("sh", "-c", "printf %s \"$0\" > /run/avahi.conf", configuration)
+            flags += ["--file", "/run/avahi.conf"]
+        }
         try start("avahi-daemon", ["avahi-daemon"] + flags)
         try await eventually("avahi-daemon answers") {
             try run("avahi-browse", "--terminate", "_nothing._tcp")

@@ -102,8 +102,7 @@ import Testing
         #expect(try diagnose(grace, linus, view: view).codes == ["firewall-here"])
     }
 
-    @Test func `a refusal on a port that was only guessed is not a firewall`() throws {
-        #expect(try diagnose(.colleague { $0.tcp = .refused }).codes == ["firewall-colleague"])
+    @Test func `a refusal on a port that was only guessed is no finding`() throws {
         #expect(try diagnose(.colleague { ($0.tcp, $0.isPortCurrent) = (.refused, false) }).healthy)
     }
 

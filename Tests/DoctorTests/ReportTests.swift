@@ -1,6 +1,7 @@
 import BylineClient
 import Foundation
 import Testing
+import TimeLimits
 
 @testable import Doctor
 

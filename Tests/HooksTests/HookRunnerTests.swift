@@ -152,6 +152,17 @@ import Testing
         #expect(home.text("ended") == "in order\n")
     }
 
+    @Test("a child that ignores SIGTERM is killed, although its hook has obeyed it", .timed)
+    func orphanedChild() async throws {
+        try home.write("deaf", "trap '' TERM; echo $$ > pid; while :; do sleep 0.05; done")
+        try home.write("on-claimed", "hooks/deaf & wait")
+        let runner = try home.runner(patience: .seconds(3))
+        runner.take(Events.claimed("a"))
+        #expect(await eventually(within: .seconds(10)) { runner.counts.failed == 1 })
+        let child = try #require(pid_t(home.text("pid").dropLast()))
+        #expect(await eventually(within: .seconds(5)) { kill(child, 0) != 0 || isZombie(child) })
+    }
+
     @Test("a hook's background process does not block the runner", .timed)
     func background() async throws {
         try home.write("on-claimed", "sleep 20 & echo $! > left")

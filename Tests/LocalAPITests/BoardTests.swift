@@ -50,7 +50,7 @@ import Web
                 let answer = try await browser.ask("GET \(path)")
                 #expect(answer.status == 200, "\(path)")
                 let named = answer.body.matches(
-                    of: #/(?:from "\./|href="|src=")([\w.-]+)"/#)
+                    of: #/(?:(?:from|import) "\./|href="|src=")([\w.-]+)"/#)
                 waiting += named.map { "/\($0.output.1)" }
             }
             let unnamed = ["index.html", "byline-socket.js"]

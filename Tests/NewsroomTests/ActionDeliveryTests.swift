@@ -116,7 +116,7 @@ import Wire
         #expect(entry.version == version.next)
         #expect(
             said == [
-                .answer(RequestID(1), .emitted(action.id)), .multicast(.entries([entry])),
+                .multicast(.entries([entry])), .answer(RequestID(1), .emitted(action.id)),
                 .notify(.action(action)),
             ])
         #expect(store.state.log.deliveredActions == [action])

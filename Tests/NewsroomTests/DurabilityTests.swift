@@ -62,9 +62,8 @@ import Wire
         _ = dispatch(.written(write, started.records + records), at: 1_110)
         #expect(store.state.locking.lockTable.contests.isEmpty && !store.state.log.isDiskRefusing)
         let held = dispatch(.command(request, claim), at: 1_120)
-        #expect(
-            held.first
-                == store.state.locking.lock(of: article).map { .answer(request, .held($0.claim)) })
+        let lock = try #require(store.state.locking.lock(of: article))
+        #expect(held.contains(.answer(request, .held(lock.claim))))
     }
 
     @Test

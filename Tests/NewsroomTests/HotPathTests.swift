@@ -81,7 +81,7 @@ private final class CountingSigner: Signing {
     }
 
     @Test
-    func `a claim is signed once, then answered and multicast before the disk write`() throws {
+    func `a claim is signed once, then multicast and answered before the disk write`() throws {
         let (store, signer, dispatch) = startedNode()
         let article = try ArticleID("front-page")
         let before = signer.signatures
@@ -96,8 +96,8 @@ private final class CountingSigner: Signing {
             ])
         #expect(
             effects.dropLast() == [
-                .answer(RequestID(1), .held(claim)),
                 .multicast(.entries([entry])),
+                .answer(RequestID(1), .held(claim)),
                 .notify(.claimed(claim)),
                 .journal(
                     .note([
@@ -106,7 +106,7 @@ private final class CountingSigner: Signing {
             ])
     }
 
-    @Test func `a release is answered and multicast before the disk write`() throws {
+    @Test func `a release is multicast and answered before the disk write`() throws {
         let (store, signer, dispatch) = startedNode()
         let article = try ArticleID("front-page")
         _ = dispatch(.command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
@@ -123,7 +123,7 @@ private final class CountingSigner: Signing {
             default: "other"
             }
         }
-        #expect(kinds == ["answer", "multicast", "notify", "journal", "write"])
+        #expect(kinds == ["multicast", "answer", "notify", "journal", "write"])
         #expect(store.state.locking.lock(of: article) == nil)
     }
 

@@ -54,8 +54,10 @@ import Testing
         #expect(cluster[1].state.peers.adminsMissingSince == nil, "the founder is here")
         cluster.crash(0)
         cluster.run(.seconds(10))
-        #expect(cluster[1].state.peers.adminsMissingSince != nil)
-        #expect(cluster[2].state.peers.adminsMissingSince == nil, "that was a moment ago")
+        #expect(cluster[1].state.peers.adminsMissingSince == nil, "that was a moment ago")
+        cluster.setWallClock(of: 2, by: .days(31))
+        cluster.run(.seconds(1))
+        #expect(cluster[2].state.peers.adminsMissingSince != nil)
     }
 
     @Test func `a rename is announced to every member once, and keeps the locks`() throws {

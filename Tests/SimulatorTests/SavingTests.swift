@@ -162,7 +162,8 @@ extension Node {
 
     @Test func `a claim's context reaches every member, and is gone after a take-over`() throws {
         let (cluster, first) = try cluster()
-        let context = [UInt8](repeating: 0x31, count: NewsroomLimits.contextBytes)
+        let context = Array(
+            "\"\(String(repeating: "x", count: NewsroomLimits.contextBytes - 2))\"".utf8)
         claim(on: cluster[0], in: otherTab, context: context)
         cluster.run(.seconds(1))
         #expect(cluster[1].lock(article)?.claim.context == context)

@@ -38,7 +38,8 @@ import Testing
                         name: try longest(NewsroomLimits.revisionBytes / 2), lamport: .max),
                     originRun: .max)),
             isTakeover: true)
-        claim.context = [UInt8](repeating: 0x31, count: NewsroomLimits.contextBytes)
+        claim.context = Array(
+            ("\"" + String(repeating: "x", count: NewsroomLimits.contextBytes - 2) + "\"").utf8)
         claim.changes = Changes(.saved, since: time, revision: name)
         claim.handover = Handover(from: id, changes: claim.changes, note: note)
         (claim.yielded, claim.takesBack) = (.max, true)

@@ -4,7 +4,7 @@
 
 # The default tier. Add a suite only if load cannot fail it, apart from its tests with the trait `.timed`.
 allow_list=(
-    BylinedTests ClientTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
+    BylinedTests ClientTests CommandTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
     LocalAPITests LogindTests ManualTests NewsroomTests NotificationsTests DaemonTests ReduxTests ReleaseTests
     ReplicationTests SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WebTests WireTests
     LabTests.LabSuite/Upgrades LabTests.LabSuite/UpgradedGuestsAndConflicts

@@ -15,7 +15,7 @@ packages_of() {
                 ;;
 
             Desktop) packages_of browser windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 ;;
-            Doctor) echo faketime iptables wireguard-go wireguard-tools ;;
+            Doctor) echo e2fsprogs faketime iptables wireguard-go wireguard-tools ;;
             Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
             Network | Security) packages_of browser ;;

@@ -12,9 +12,8 @@ public enum Limits {
     package static let actionBytes = 16 * 1_024
     /// Maximum bytes in a request body: several times the largest action.
     package static let requestBytes = 64 * 1_024
-    /// Maximum nesting depth of an application's JSON: enough for real data, and still fast to
-    /// decode.
-    static let jsonDepth = 32
+    /// Maximum nesting depth of a ``JSONValue`` together with the response around it.
+    static let decodedDepth = 64
     /// Maximum bytes in a response that a client accepts: several times a snapshot of 10,000 locks.
     static let responseBytes = 64 * 1024 * 1024
     /// Maximum bytes in one server-sent event. A snapshot is the largest, so the response limit

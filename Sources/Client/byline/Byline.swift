@@ -38,6 +38,9 @@ struct Byline: AsyncParsableCommand {
               7   a problem was found by `byline doctor`
               64  usage error, such as an article id that contains a newline
               74  writing to standard output failed (a full disk, a closed pipe)
+
+            With --json, a command that fails without an answer prints an object with `error`, a \
+            code such as noDaemon or usage, `message` and `exitStatus`.
             """,
         version: Version.current,
         groupedSubcommands: [
@@ -75,16 +78,28 @@ struct Byline: AsyncParsableCommand {
 
     /// Shows the overview when no subcommand is given.
     func run() async throws {
-        // The root command declares no options, because it would consume those of its subcommands.
-        try await Overview(home: HomeOption.parse([])).show()
+        try await Overview(home: HomeOption.parse(TypedArguments.current.words)).show()
+    }
+
+    private static func parse(_ arguments: TypedArguments) async throws -> any ParsableCommand {
+        try RawArguments.check()
+        try CommandName.check(arguments.words)
+        if arguments.words.first?.hasPrefix("--home") == true { return try parse([]) }
+        var firstError: (any Error)?
+        for reading in try arguments.readings() {
+            do {
+                return try await asyncParseAsRoot(reading)
+            } catch {
+                firstError = firstError ?? error
+            }
+        }
+        throw firstError ?? CleanExit.helpRequest()
     }
 
     /// Parses the arguments and runs the selected command.
     static func parseAndRun() async {
         do {
-            try RawArguments.check()
-            try CommandName.check(Array(CommandLine.arguments.dropFirst()))
-            var command = try await asyncParseAsRoot()
+            var command = try await parse(TypedArguments.current)
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
             } else {
@@ -103,11 +118,21 @@ struct Byline: AsyncParsableCommand {
 
     private static func end(_ failure: Failure) -> Never {
         if let message = failure.message { Output.error("byline: \(message)") }
+        reportAsJSON(failure)
         Glibc.exit(GuardCommand.isHook ? GuardCommand.blocked.rawValue : failure.status.rawValue)
+    }
+
+    /// With `--json`, prints an error object, unless the command has already printed its answer.
+    private static func reportAsJSON(_ failure: Failure) {
+        guard TypedArguments.current.wantsJSON, !Output.hasWritten, !GuardCommand.isHook,
+            failure.message != nil
+        else { return }
+        try? Output.json(failure)
     }
 
     /// Prints the parser's message and exits. The parser also reports a help request as an error.
     private static func end(_ error: any Error) -> Never {
+        StandardStream.widenForHelp()
         let text = fullMessage(for: error)
         let code = exitCode(for: error)
         guard !text.isEmpty else { exit(withError: code) }
@@ -117,6 +142,8 @@ struct Byline: AsyncParsableCommand {
             if text.contains("nexpected argument"), let advice = NameOptions.quotingAdvice {
                 Output.error("byline: \(advice)")
             }
+            if let hint = UsageHints.hint(for: .current) { Output.error("byline: \(hint)") }
+            reportAsJSON(Failure(.usage, message(for: error)))
             exit(withError: GuardCommand.isHook ? GuardCommand.blocked : code)
         }
         do {

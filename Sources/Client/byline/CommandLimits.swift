@@ -1,4 +1,12 @@
 enum CommandLimits {
+    /// The most arguments of a command: several times those of the longest, `peers add`.
+    static let arguments = 256
+    /// The most words of one duration, as in `1 day 2 hours 30 minutes`.
+    static let durationWords = 6
+    /// The bytes of a long export that are written at once.
+    static let outputChunkBytes = 64 * 1_024
+    /// How long the doctor waits for the disk to find the home.
+    static let diskAnswer = Duration.seconds(5)
     /// How long a new folder watcher waits for the previous one to exit.
     static let watcherLock = Duration.seconds(5)
     /// How long a shell prompt or completion waits for the daemon; too short to notice.

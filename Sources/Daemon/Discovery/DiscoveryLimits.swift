@@ -59,4 +59,6 @@ public enum DiscoveryLimits {
     static let sightingLinger: Duration = .seconds(10)
     /// The interval at which the configured interfaces are checked, because one may come up later.
     static let interfaceCheck: Duration = .seconds(5)
+    /// Avahi's answer to a one-shot query has 512 bytes, which this many services fill.
+    static let servicesInUnicastAnswer = 3
 }

@@ -1,6 +1,7 @@
 package import BylineClient
 internal import FoundationEssentials
 internal import Newsroom
+internal import TimeLimits
 internal import Transport
 
 /// One run of `byline doctor`. It gathers observations, and passes them to `Diagnosis`.
@@ -40,6 +41,9 @@ package struct Examination: Sendable {
         seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
         let (first, stored) = (seen.view, await reading)
         (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)
+        seen.disk = stored.disk
+        seen.takenBeaconPort = GroupProbe.beacons.takenPort
+        seen.takenMDNSPort = GroupProbe.mdns.takenPort
         seen.settings.adopt(first?.settings ?? [])
         var census = Census(
             boot: stored.boot, isJoined: stored.membership != .notJoined, view: first, map: map)

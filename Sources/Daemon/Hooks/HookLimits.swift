@@ -11,6 +11,8 @@ public struct HookLimits: Sendable {
     static let eventBytes = 65_536
     /// The number of bytes of a hook's output that are logged. The rest is read and discarded.
     static let outputBytes = 4_096
+    /// How often the daemon checks whether a terminated hook's children have ended.
+    static let groupPoll = Duration.milliseconds(50)
 
     /// How long a hook may run before it is sent SIGTERM.
     public var timeout = Duration.seconds(10)

@@ -10,6 +10,7 @@ final class HookProcess: Sendable {
     private let limits: HookLimits
     private let configuration: Configuration
     private let captured = Mutex<[UInt8]>([])
+    private let processGroup = Mutex<pid_t?>(nil)
 
     init(path: String, in directory: String, environment: [String: String], limits: HookLimits) {
         (self.path, self.limits) = (path, limits)
@@ -39,6 +40,7 @@ final class HookProcess: Sendable {
     func run(input: Data) async throws -> String? {
         let pipe = try pipe(containing: input)
         defer { try? pipe.close() }
+        let start = ContinuousClock.now
         let status = try await withThrowingTaskGroup(of: TerminationStatus?.self) { group in
             group.addTask { try await self.execute(input: pipe) }
             group.addTask {
@@ -53,9 +55,23 @@ final class HookProcess: Sendable {
         case .exited(let code): return "exited with status \(code)"
         case .signaled(let signal): return "was terminated by signal \(signal)"
         case nil:
+            await killGroup(at: min(start + limits.timeout, .now) + limits.grace)
             return "did not finish within \(limits.timeout) and was terminated: move "
                 + "long-running work to a separate program"
         }
+    }
+
+    /// Kills what is left of the hook's process group when the grace period ends. The teardown
+    /// stops as soon as the hook itself has exited, although its children may ignore SIGTERM.
+    private func killGroup(at deadline: ContinuousClock.Instant) async {
+        guard let group = processGroup.withLock({ $0 }) else { return }
+        // A task of its own, because the daemon's shutdown must not cut the grace period short.
+        await Task {
+            while kill(-group, 0) == 0 {
+                guard ContinuousClock.now < deadline else { return _ = kill(-group, SIGKILL) }
+                try? await Task.sleep(for: HookLimits.groupPoll)
+            }
+        }.value
     }
 
     private func execute(input: FileDescriptor) async throws -> TerminationStatus? {
@@ -64,6 +80,7 @@ final class HookProcess: Sendable {
                 configuration, input: .fileDescriptor(input, closeAfterSpawningProcess: false),
                 output: .sequence, error: .combinedWithOutput
             ) { execution in
+                processGroup.withLock { $0 = execution.processIdentifier.value }
                 for try await part in execution.standardOutput {
                     let bytes = part.withUnsafeBytes { [UInt8]($0) }
                     captured.withLock { $0 += bytes.prefix(HookLimits.outputBytes - $0.count) }

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.11.0
+  version: 0.12.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.11.0`.
+      version, as in `bylined/0.12.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.
@@ -55,8 +55,9 @@ tags:
   - name: Folders
   - name: Documents and this machine
     description: >-
-      These routes serve only the board's own origin and the Unix socket. A failure has status 409 and the
-      code `failed`.
+      These routes serve only the board's own origin and the Unix socket. A failure has status 400 if the
+      request is invalid, 403 if the file is outside the watched folders or may not be opened, and otherwise
+      409 with the code `failed`.
   - name: Members and invites
     description: >-
       If a change of membership needs confirmation, the status is 409 and `text` describes the consequences.
@@ -615,6 +616,7 @@ paths:
         - { name: at, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that were in progress at this time }
         - { name: since, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that were in progress at this time or later }
         - { name: evidence, in: query, schema: { type: boolean, default: false }, description: Whether to include the signed changes of each tenure }
+        - { name: page, in: query, schema: { type: string, pattern: '^(first|after:.*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`. Since 0.12.0' }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The tenures, content: { application/json: { schema: { $ref: '#/components/schemas/History' } } } }
@@ -895,7 +897,7 @@ paths:
   /v1/devtools:
     get:
       tags: [The daemon and the board]
-      summary: Returns the last 50 events and the API's state after each, in the import format of Redux DevTools.
+      summary: Returns the last 50 events and the API's state after each, with at most 500 locks, in the import format of Redux DevTools.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'The lifted state of Redux DevTools', content: { application/json: { schema: { type: object, required: [actionsById, computedStates, stagedActionIds, skippedActionIds, nextActionId, currentStateIndex] } } } }
@@ -1099,7 +1101,7 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
@@ -1356,7 +1358,7 @@ components:
         token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token to check. With `claim`, it must be that claim''s token' }
         claim: { $ref: '#/components/schemas/ClaimID', description: 'check: the claim to check (a lock''s `claim`); defaults to this member''s current claim. Two sides of a partition can assign the same token to different claims. saved: the claim that permitted the save' }
         base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision on which the text is based; defaults to the revision that the holder last reported' }
-        context: { description: 'claim: any JSON of at most 1,024 bytes, which every member sees in the lock' }
+        context: { description: 'claim: any JSON of at most 1,024 bytes and 60 levels, which every member sees in the lock' }
         resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
         exclusive: { type: [boolean, 'null'], default: false, description: 'release: end only the claim or place in line of the exclusive `session`, even if that session has ended' }
         lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection' }
@@ -1604,9 +1606,10 @@ components:
       type: object
       required: [tenures, cut, begins]
       properties:
-        tenures: { type: array, items: { $ref: '#/components/schemas/PastTenure' }, description: 'Ordered by start time; at most the newest 1,000' }
+        tenures: { type: array, items: { $ref: '#/components/schemas/PastTenure' }, description: 'Ordered by start time; without `page`, at most the newest 1,000' }
         cut: { type: boolean, description: Whether older tenures were omitted }
         begins: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: When the oldest change in the journal was received }
+        next: { type: string, description: 'With `page`: the following page; absent after the last. Since 0.12.0' }
     PastTenure:
       type: object
       required: [text, article, holder, claim, token, since, learned, desk, title, note, end]

@@ -4,11 +4,17 @@ internal import Newsroom
 enum NewsroomAPILimits {
     /// The maximum number of tenures in one response: several screens, or about 0.5 MB of JSON.
     static let tenures = 1_000
+    /// How long the journal may take to be read. A client waits ten seconds for its response.
+    static let journalAnswer = Duration.seconds(8)
     /// The polling interval for state that changes without an event, short enough for people.
     static let refresh = Duration.seconds(3)
     /// The most articles and members that such a poll scans on the node's loop: under a
     /// millisecond.
     static let shortScan = 64
+    /// The most locks in one `refreshed` event, which is built and written on the node's loop.
+    static let locksAtOnce = 64
+    /// The most locks in the DevTools export, which repeats them for each of its 50 steps.
+    static let devToolsLocks = 500
     /// The number of file alerts that `byline folder list` and the board show.
     static let fileAlerts = 20
     /// How long a program may take to report a file that the board has opened. LibreOffice needs

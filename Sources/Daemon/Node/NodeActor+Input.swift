@@ -83,11 +83,52 @@ extension NodeActor {
         guard store.state.peers.linkTable.links[link]?.isGreeted == true else {
             return examine(frame, on: link)
         }
+        guard frame.count <= NodeLimits.frameBytesOnLoop else {
+            return receive(largeFrame: frame, on: link)
+        }
         do throws(WireError) {
             let message = try decoded(frame)
             if !message.isEmpty { dispatch(.message(link, message)) }
         } catch {
             count(error)
+        }
+    }
+
+    /// Verifies a member's frame on another thread, and then merges it in parts. The link is paused
+    /// until the last part.
+    private func receive(largeFrame frame: [UInt8], on link: LinkID) {
+        transport?.hold(link)
+        NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
+            [original = packets.codec, state = store.state] in
+            var codec = original
+            let parts = Result { () throws(WireError) in
+                let message = try codec.decode(frame, from: .member, state.knows)
+                return MessageCodec.split(message, into: NodeLimits.frameBytesAtOnce)
+            }
+            return (parts, codec.skipped - original.skipped)
+        }.whenSuccess { parts, skipped in
+            self.assumeIsolated { node in
+                node.skippedOffLoop += skipped
+                if case .failure(let error) = parts { node.count(error) }
+                node.dispatch(parts: ((try? parts.get()) ?? [])[...], on: link)
+            }
+        }
+    }
+
+    /// Call it between two parts of long work. The loop reads its sockets only when it has no task.
+    public nonisolated func letLoopRead() async {
+        let pause = eventLoop.scheduleTask(in: TimeAmount(NodeLimits.partPause)) {}
+        try? await pause.futureResult.get()
+    }
+
+    private func dispatch(parts: ArraySlice<Message>, on link: LinkID) {
+        if let part = parts.first, !part.isEmpty { dispatch(.message(link, part)) }
+        guard parts.count > 1, transport != nil else {
+            transport?.release(link, after: 0)
+            return
+        }
+        eventLoop.scheduleTask(in: TimeAmount(NodeLimits.partPause)) {
+            self.assumeIsolated { $0.dispatch(parts: parts.dropFirst(), on: link) }
         }
     }
 

@@ -42,6 +42,8 @@ public actor NodeActor {
     private var rosterDigest: Bytes32?
     private var listener: (@Sendable (Announcement, NewsroomState) -> Void)?
     private var writes = WriteQueue()
+    /// When the write that is in progress began.
+    private var writeBegan: Moment?
     private var waiting: [RequestID: ReplyHandler] = [:]
     private var requests: UInt64 = 0
     /// Transport events received before the node starts; nil after the start.
@@ -53,6 +55,9 @@ public actor NodeActor {
     private var isClosed = false
     /// Datagrams and frames that were dropped before they reached the store, by reason.
     public internal(set) var drops: [WireError: UInt64] = [:]
+    /// How often no action has run for over a second, although the machine was awake.
+    public private(set) var stalls: UInt64 = 0
+    private var lastDispatch: Moment?
     /// The interfaces that are unused because they exceed the transport's limit.
     var interfacesLeftOut: [String] = []
     /// The configured interfaces that are not up.
@@ -115,8 +120,18 @@ public actor NodeActor {
         .compactMap(\.self)
     }
 
+    /// The warning about a write that does not end.
+    public var diskWarning: DaemonWarning? {
+        guard let writeBegan, clock.awake - writeBegan > NodeLimits.diskStall else { return nil }
+        return DaemonWarning(
+            .diskStalled,
+            "the disk that holds this daemon's home has not finished a write for several seconds; "
+                + "check the disk or file server, and the kernel's log")
+    }
+
     /// The number of received statements that were skipped because this version cannot read them.
-    public var skippedStatements: UInt64 { packets.skipped }
+    public var skippedStatements: UInt64 { packets.skipped + skippedOffLoop }
+    var skippedOffLoop: UInt64 = 0
 
     /// The transport's counters, or nil while the node is not running.
     public var traffic: TransportCounters? { transport?.counters }
@@ -207,6 +222,7 @@ public actor NodeActor {
     /// Dispatches an action and performs its effects. Does nothing after the node has stopped.
     public func dispatch(_ action: Action, at time: Time? = nil) {
         guard !isClosed else { return }
+        detectStall()
         store.dispatch(TimedAction(at: time ?? clock.now, action)) { timed, effects in
             packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
@@ -222,6 +238,18 @@ public actor NodeActor {
             }
             scheduleTick(after: timed, effects)
         }
+    }
+
+    private func detectStall() {
+        let now = clock.awake
+        defer { lastDispatch = ticks == nil ? nil : now }
+        guard let lastDispatch, now - lastDispatch > NodeLimits.stall else { return }
+        stalls += 1
+        logger.warning(
+            """
+            the daemon's loop was held for \((now - lastDispatch).milliseconds) ms, in which it \
+            sent no beacon; check whether the machine is overloaded, and otherwise report this
+            """)
     }
 
     private func scheduleTick(after timed: TimedAction, _ effects: [Effect]) {
@@ -310,6 +338,7 @@ public actor NodeActor {
     /// Writes all queued records, unless a write is in progress.
     private func beginWrite() {
         guard let batch = writes.begin() else { return }
+        writeBegan = clock.awake
         records.write(batch) { [eventLoop] result in
             eventLoop.execute {
                 self.assumeIsolated { $0.endWrite(result) }
@@ -318,6 +347,7 @@ public actor NodeActor {
     }
 
     private func endWrite(_ result: Result<Void, StorageError>) {
+        writeBegan = nil
         guard !isClosed else { return }
         switch result {
         case .success:

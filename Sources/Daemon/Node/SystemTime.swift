@@ -17,6 +17,11 @@ public struct SystemTime: NodeClock {
         return { timer.cancel() }
     }
 
+    /// The clock of the loop's timers.
+    public var awake: Moment {
+        Moment(milliseconds: Int64(NIODeadline.now().uptimeNanoseconds / 1_000_000))
+    }
+
     /// The current monotonic and wall time. The monotonic clock keeps running while the machine
     /// sleeps, so that beacons missed during a suspend count as missed.
     public var now: Time {

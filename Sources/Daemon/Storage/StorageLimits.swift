@@ -33,6 +33,8 @@ enum StorageLimits {
     static let journalBatchSeconds = 2.0
     /// The maximum number of changes read per query, so that a query takes at most about a second.
     static let journalRead = 50_000
+    /// The changes after which a page of an export ends: about 1,000 tenures.
+    static let journalPage = 3_000
     /// The maximum number of changes written between two pruning runs. The journal may exceed its
     /// limits by this many.
     static let journalUnpruned = 1_000

@@ -108,6 +108,7 @@ struct Bylined: AsyncParsableCommand {
     /// Prints an error or the parser's output, and exits. The parser treats help as an error too,
     /// but would not notice a failure to write it.
     private static func end(_ error: any Error) -> Never {
+        StandardStream.widenForHelp()
         let (code, text) = (exitCode(for: error), fullMessage(for: error))
         var problem = error
         if code.isSuccess, !text.isEmpty {

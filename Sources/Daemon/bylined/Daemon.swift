@@ -91,7 +91,7 @@ struct Daemon {
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: board, history: history,
             home: location, discovery: { discoveryService.backend },
-            portWarnings: portWarnings(listeningOn: port, metrics, seats))
+            portWarnings: portWarnings(listeningOn: port, discoveryService, metrics, seats))
         let machineRoutes = settings.map {
             [$0.route(at: location, of: node)] + PageRoutes(home: location).all(of: newsroom)
         }
@@ -138,7 +138,8 @@ struct Daemon {
     }
 
     private func portWarnings(
-        listeningOn port: UInt16, _ metrics: MetricsServer?, _ seats: SeatHost?
+        listeningOn port: UInt16, _ discovery: DiscoveryService, _ metrics: MetricsServer?,
+        _ seats: SeatHost?
     )
         -> @Sendable () -> [DaemonWarning]
     {
@@ -146,7 +147,7 @@ struct Daemon {
         if let unusual { logger.warning("\(unusual)") }
         return {
             [
-                unusual.map { DaemonWarning(.unusualPort, $0) },
+                unusual.map { DaemonWarning(.unusualPort, $0) }, discovery.warning,
                 metrics?.warning.map { DaemonWarning(.metricsUnavailable, $0) },
                 seats?.warning.map { DaemonWarning(.gatewayUnavailable, $0) },
             ].compactMap(\.self)

@@ -29,4 +29,12 @@ enum DaemonLimits {
     static let logLines = 10_000
     /// Frames in the backtrace of a crash: more than any stack without runaway recursion has.
     static let backtraceFrames = 64
+    /// The unanswered queries for its own service after which a daemon counts as undiscoverable.
+    static let findabilityAttempts = 2
+    /// The pause before each of them. A responder claims its names within about two seconds.
+    static let findabilityPause = Duration.seconds(2)
+    /// The pause between two such checks, so that a fault is seen within half a minute.
+    static let findabilityPeriod = Duration.seconds(20)
+    /// How long the doctor waits for the disk to read the settings.
+    static let settingsRead = Duration.seconds(5)
 }

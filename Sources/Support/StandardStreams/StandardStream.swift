@@ -22,6 +22,17 @@ public enum StandardStream: Int32, Sendable {
         }
     }
 
+    /// Makes ArgumentParser assume a width at which it can lay out its help. It crashes in a very
+    /// narrow terminal. Call it just before the program prints the help and exits.
+    public static func widenForHelp() {
+        let narrowest = 40
+        var size = winsize()
+        _ = ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size)
+        let reported = size.ws_col > 0 ? Int(size.ws_col) : nil
+        let columns = getenv("COLUMNS").flatMap { Int(String(cString: $0)) } ?? reported
+        if let columns, columns < narrowest { setenv("COLUMNS", "\(narrowest)", 1) }
+    }
+
     /// Writes the whole text, unbuffered.
     ///
     /// - Throws: ``StreamFailure`` unless all of it was written.

@@ -1,10 +1,13 @@
 import APITestSupport
 import BylineClient
 import Foundation
+import Newsroom
+import Node
 import TestSupport
 import Testing
 
 @testable import LocalAPI
+@testable import NewsroomAPI
 
 /// Tests the history route and the output of `byline history`.
 @Suite(.timeLimit(.minutes(3))) struct HistoryCommandTests {
@@ -18,20 +21,27 @@ import Testing
             let time = Timestamp(milliseconds: Sample.noon.milliseconds + seconds * 1_000)
             for machine in machines { machine.setClock(showing: time) }
         }
+        // In a single step, a daemon would take its clock for corrected, and move its claims.
+        func passHour(from start: Int64) async {
+            for seconds in stride(from: start + 60, through: start + 3_600, by: 60) {
+                setClocks(office.machines, toNoonPlus: seconds)
+                for machine in office.machines { await machine.run?.newsroom.node.dispatch(.tick) }
+            }
+        }
         setClocks(office.machines, toNoonPlus: -3_600)
         try await ada.claim("mayor") { $0.desk = "politics" }
         try await ada.saved("mayor") { $0.revision = "42" }
         try await grace.perform(.wait, "mayor") {
             ($0.desk, $0.title) = ("politics", "The \"big\" one, again")
         }
-        setClocks(office.machines, toNoonPlus: 0)
+        await passHour(from: -3_600)
         await office.cut([ada], from: [grace])
         _ = try await ada.client.perform(.give, "mayor", LockRequest { $0.to = "Grace" })
         await office.settle()
         setClocks([ada], toNoonPlus: 90)
         await office.heal()
         await office.advance(by: .seconds(3))
-        setClocks(office.machines, toNoonPlus: 3_600)
+        await passHour(from: 0)
         try await ada.takeNow("mayor")
     }
 
@@ -53,7 +63,7 @@ import Testing
     @Test(arguments: [
         ("?at=yesterday", "400", "badRequest", "at is not an RFC 3339 time"),
         ("?since=", "400", "badRequest", "since is not an RFC 3339 time"),
-        ("?editr=Ada", "400", "badRequest", "article, at, desk, editor, evidence, since"),
+        ("?editr=Ada", "400", "badRequest", "article, at, desk, editor, evidence, page, since"),
         ("?desk", "400", "badRequest", "name=value"), ("?desk=%ff", "400", "badRequest", "UTF-8"),
         ("?desk=", "400", "badRequest", "the query's desk is empty"),
         ("?evidence=yes", "400", "badRequest", "true or false"),
@@ -172,7 +182,9 @@ import Testing
     ) async throws {
         let result = try await ada.command(["history"] + arguments)
         #expect(result.status == status)
-        #expect(result.output.isEmpty && result.errors.contains(words), "\(result.errors)")
+        #expect(result.errors.contains(words), "\(result.errors)")
+        let wantsJSON = arguments.contains("--json")
+        #expect(wantsJSON ? result.output.contains("\"error\":") : result.output.isEmpty)
     }
 
     @Test func `--since counts durations and days back from now`() async throws {

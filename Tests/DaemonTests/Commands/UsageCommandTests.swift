@@ -10,7 +10,8 @@ import Testing
             ("rm x", "rm", "release"), ("help nonsense", "nonsense", nil),
             ("relase budget", "relase", "release"), ("help clam", "clam", "claim"),
             ("unlock budget", "unlock", "release"), ("hist", "hist", "history"),
-            ("lock", "lock", "claim"), ("xyzzy --json", "xyzzy", nil),
+            ("lock", "lock", "claim"), ("xyzzy --all", "xyzzy", nil),
+            ("version", "version", "--version"),
         ] as [(String, String, String?)])
     func `an unknown command is rejected, with a suggestion if one is close`(
         line: String, word: String, meant: String?
@@ -50,7 +51,7 @@ import Testing
         }
     }
 
-    @Test(arguments: ["soon", "h", "1.2.3h", "-1h", "1e3s", "1h30", "", "0x10s", "1 h", "inf"])
+    @Test(arguments: ["soon", "h", "1.2.3h", "-1h", "1e3s", "1h30", "", "0x10s", "1 hx", "inf"])
     func `an invalid duration exits with 64`(length: String) async throws {
         for words in [["claim", "a", "--wait=\(length)"], ["invite", "--expires=\(length)"]] {
             let said = try await Command.run(words, home: "/nowhere")
@@ -64,7 +65,7 @@ import Testing
         let home = TestServer.freshHome()
         for arguments in [
             ["who"], ["locks"], ["members"], ["status"], ["watch"], ["invite"], ["claim", "a"],
-            ["release", "a"], ["take", "a", "--yes"], ["who", "--json"],
+            ["release", "a"], ["take", "a", "--yes"],
         ] {
             let result = try await Command.run(arguments, home: home)
             #expect(result.status == 5)

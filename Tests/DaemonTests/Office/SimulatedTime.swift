@@ -86,6 +86,8 @@ final class MachineClock: NodeClock {
 
     var isAsleep: Bool { settings.withLock { $0.isAsleep } }
 
+    var awake: Moment { Moment(milliseconds: time.elapsed) }
+
     var now: Time {
         time.countReading()
         return Time(

@@ -10,7 +10,7 @@ enum DeadCode {
         "InboundIn", "InboundOut", "OutboundIn", "OutboundOut", "channelActive", "channelInactive",
         "channelRead", "channelReadComplete", "channelWritabilityChanged", "decodeLast",
         "didTerminate", "errorCaught", "handlerAdded", "handlerRemoved", "produceMore",
-        "unownedExecutor", "userInboundEventTriggered", "validate",
+        "superEncoder", "unownedExecutor", "userInboundEventTriggered", "validate",
         // Editors and agents read these fields, or pass this flag.
         "supported", "openClose", "textDocumentSync", "codeActionProvider",
         "executeCommandProvider", "stdio",

@@ -71,6 +71,10 @@ extension WarningCode {
     public static var interfaceMissing: Self { named() }
     /// The daemon listens on a port that a firewall may not allow.
     public static var unusualPort: Self { named() }
+    /// This machine does not answer mDNS queries for the daemon, so newcomers cannot find it.
+    public static var undiscoverable: Self { named() }
+    /// A write to the disk has not finished for several seconds.
+    public static var diskStalled: Self { named() }
     /// The board is not served.
     public static var boardUnavailable: Self { named() }
     /// The metrics are not served.

@@ -59,3 +59,27 @@ package struct DoctorReport: Codable, Equatable, Sendable {
         self.findings = findings
     }
 }
+
+extension DoctorReport.Finding {
+    /// The finding for a home whose disk does not answer.
+    package static func stalledDisk(holding home: String) -> Self {
+        var finding = Self(
+            code: "disk-stalled", severity: .problem, machines: [],
+            cause: "The disk that holds \(home) does not answer. Claims and saves may wait for it.",
+            fix: "Check the disk, or the file server if the home is on one. Do not stop the "
+                + "daemon: it recovers when the disk does. To see the kernel's messages:",
+            commands: ["sudo dmesg --level=err,warn"])
+        finding.editorText = "This machine's disk does not answer."
+        return finding
+    }
+}
+
+extension DoctorReport {
+    /// The report of a doctor that cannot even read its settings.
+    package init(stalledDiskHolding home: String) {
+        let finding = Finding.stalledDisk(holding: home)
+        self.init(
+            checks: [Check(name: "disk", result: .problem, detail: "see \(finding.code)")],
+            findings: [finding])
+    }
+}

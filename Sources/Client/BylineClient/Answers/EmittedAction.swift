@@ -1,4 +1,5 @@
 public import FoundationEssentials
+package import Vocabulary
 
 /// The fields of an application's action other than its type, as in a Flux Standard Action.
 public struct ActionContent: Codable, Hashable, Sendable {
@@ -20,22 +21,49 @@ public struct ActionContent: Codable, Hashable, Sendable {
         self.meta = meta
     }
 
-    /// Decodes the content and ignores other fields.
-    public init(from decoder: any Decoder) throws {
-        let container = try decoder.container(keyedBy: CodingKeys.self)
-        payload =
-            container.contains(.payload)
-            ? try container.decode(JSONValue.self, forKey: .payload) : nil
-        error = try container.decodeIfPresent(Bool.self, forKey: .error)
-        meta = try container.decodeIfPresent([String: JSONValue].self, forKey: .meta)
-        meta?["byline"] = nil
-        if meta?.isEmpty == true { meta = nil }
-        let depth = max(payload?.depth ?? 0, JSONValue.object(meta ?? [:]).depth)
-        guard depth <= Limits.jsonDepth else {
-            throw DecodingError.dataCorrupted(
-                .init(codingPath: [CodingKeys.payload], debugDescription: JSONValue.nestsTooDeep))
+    /// Reads checked content. A field with a number that is out of range is left out.
+    init(_ content: JSONText) {
+        for (key, text) in content.members {
+            switch (CodingKeys(rawValue: key), JSONValue(text)) {
+            case (.payload, let value): payload = value
+            case (.error, .bool(let isError)): error = isError
+            case (.meta, .object(let fields)): meta = fields
+            default: continue
+            }
         }
     }
+
+    /// Decodes the content and ignores other fields.
+    public init(from decoder: any Decoder) throws { self.init(try JSONText(contentOf: decoder)) }
+}
+
+extension JSONText {
+    /// Decodes and checks the content of an action.
+    init(contentOf decoder: any Decoder) throws {
+        let action = try JSONText(from: decoder)
+        do {
+            self = try action.actionContent()
+        } catch {
+            throw DecodingError.dataCorrupted(
+                .init(codingPath: [FieldName(error.field)], debugDescription: "it \(error.cause)"))
+        }
+    }
+}
+
+extension JSONText.Problem {
+    fileprivate var field: String {
+        if case .wrongType(let field, _) = self { field } else { "payload" }
+    }
+}
+
+/// A key that an application has chosen.
+private struct FieldName: CodingKey {
+    let stringValue: String
+    var intValue: Int? { nil }
+
+    init(_ name: String) { stringValue = name }
+    init(stringValue: String) { self.stringValue = stringValue }
+    init?(intValue: Int) { nil }
 }
 
 /// The author and time of an action. They come from the entry that the author signed, never from
@@ -74,50 +102,52 @@ public struct EmittedAction: Codable, Hashable, Sendable {
     public let type: String
     /// The action's author and time.
     public let emission: Emission
-    /// The ``ActionContent`` as JSON. It is untrusted input, so it is decoded only when needed.
-    private let json: Data
+    /// The checked ``ActionContent``. It is decoded only when needed.
+    private let json: JSONText
 
-    private enum CodingKeys: String, CodingKey { case type, payload, error, meta }
-    private enum MetaKeys: String, CodingKey { case byline }
+    private enum CodingKeys: String, CodingKey { case type, meta }
 
-    /// Creates an action from `json`, an encoded ``ActionContent``.
+    /// Creates an action from `json`, an encoded ``ActionContent``. If that is invalid, the action
+    /// has no content.
     public init(_ type: String, _ emission: Emission, saying json: Data) {
+        let content = try? JSONText(checking: json).actionContent()
+        self.init(type, emission, content: content ?? .noContent)
+    }
+
+    package init(_ type: String, _ emission: Emission, content: JSONText) {
         self.type = type
         self.emission = emission
-        self.json = json
+        json = content
     }
 
-    /// The action's content; empty if it cannot be decoded. A number that is not an `Int64` is
-    /// rounded to a `Double` here, but not in ``APICoding``'s JSON or in an ``ActionStream``.
-    public var content: ActionContent {
-        (try? APICoding.decode(ActionContent.self, from: json)) ?? ActionContent()
-    }
+    /// The action's content. A number that is not an `Int64` is rounded to a `Double` here, but not
+    /// in ``APICoding``'s JSON or in an ``ActionStream``.
+    public var content: ActionContent { ActionContent(json) }
 
-    /// The content for ``APICoding`` to write with its numbers unchanged.
-    package var verbatimContent: ActionContent {
-        (try? APICoding.decodeVerbatim(ActionContent.self, from: json)) ?? ActionContent()
-    }
+    /// The payload as the application wrote it.
+    package var payloadText: JSONText? { json.members.first { $0.key == "payload" }?.value }
 
-    /// Decodes an action from the daemon.
+    /// Decodes an action from the daemon. Content that cannot be read is left out.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         type = try container.decode(String.self, forKey: .type)
-        emission = try container.nestedContainer(keyedBy: MetaKeys.self, forKey: .meta)
-            .decode(Emission.self, forKey: .byline)
-        json = try APICoding.encode(ActionContent(from: decoder))
+        emission = try container.nestedContainer(keyedBy: FieldName.self, forKey: .meta)
+            .decode(Emission.self, forKey: FieldName(JSONText.reservedMetaKey))
+        json = (try? JSONText(contentOf: decoder)) ?? .noContent
     }
 
     /// Encodes the action as one JSON object.
     public func encode(to encoder: any Encoder) throws {
-        let unwraps = NumberLiterals.unwrapsKey.flatMap { encoder.userInfo[$0] } != nil
-        let content = unwraps ? verbatimContent : content
-        var container = encoder.container(keyedBy: CodingKeys.self)
-        try container.encode(type, forKey: .type)
-        try container.encodeIfPresent(content.payload, forKey: .payload)
-        try container.encodeIfPresent(content.error, forKey: .error)
-        // Both containers write into the same `meta` object.
-        try container.encode(content.meta ?? [:], forKey: .meta)
-        var meta = container.nestedContainer(keyedBy: MetaKeys.self, forKey: .meta)
-        try meta.encode(emission, forKey: .byline)
+        var container = encoder.container(keyedBy: FieldName.self)
+        var meta = container.nestedContainer(keyedBy: FieldName.self, forKey: FieldName("meta"))
+        try container.encode(type, forKey: FieldName("type"))
+        try meta.encode(emission, forKey: FieldName(JSONText.reservedMetaKey))
+        for (field, text) in json.members {
+            guard field == "meta" else {
+                try container.encode(text, forKey: FieldName(field))
+                continue
+            }
+            for (key, value) in text.members { try meta.encode(value, forKey: FieldName(key)) }
+        }
     }
 }

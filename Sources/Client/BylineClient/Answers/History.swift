@@ -14,6 +14,12 @@ public struct HistoryQuery: Hashable, Sendable {
     public var since: Timestamp?
     /// Whether to include each tenure's signed changes as evidence.
     public var evidence: Bool
+    /// Asks for all tenures in pages, each with whole articles: ``firstPage``, or the
+    /// ``History/next`` of the page before. Nil asks for the newest tenures. Since 0.12.0.
+    public var page: String?
+
+    /// The ``page`` with which an export begins.
+    public static let firstPage = "first"
 
     /// Creates a query. Without arguments it selects everything.
     public init(
@@ -33,6 +39,8 @@ public struct History: Codable, Hashable, Sendable {
     public let isCut: Bool
     /// When the daemon learned of the oldest change in its journal; nil if the journal is empty.
     public let begins: Timestamp?
+    /// For a query with a ``HistoryQuery/page``: the following page; nil after the last.
+    public var next: String?
 
     /// Creates a history.
     public init(tenures: [PastTenure], isCut: Bool, begins: Timestamp?) {
@@ -42,7 +50,7 @@ public struct History: Codable, Hashable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey {
-        case tenures, begins
+        case tenures, begins, next
         case isCut = "cut"
     }
 
@@ -52,6 +60,7 @@ public struct History: Codable, Hashable, Sendable {
         try container.encode(tenures, forKey: .tenures)
         try container.encode(isCut, forKey: .isCut)
         try container.encode(begins, forKey: .begins)
+        try container.encodeIfPresent(next, forKey: .next)
     }
 }
 

@@ -1,3 +1,5 @@
+internal import Vocabulary
+
 /// Any JSON value (RFC 8259), for data that applications exchange.
 public enum JSONValue: Codable, Hashable, Sendable {
     /// `null`.
@@ -15,15 +17,49 @@ public enum JSONValue: Codable, Hashable, Sendable {
     /// An object.
     case object([String: JSONValue])
 
+    /// Reads a text; nil if it has a number that is out of range.
+    init?(_ text: JSONText) {
+        switch text.kind {
+        case .null: self = .null
+        case .bool: self = .bool(text.description == "true")
+        case .string: self = .string(text.string ?? "")
+        case .number:
+            guard let number = text.double else { return nil }
+            let integer = Int64(text.description) ?? Int64(exactly: number)
+            self = integer.map(Self.integer) ?? .number(number)
+        case .array:
+            let elements = text.elements.map(JSONValue.init)
+            guard !elements.contains(nil) else { return nil }
+            self = .array(elements.compactMap(\.self))
+        case .object:
+            var object: [String: JSONValue] = [:]
+            for (key, member) in text.members where object[key] == nil {
+                guard let value = JSONValue(member) else { return nil }
+                object[key] = value
+            }
+            self = .object(object)
+        }
+    }
+
     /// Decodes any JSON value that is not nested too deeply.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
+        let text = JSONSource.text(at: decoder)
         // The cost of decoding each level grows with its depth.
-        guard decoder.codingPath.count <= 2 * Limits.jsonDepth else {
+        guard decoder.codingPath.count + (text?.depth ?? 0) <= Limits.decodedDepth else {
             throw DecodingError.dataCorruptedError(
-                in: container, debugDescription: Self.nestsTooDeep)
+                in: container,
+                debugDescription: "it \(JSONText.Problem.tooDeep(limit: Limits.decodedDepth).cause)"
+            )
         }
-        if container.decodeNil() {
+        if let text {
+            guard let value = JSONValue(text) else {
+                throw DecodingError.dataCorruptedError(
+                    in: container, debugDescription: "it \(JSONText.Problem.numberOutOfRange.cause)"
+                )
+            }
+            self = value
+        } else if container.decodeNil() {
             self = .null
         } else if let value = try? container.decode(String.self) {
             self = .string(value)
@@ -37,18 +73,6 @@ public enum JSONValue: Codable, Hashable, Sendable {
             self = .object(try container.decode([String: JSONValue].self))
         } else {
             self = .array(try container.decode([JSONValue].self))
-        }
-    }
-
-    static let nestsTooDeep = "it nests more than \(Limits.jsonDepth) levels deep"
-
-    /// The nesting depth of arrays and objects.
-    var depth: Int {
-        switch self {
-        case .array(let values): 1 + (values.map(\.depth).max() ?? 0)
-        // order-free: a maximum
-        case .object(let values): 1 + (values.values.map(\.depth).max() ?? 0)
-        case .null, .bool, .integer, .number, .string: 0
         }
     }
 

@@ -1,3 +1,5 @@
+package import Vocabulary
+
 /// The state of a lock.
 public typealias LockState = OpenEnum<Lock>
 
@@ -88,7 +90,11 @@ public struct Lock: Codable, Hashable, Sendable {
     /// The last recorded save of the article.
     public let lastRevision: Revision?
     /// The data that the holder's application attached to the claim.
-    public var context: JSONValue?
+    public var context: JSONValue? {
+        get { opaqueContext?.text.flatMap(JSONValue.init) }
+        set { opaqueContext = newValue.map { OpaqueContext(try? JSONText(encoding: $0)) } }
+    }
+    package var opaqueContext: OpaqueContext?
     /// Whether the holder has unsaved changes; nil if that is unknown.
     public var changes: ChangeStatus?
     /// How the tenure before this one ended; nil if there is nothing to report.
@@ -98,6 +104,13 @@ public struct Lock: Codable, Hashable, Sendable {
     /// True for a lock of the local member that stays until it is released explicitly; otherwise
     /// nil.
     public var lasting: Bool?
+
+    private enum CodingKeys: String, CodingKey {
+        case article, desk, title, state, holder, term, token, claim, since, note, established
+        case seenBy, missing, line, reason, activity, lastActive, lastRevision, changes, handover
+        case away, lasting
+        case opaqueContext = "context"
+    }
 
     /// Creates a lock.
     public init(
@@ -148,10 +161,20 @@ public struct Lock: Codable, Hashable, Sendable {
         try container.encode(activity, forKey: .activity)
         try container.encode(lastActive, forKey: .lastActive)
         try container.encode(lastRevision, forKey: .lastRevision)
-        try container.encodeIfPresent(context, forKey: .context)
+        try container.encodeIfPresent(opaqueContext?.text, forKey: .opaqueContext)
         try container.encodeIfPresent(changes, forKey: .changes)
         try container.encodeIfPresent(handover, forKey: .handover)
         try container.encodeIfPresent(away, forKey: .away)
         try container.encodeIfPresent(lasting, forKey: .lasting)
     }
+}
+
+/// A claim's context, which is decoded only when needed. One that cannot be read, as from an older
+/// daemon, is left out, and its lock is not.
+package struct OpaqueContext: Decodable, Hashable, Sendable {
+    let text: JSONText?
+
+    package init(_ text: JSONText?) { self.text = text }
+
+    package init(from decoder: any Decoder) { text = try? JSONText(from: decoder) }
 }

@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+package import Vocabulary
 
 /// The body of `POST /v1/actions`: a Flux Standard Action.
 public struct ActionRequest: Codable, Hashable, Sendable {
@@ -29,11 +30,17 @@ public struct ActionRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// An ``ActionRequest`` whose content ``APICoding`` can re-encode with its numbers unchanged.
-package struct VerbatimActionRequest: Decodable, Sendable {
-    package let request: ActionRequest
+/// An ``ActionRequest`` whose content is checked, but not decoded.
+package struct OpaqueActionRequest: Decodable, Sendable {
+    package let type: String
+    package let content: JSONText
 
-    package init(from decoder: any Decoder) throws { request = try ActionRequest(from: decoder) }
+    private enum CodingKeys: String, CodingKey { case type }
+
+    package init(from decoder: any Decoder) throws {
+        type = try decoder.container(keyedBy: CodingKeys.self).decode(String.self, forKey: .type)
+        content = try JSONText(contentOf: decoder)
+    }
 }
 
 extension APIError {
@@ -63,27 +70,38 @@ extension DaemonClient {
     public func emit(
         _ type: String, _ content: ActionContent = ActionContent()
     ) async throws(ClientError) -> String {
-        // With a very large body, the daemon would close the connection before its response is
-        // read.
-        if let bytes = try? APICoding.encode(content).count, bytes > Limits.actionBytes {
-            let error = APIError.actionTooLarge(bytes: bytes, limit: Limits.actionBytes)
-            throw .api(status: UInt(error.status), error)
-        }
-        let emitted: EmittedID = try await fetch("/v1/actions", ActionRequest(type, content))
-        return emitted.id
+        try await emit(type, content: Self.text(of: content, in: type))
     }
 
     /// Broadcasts an action whose payload is any value that encodes as JSON, and returns its id.
     @discardableResult
     public func emit(_ type: String, _ payload: some Encodable) async throws(ClientError) -> String
     {
-        let value: JSONValue
+        let payload = try Self.text(of: payload, in: type)
+        return try await emit(type, content: JSONText(object: [("payload", payload)]))
+    }
+
+    private func emit(_ type: String, content: JSONText) async throws(ClientError) -> String {
+        // With a very large body, the daemon would close the connection before its response is
+        // read.
+        guard content.bytes.count <= Limits.actionBytes else {
+            let error = APIError.actionTooLarge(
+                bytes: content.bytes.count, limit: Limits.actionBytes)
+            throw .api(status: UInt(error.status), error)
+        }
+        let fields = try content.members + [("type", Self.text(of: type, in: type))]
+        let emitted: EmittedID = try await fetch("/v1/actions", JSONText(object: fields))
+        return emitted.id
+    }
+
+    private static func text(
+        of value: some Encodable, in type: String
+    ) throws(ClientError) -> JSONText {
         do {
-            value = try APICoding.decodeVerbatim(JSONValue.self, from: APICoding.encode(payload))
+            return try JSONText(encoding: value)
         } catch {
             throw .badAnswer("the payload of \(type) is not JSON: \(error)")
         }
-        return try await emit(type, ActionContent(payload: value))
     }
 
     /// Returns the actions that are still in their authors' windows, ordered by stamp (`GET

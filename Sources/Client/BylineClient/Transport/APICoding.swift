@@ -1,30 +1,21 @@
 public import FoundationEssentials
+internal import Vocabulary
 
 /// JSON encoding and decoding for the API's types.
 public enum APICoding {
-    /// Returns JSON with sorted keys, on one line or, with `isPretty`, indented.
+    /// Returns JSON with sorted keys, on one line or, with `isPretty`, indented. An application's
+    /// own JSON keeps its order.
     public static func encode(_ value: some Encodable, isPretty: Bool = false) throws -> Data {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        if isPretty { encoder.outputFormatting.insert(.prettyPrinted) }
-        if let key = NumberLiterals.unwrapsKey { encoder.userInfo[key] = true }
-        return NumberLiterals.unwrap(try encoder.encode(value))
+        let text = try JSONText(encoding: value)
+        return Data(isPretty ? text.indented : text.bytes)
     }
 
     /// Decodes one value and ignores unknown fields.
     public static func decode<Value: Decodable>(
         _ type: Value.Type, from data: Data
     ) throws -> Value {
-        let hasActions = type is any CarriesActions.Type
-        return try JSONDecoder().decode(
-            type, from: hasActions ? NumberLiterals.wrap(data, everywhere: false) : data)
-    }
-
-    /// Decodes an application's JSON so that ``encode(_:isPretty:)`` writes its numbers unchanged.
-    /// Use the value only for re-encoding, because some of its numbers are wrapped in strings.
-    package static func decodeVerbatim<Value: Decodable>(
-        _ type: Value.Type, from data: Data
-    ) throws -> Value {
-        try JSONDecoder().decode(type, from: NumberLiterals.wrap(data, everywhere: true))
+        let decoder = JSONDecoder()
+        if let key = JSONSource.key { decoder.userInfo[key] = JSONSource(data) }
+        return try decoder.decode(type, from: data)
     }
 }

@@ -1,3 +1,6 @@
+internal import FoundationEssentials
+internal import Vocabulary
+
 /// A reader's position in the stream of actions. Each author's stamps increase, so it stores only
 /// the last stamp of each author.
 public struct ActionCursor: Codable, Hashable, Sendable {
@@ -53,8 +56,7 @@ public struct ActionStream<Payload: Decodable & Sendable>: AsyncSequence, Sendab
             while true {
                 while let action = ready.popFirst() {
                     guard cursor.insert(action.emission) else { continue }
-                    let payload = action.verbatimContent.payload ?? .null
-                    let data = try APICoding.encode(payload)
+                    let data = Data(action.payloadText?.bytes ?? Array("null".utf8))
                     guard let value = try? APICoding.decode(Payload.self, from: data) else {
                         continue
                     }

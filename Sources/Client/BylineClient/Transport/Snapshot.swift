@@ -23,6 +23,9 @@ package struct Snapshot: Sendable {
     /// Returns an article's lock; nil if the article is free or has only pending claims.
     package func lock(of article: String) -> Lock? { locks[LockKey(article: article)] }
 
+    /// The number of locks and pending claims.
+    package var lockCount: Int { locks.count }
+
     /// The articles that have a lock, in no particular order.
     package var heldArticles: [String] { locks.keys.filter { $0.claimant == nil }.map(\.article) }
 

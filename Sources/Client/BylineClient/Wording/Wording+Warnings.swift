@@ -41,6 +41,8 @@ extension Wording {
             ["the history is not being recorded on this machine"]
         case .interfacesUnused, .interfaceMissing:
             ["Byline is not using one of this machine's networks"]
+        case .undiscoverable: ["new colleagues cannot find this machine"]
+        case .diskStalled: ["this machine's disk does not answer"]
         case .unusualPort: ["Byline uses another port than usual, which a firewall may block"]
         case .boardUnavailable: ["the board cannot be opened on this machine", tell]
         case .metricsUnavailable: ["this machine cannot be monitored"]

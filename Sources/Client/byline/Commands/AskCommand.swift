@@ -52,6 +52,11 @@ struct AskCommand: AsyncParsableCommand {
 
     func run() async throws {
         let article = try argument.id(in: daemon.home)
+        if wait, let message, DurationArgument.duration(message) != nil {
+            Output.error(
+                "byline: warning: \"\(message)\" is your message to the holder; for a time limit, "
+                    + "use --within")
+        }
         let question = LockRequest {
             $0.message = message
             $0.seconds = within.seconds
@@ -59,6 +64,12 @@ struct AskCommand: AsyncParsableCommand {
         }
         let answer = try await daemon.home.ask { client in
             let asked = try await client.perform(.ask, article, question)
+            if asked.outcome == .free, await UsageHints.isMember(argument.article, through: client)
+            {
+                Output.error(
+                    "byline: \(argument.article) is a member, but this command takes an article; "
+                        + "run `byline ask \(UsageHints.quoted(message))`")
+            }
             // If there is no longer a holder to ask, the wait claims the article.
             guard wait, asked.outcome == .asked || asked.outcome == .free else { return asked }
             if asked.outcome == .asked { Output.error("byline: \(asked.text)") }

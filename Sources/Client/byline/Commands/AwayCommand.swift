@@ -31,6 +31,9 @@ struct AwayCommand: AsyncParsableCommand {
 
     func run() async throws {
         let presence = try await daemon.home.ask { try await $0.setAway(note) }
+        if let remark = note.flatMap(UsageHints.remark(aboutAwayNote:)) {
+            Output.error("byline: \(remark)")
+        }
         if daemon.json { return try Output.json(presence) }
         let text = presence.away.map { "You are away: \"\($0.note)\"." } ?? "You are not away."
         try Output.lines([text])

@@ -81,6 +81,9 @@ struct ClaimCommand: AsyncParsableCommand {
 
     private func claimAll() async throws {
         let articles = try ([argument.article] + more).map(daemon.home.articleID)
+        if !daemon.json, let remark = UsageHints.remark(aboutClaiming: [argument.article] + more) {
+            Output.error("byline: \(remark)")
+        }
         let request = BatchRequest(articles) {
             ($0.desk, $0.note, $0.offline) = (claim.desk, claim.note, claim.offline)
             $0.agent = claim.agent.name

@@ -20,7 +20,7 @@ enum CommandName {
 
     /// Returns the command that `word` is a synonym, a prefix or a misspelling of.
     static func suggestion(by word: String) -> String? {
-        let word = word.lowercased()
+        let word = word.prefix(64).lowercased()
         if let command = synonyms[word] { return command }
         if word.count > 1, let command = all.first(where: { $0.hasPrefix(word) }) { return command }
         return all.nearest(to: word)
@@ -35,9 +35,11 @@ enum CommandName {
         "open": "edit", "run": "edit", "read": "view", "show": "view", "verify": "check",
         "follow": "watch", "tail": "watch", "events": "watch", "info": "status",
         "create": "init", "found": "init", "reply": "answer", "request": "ask", "web": "board",
-        "quit": "leave", "add": "invite", "kick": "remove",
+        "quit": "leave", "wait": "claim --wait", "back": "away --clear", "add": "invite",
+        "kick": "remove",
         "start": "daemon", "stop": "daemon", "restart": "daemon", "logs": "daemon",
         "save": "saved", "explain": "why", "settings": "config", "options": "config",
-        "ban": "remove", "grant": "promote", "renew": "rekey", "rotate": "rekey",
+        "version": "--version", "ban": "remove", "grant": "promote", "renew": "rekey",
+        "rotate": "rekey",
     ]
 }

@@ -9,7 +9,8 @@ struct DaemonCommand: AsyncParsableCommand {
             Once you have created or joined a newsroom, systemd starts the daemon at every login. \
             You can also start it with this command, and any command that needs the daemon starts \
             it automatically. Use `restart` to apply a changed setting; see `byline config`. You \
-            keep your locks across a restart.
+            keep your locks across a restart. `status` shows the state of the daemon and of its \
+            systemd unit without starting either, and exits with 5 unless the daemon answers.
 
             `install`, run as root on a spare machine, sets up an always-on member: a daemon \
             without an editor that keeps revisions and history while all other machines are off. \
@@ -19,6 +20,7 @@ struct DaemonCommand: AsyncParsableCommand {
             the service permanently.
 
             EXAMPLES
+              byline daemon status
               byline daemon start
               byline daemon logs --follow
               sudo byline daemon install
@@ -27,14 +29,17 @@ struct DaemonCommand: AsyncParsableCommand {
             """)
 
     enum Action: String, CaseIterable, ExpressibleByArgument {
-        case start, stop, restart, logs, install, uninstall
+        case status, start, stop, restart, logs, install, uninstall
     }
 
-    @Argument(help: "start, stop, restart, logs, install or uninstall.")
+    @Argument(help: "status, start, stop, restart, logs, install or uninstall.")
     var action: Action
 
     @Flag(name: .long, help: "With logs: keep printing new log lines.")
     var follow = false
+
+    @Flag(name: .long, help: "With status: print JSON for programs.")
+    var json = false
 
     @OptionGroup var alwaysOn: AlwaysOnOptions
 
@@ -46,7 +51,8 @@ struct DaemonCommand: AsyncParsableCommand {
 
     func validate() throws {
         let options: [(given: [String], action: Action)] = [
-            (follow ? ["--follow"] : [], .logs), (alwaysOn.given, .install),
+            (follow ? ["--follow"] : [], .logs), (json ? ["--json"] : [], .status),
+            (alwaysOn.given, .install),
             ((purge ? ["--purge"] : []) + (consent.yes ? ["--yes"] : []), .uninstall),
         ]
         for (given, meant) in options where meant != action {
@@ -57,6 +63,7 @@ struct DaemonCommand: AsyncParsableCommand {
 
     func run() async throws {
         switch action {
+        case .status: try await DaemonState(of: home.location()).print(json: json)
         case .install:
             try await AlwaysOnInstaller(home: alwaysOnHome(), options: alwaysOn).run()
         case .uninstall:

@@ -49,7 +49,9 @@ struct DevicesCommand: AsyncParsableCommand {
         let rows = devices.map { device in
             [
                 Cell(device.holder.device, .strong), Cell(device.holder.editor),
-                Cell(Self.describe(device.state), device.state == .own ? .good : .warning),
+                Cell(
+                    Self.describe(device.state), device.state == .own ? .good : .warning,
+                    fit: .wrapped),
             ]
         }
         try Output.table(["DEVICE", "EDITOR", "WHOSE"], rows)

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import TimeLimits
 
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -26,20 +27,31 @@ struct DoctorCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let home = try daemon.home.location()
         if Terminal.isError, !daemon.json {
             Output.error("Examining this machine and its network, for up to 10 s.")
         }
-        let report: DoctorReport = try await DaemonProgram.ask(
-            ["doctor"] + (home.named.map { ["--home=\($0)"] } ?? [])
-                + (home.isAlwaysOn ? ["--always-on"] : []))
+        let report = try await examine()
         if daemon.json { try Output.json(report) } else { try print(report) }
         if !report.healthy { throw Failure(.unhealthy, nil) }
     }
 
+    private func examine() async throws -> DoctorReport {
+        let option = daemon.home
+        let located = await within(CommandLimits.diskAnswer) {
+            await onThread { Result { try option.location() } }
+        }
+        guard let home = try located?.get() else {
+            return DoctorReport(stalledDiskHolding: option.home ?? "the daemon's home")
+        }
+        return try await DaemonProgram.readOutput(
+            ["doctor"] + (home.named.map { ["--home=\($0)"] } ?? [])
+                + (home.isAlwaysOn ? ["--always-on"] : []))
+    }
+
     private func print(_ report: DoctorReport) throws {
         try Output.table(
-            nil, report.checks.map { [cell($0.result), Cell($0.name), Cell($0.detail)] })
+            nil,
+            report.checks.map { [cell($0.result), Cell($0.name), Cell($0.detail, fit: .wrapped)] })
         for finding in report.findings {
             try Output.lines([""])
             try Output.table(nil, [[cell(finding.severity), Cell(finding.code, .strong)]])
@@ -62,25 +74,9 @@ struct DoctorCommand: AsyncParsableCommand {
         }
     }
 
-    /// Breaks a paragraph into indented lines, but never within a command in backticks.
     private func wrapped(_ paragraph: String) -> [String] {
+        let indent = "  "
         let width = min(Terminal.size?.columns ?? Self.columns, Self.columns)
-        var words: [String] = []
-        for word in paragraph.split(separator: " ") {
-            if let last = words.last, last.count(where: { $0 == "`" }) == 1 {
-                words[words.count - 1] += " " + word
-            } else {
-                words.append(String(word))
-            }
-        }
-        var lines: [String] = []
-        for word in words {
-            if let last = lines.last, last.cells + word.cells < width {
-                lines[lines.count - 1] += " " + word
-            } else {
-                lines.append("  " + word)
-            }
-        }
-        return lines
+        return paragraph.wrapped(toCells: width - indent.count).map { indent + $0 }
     }
 }

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
+internal import Vocabulary
 
 struct EmitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -31,17 +32,23 @@ struct EmitCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let content = ActionContent(payload: try payload.map(value))
-        let id = try await daemon.home.ask { try await $0.emit(type, content) }
+        let payload = try payload.map(value)
+        let id = try await daemon.home.ask { client in
+            guard let payload else { return try await client.emit(type) }
+            return try await client.emit(type, payload)
+        }
         let remedy = "the action was still emitted"
         if daemon.json { return try Output.json(EmittedID(id: id), orElse: remedy) }
         try Output.lines(["Emitted \(type)."], orElse: remedy)
     }
 
-    private func value(of text: String) throws(Failure) -> JSONValue {
+    private func value(of text: String) throws(Failure) -> JSONText {
         do {
             let data = text == "-" ? try Data(contentsOf: STDIN_FILENO) : Data(text.utf8)
-            return try APICoding.decodeVerbatim(JSONValue.self, from: data)
+            return try JSONText(checking: data)
+        } catch JSONText.Problem.tooDeep {
+            let cause = JSONText.Problem.tooDeep(limit: VocabularyLimits.actionDepth).cause
+            throw Failure(.usage, "the payload \(cause); flatten it")
         } catch {
             throw Failure(
                 .usage,

@@ -17,6 +17,7 @@ struct HistoryCommand: AsyncParsableCommand {
             "yesterday 15:00", "2025-11-23 15:00" or an RFC 3339 time. --since takes a time, a \
             day, or a duration such as 30m, 12h, 7d or 2w.
 
+            The table shows the newest 1,000 tenures, and --csv and --json export all of them. \
             With --csv, values that a spreadsheet would treat as a formula are prefixed with an \
             apostrophe.
 
@@ -72,9 +73,14 @@ struct HistoryCommand: AsyncParsableCommand {
     func run() async throws {
         let query = try query(now: Clock.now())
         let history = try await daemon.home.ask { try await $0.history(query) }
+        if history.isCut, csv || daemon.json {
+            let export = try HistoryExport(isCSV: csv)
+            if try await daemon.home.ask({ try await export.write(query, through: $0) }) { return }
+        }
         if daemon.json { return try Output.json(history) }
         if csv {
-            try Output.write(HistoryText.csv(history.tenures))
+            let records = history.tenures.map(HistoryText.csvRecord)
+            try Output.write(HistoryText.csvHeader + records.joined())
         } else if history.tenures.isEmpty {
             try Output.lines([emptyResultMessage(query, begins: history.begins)])
         } else if query.at != nil {
@@ -83,7 +89,8 @@ struct HistoryCommand: AsyncParsableCommand {
             try HistoryText.printTable(history.tenures, ofOneArticle: query.article != nil)
         }
         guard history.isCut else { return }
-        Output.error("byline: older entries were omitted; name an article or shorten --since")
+        Output.error(
+            "byline: older entries were omitted; name an article, shorten --since, or use --csv")
     }
 
     private func query(now: Timestamp) throws -> HistoryQuery {

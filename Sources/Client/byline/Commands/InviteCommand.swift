@@ -42,6 +42,12 @@ struct InviteCommand: AsyncParsableCommand {
         let request = InviteRequest(
             expiresSeconds: UInt64(expires.seconds), uses: uses, role: role.rawValue)
         let invitation = try await daemon.home.ask { try await $0.invite(request) }
+        if expires.lacksUnit, expires.seconds <= 365 {
+            let number = Int(expires.seconds)
+            Output.error(
+                "byline: warning: the code expires in \(number) seconds; for days, write "
+                    + "--expires \(number)d")
+        }
         let remedy =
             """
             the code is lost and cannot be used; revoke it with `byline uninvite`, and create \

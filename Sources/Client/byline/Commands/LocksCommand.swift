@@ -36,7 +36,7 @@ struct LocksCommand: AsyncParsableCommand {
         let now = Clock.now()
         let rows = locks.map { lock in
             [
-                Cell(lock.article, .strong),
+                Cell(lock.article, .strong, fit: .end),
                 Cell(lock.state.rawValue, lock.state == .held ? .good : .warning),
                 Cell(Self.holder(lock, now: now)),
                 Cell(Clock.since(lock.since, now: now)),

@@ -27,7 +27,7 @@ struct MembersCommand: AsyncParsableCommand {
                 Cell(member.device),
                 Cell(member.role + (member.provisional ? ", provisional" : "")),
                 Cell(member.joined.map(\.dayAndMinute) ?? "founder"),
-                Cell(String(member.member.prefix(12)), .faint),
+                Cell(String(member.member.prefix(12)), .faint, fit: .whole),
             ] + (areVoting ? [Cell(member.votes == true ? "yes" : "not yet")] : [])
                 + [Cell(Phrases.version(member.version, isTooOld: member.tooOld == true))]
         }

@@ -34,7 +34,7 @@ struct NoticesCommand: AsyncParsableCommand {
                 let rows = notices.map { notice in
                     [
                         Cell(notice.at.map { Clock.since($0, now: now) } ?? "-", .faint),
-                        Cell(Hints.text(notice)),
+                        Cell(Hints.text(notice), fit: .wrapped),
                     ]
                 }
                 try Output.table(["WHEN", "WHAT HAPPENED"], rows, orElse: remedy)

@@ -34,7 +34,8 @@ struct StatusCommand: AsyncParsableCommand {
         let warnings = status.warnings.map {
             [Cell("warning", .warning), Cell($0, .warning)]
         }
-        try Output.table(nil, rows + versions(status) + warnings)
+        let all = rows + versions(status) + warnings
+        try Output.table(nil, all.map { [$0[0].with(.whole), $0[1].with(.wrapped)] })
     }
 
     private func protection(_ status: Status) -> Cell {

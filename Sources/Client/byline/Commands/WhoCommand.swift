@@ -54,14 +54,13 @@ struct WhoCommand: AsyncParsableCommand {
                 Cell(
                     Phrases.activity(member.activity, since: member.lastActive, now: now),
                     member.activity == .active ? .good : .faint),
-                Cell(Phrases.articles(Self.editing(member, now: now))),
-                Cell(Phrases.articles(member.viewing)),
+                Cell(Phrases.articles(Self.editing(member, now: now)), fit: .end),
+                Cell(Phrases.articles(member.viewing), fit: .end),
                 Cell(Self.heard(member, now: now), .faint),
             ]
         }
         try Output.table(
-            ["EDITOR", "DEVICE", "STATE", "ACTIVITY", "EDITING", "VIEWING", "LAST HEARD"], rows,
-            fits: true)
+            ["EDITOR", "DEVICE", "STATE", "ACTIVITY", "EDITING", "VIEWING", "LAST HEARD"], rows)
     }
 
     private func showLinks() async throws {

@@ -64,11 +64,11 @@ struct HomeOption: ParsableArguments {
             return Failure(
                 .noDaemon,
                 """
-                the daemon at \(home.socket) stopped responding; stop it if it is still \
-                running, then start it with `\(home.startCommand)`
+                the daemon at \(home.socket) stopped responding; if it has ended, start it with \
+                `\(home.startCommand)`, and otherwise run `byline doctor\(home.option)`
                 """)
         case .api(let status, let body):
-            return Failure(status == 400 ? .usage : .other, body.message)
+            return Failure(status == 400 ? .usage : .other, body.message, code: body.error.rawValue)
         case .notPermitted, .foreign, .badAnswer, .tooSlow:
             return Failure(.other, error.description)
         }

@@ -15,16 +15,43 @@ enum ExitStatus: Int32 {
     case usage = 64
     /// `EX_IOERR`: writing to standard output failed.
     case output = 74
+
+    var errorCode: String {
+        switch self {
+        case .other: "failed"
+        case .notHeld: "notHeld"
+        case .pending: "pending"
+        case .noDaemon: "noDaemon"
+        case .unverified: "unverified"
+        case .unhealthy: "unhealthy"
+        case .usage: "usage"
+        case .output: "output"
+        }
+    }
 }
 
 struct Failure: Error {
     let status: ExitStatus
     /// The error message, with its subject, cause and next step; nil to exit silently.
     let message: String?
+    /// What programs branch on: the daemon's error code, or else one for the exit status.
+    let code: String
 
-    init(_ status: ExitStatus, _ message: String?) {
+    init(_ status: ExitStatus, _ message: String?, code: String? = nil) {
         self.status = status
         self.message = message
+        self.code = code ?? status.errorCode
+    }
+}
+
+extension Failure: Encodable {
+    private enum CodingKeys: CodingKey { case error, message, exitStatus }
+
+    func encode(to encoder: any Encoder) throws {
+        var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encode(code, forKey: .error)
+        try fields.encode(message, forKey: .message)
+        try fields.encode(status.rawValue, forKey: .exitStatus)
     }
 }
 
@@ -36,7 +63,7 @@ extension Failure {
             case .pending: .pending
             default: APIError(problem).error == .badRequest ? .usage : .other
             }
-        self.init(status, problem.description)
+        self.init(status, problem.description, code: problem.code.rawValue)
     }
 }
 

@@ -50,7 +50,8 @@ struct FolderListCommand: AsyncParsableCommand {
                 [
                     Cell(folder.name.isEmpty ? "-" : folder.name, .strong),
                     Cell(folder.mode.rawValue),
-                    Cell(reports.contains(folder) ? "\(folder.fileCount)" : "-"), Cell(folder.path),
+                    Cell(reports.contains(folder) ? "\(folder.fileCount)" : "-"),
+                    Cell(folder.path, fit: .end),
                 ]
             })
         let now = Clock.now()

@@ -34,8 +34,8 @@ struct VersionsCommand: ParsableCommand {
             ["VERSION", "KEPT", "BYTES", "WHY"],
             versions.map {
                 [
-                    Cell($0.revision, .strong), Cell(Clock.since($0.at, now: now)),
-                    Cell("\($0.bytes)"), Cell(Self.explain($0)),
+                    Cell($0.revision, .strong, fit: .whole), Cell(Clock.since($0.at, now: now)),
+                    Cell("\($0.bytes)"), Cell(Self.explain($0), fit: .wrapped),
                 ]
             })
     }

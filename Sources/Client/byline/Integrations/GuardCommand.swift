@@ -46,7 +46,7 @@ struct GuardCommand: AsyncParsableCommand {
 
     /// Whether this process runs as a hook, so that even a usage error must block the edit.
     static var isHook: Bool {
-        let arguments = CommandLine.arguments.dropFirst()
+        let arguments = TypedArguments.current.words
         return arguments.first == configuration.commandName && arguments.contains("--stdin")
     }
 

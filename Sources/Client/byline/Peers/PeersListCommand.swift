@@ -40,7 +40,10 @@ struct PeersListCommand: AsyncParsableCommand {
         let style: Cell.Style =
             peer.state == .connected ? .good : peer.state == .unreachable ? .warning : .faint
         let member = peer.holder.map { peer.state == .unreachable ? "last: \($0)" : "\($0)" }
-        return [Cell(peer.address, .strong), Cell(peer.state.rawValue, style), Cell(member ?? "-")]
+        return [
+            Cell(peer.address, .strong, fit: .whole), Cell(peer.state.rawValue, style),
+            Cell(member ?? "-"),
+        ]
     }
 
     private static func footer(_ lists: PeerLists) -> String? {

@@ -3,6 +3,8 @@ internal import BylineClient
 internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
+internal import Synchronization
+internal import TimeLimits
 
 /// Runs `bylined`: as the daemon, or for an operation that needs the network or the database.
 enum DaemonProgram {
@@ -18,6 +20,27 @@ enum DaemonProgram {
         close(writer)
         guard status == 0 else { throw ExitCode(status) }
         return try APICoding.decode(Answer.self, from: Data(contentsOf: reader))
+    }
+
+    /// Runs `bylined`, and decodes its JSON output as soon as it has closed that. Unlike ``ask``,
+    /// it does not wait for the process, which a stalled disk can keep from ending.
+    static func readOutput<Answer: Decodable>(_ arguments: [String]) async throws -> Answer {
+        let (reader, writer) = try pipe()
+        defer { close(reader) }
+        let status = Task {
+            let isOpen = Atomic(true)
+            let closeOnce = { @Sendable in
+                if isOpen.exchange(false, ordering: .relaxed) { close(writer) }
+            }
+            let status = await ChildProcess.run(
+                [path] + arguments, with: InheritedDescriptors(), output: writer
+            ) { _ in closeOnce() }
+            closeOnce()
+            return status
+        }
+        let output = await onThread { (try? Data(contentsOf: reader)) ?? Data() }
+        guard !output.isEmpty else { throw ExitCode(await status.value) }
+        return try APICoding.decode(Answer.self, from: output)
     }
 
     /// Starts the daemon so that it outlives this process, and returns whether it answers.

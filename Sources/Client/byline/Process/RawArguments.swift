@@ -12,14 +12,5 @@ enum RawArguments {
                 "argument \(index), \"\(String(cString: argument))\", is not UTF-8; type it "
                     + "again, or set a UTF-8 locale")
         }
-        // Arguments after `--` are not options of this program.
-        for argument in CommandLine.arguments.dropFirst().prefix(while: { $0 != "--" })
-        where argument.hasPrefix("--wait=") {
-            // The parser treats `--wait=soon` as a bare `--wait`, which has no time limit.
-            let length = String(argument.dropFirst("--wait=".count))
-            if DurationArgument(argument: length) != nil { continue }
-            throw Obstacle(
-                "--wait takes a duration such as 90s, 30m or 1.5h, not \"\(length)\"")
-        }
     }
 }

@@ -21,6 +21,38 @@ extension String {
         }
         return head + "…"
     }
+
+    /// Returns the end of the string in `limit` cells, after an ellipsis if it was shortened.
+    func end(inCells limit: Int) -> String {
+        guard cells > limit else { return self }
+        var room = limit - 1
+        let tail = reversed().prefix { character in
+            room -= character.cells
+            return room >= 0
+        }
+        return "…" + suffix(tail.count)
+    }
+
+    /// Breaks the string into lines at its spaces, but never within a command in backticks.
+    func wrapped(toCells limit: Int) -> [String] {
+        var words: [String] = []
+        for word in split(separator: " ") {
+            if let last = words.last, last.count(where: { $0 == "`" }) == 1 {
+                words[words.count - 1] += " " + word
+            } else {
+                words.append(String(word))
+            }
+        }
+        var lines: [String] = []
+        for word in words {
+            if let last = lines.last, last.cells + word.cells < limit {
+                lines[lines.count - 1] += " " + word
+            } else {
+                lines.append(word)
+            }
+        }
+        return lines
+    }
 }
 
 extension Character {

@@ -1,9 +1,11 @@
 internal import ArgumentParser
 
-/// A duration argument, with the same syntax in every command: `90s`, `1.5h`, `1h30m`, `2w`, or a
-/// number of seconds as in flock(1).
+/// A duration argument, with the same syntax in every command: `90s`, `1.5h`, `1h30m`, `1min`,
+/// `2 hours`, or a number of seconds as in flock(1).
 struct DurationArgument: ExpressibleByArgument, CustomStringConvertible {
     let duration: Duration
+    /// Whether it was written as a number alone.
+    private(set) var lacksUnit = false
 
     var seconds: Double { Double(duration.components.seconds) }
 
@@ -23,6 +25,7 @@ struct DurationArgument: ExpressibleByArgument, CustomStringConvertible {
         let seconds = Self.decimal(argument[...]).map { Duration.milliseconds(Int64($0 * 1_000)) }
         guard let duration = seconds ?? Self.duration(argument) else { return nil }
         self.duration = duration
+        lacksUnit = seconds != nil
     }
 
     var description: String {
@@ -35,12 +38,16 @@ struct DurationArgument: ExpressibleByArgument, CustomStringConvertible {
     static func duration(_ text: String) -> Duration? {
         var rest = text[...]
         var seconds = 0.0
+        func take(while isPart: (Character) -> Bool) -> Substring {
+            let part = rest.prefix(while: isPart)
+            rest = rest[part.endIndex...].drop { $0 == " " }
+            return part
+        }
         repeat {
-            guard let end = rest.firstIndex(where: { units[$0] != nil }),
-                let unit = units[rest[end]], let count = decimal(rest[..<end])
+            guard let count = decimal(take { !$0.isLetter && $0 != " " }),
+                let unit = units[String(take(while: \.isLetter))]
             else { return nil }
             seconds += count * unit
-            rest = rest[rest.index(after: end)...]
         } while !rest.isEmpty
         return seconds <= longest ? .milliseconds(Int64((seconds * 1_000).rounded())) : nil
     }
@@ -56,8 +63,12 @@ struct DurationArgument: ExpressibleByArgument, CustomStringConvertible {
     }
 
     /// The length of each unit in seconds.
-    private static let units: [Character: Double] = [
-        "s": 1, "m": 60, "h": 3_600, "d": 86_400, "w": 604_800,
+    private static let units: [String: Double] = [
+        "s": 1, "sec": 1, "secs": 1, "second": 1, "seconds": 1,
+        "m": 60, "min": 60, "mins": 60, "minute": 60, "minutes": 60,
+        "h": 3_600, "hr": 3_600, "hrs": 3_600, "hour": 3_600, "hours": 3_600,
+        "d": 86_400, "day": 86_400, "days": 86_400,
+        "w": 604_800, "week": 604_800, "weeks": 604_800,
     ]
 
     /// Ten years in seconds, the longest history retention. A larger value is taken for a typo.

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Vocabulary
 
 /// Appends suggested commands to the daemon's messages. The daemon omits them, because web pages
 /// and other programs show the same messages.
@@ -28,7 +29,7 @@ enum Hints {
     static func text(_ event: Event) -> String {
         if event.conflict == true { return add("`byline conflicts`", to: event.localText) }
         if event.undoUntil != nil { return add("`byline undo`", to: event.localText) }
-        guard let payload = event.action?.verbatimContent.payload,
+        guard let payload = event.action?.payloadText,
             let json = try? Output.compact(payload)
         else { return add(events[event.name], to: event.localText) }
         let isLong = json.count > CommandLimits.payloadShown

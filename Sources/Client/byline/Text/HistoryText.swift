@@ -2,18 +2,17 @@ internal import BylineClient
 
 /// Formats the history as a table or as CSV.
 enum HistoryText {
-    /// Prints a table, followed by any hand-over remarks. On a terminal, long names are truncated
-    /// so that the table fits 80 columns.
+    /// Prints a table, followed by any hand-over remarks.
     static func printTable(_ tenures: [PastTenure], ofOneArticle: Bool) throws(Failure) {
         let rows = tenures.map { tenure in
             let what =
                 ofOneArticle
-                ? Cell(tenure.learned.dayAndMinute, .faint)
-                : Cell(fitted(tenure.article, to: 18), .strong)
+                ? Cell(tenure.learned.dayAndMinute, .faint, fit: .whole)
+                : Cell(tenure.article, .strong, fit: .end)
             return [
-                Cell(tenure.since.dayAndMinute), Cell(until(tenure)), what,
-                Cell(fitted(editor(tenure.holder), to: 12)),
-                Cell(fitted(ending(tenure), to: 15), tenure.end == nil ? .good : .plain),
+                Cell(tenure.since.dayAndMinute, fit: .whole), Cell(until(tenure), fit: .whole),
+                what, Cell(editor(tenure.holder)),
+                Cell(ending(tenure), tenure.end == nil ? .good : .plain),
             ]
         }
         let what = ofOneArticle ? "LEARNED" : "ARTICLE"
@@ -24,10 +23,6 @@ enum HistoryText {
             }
         }
         if !remarks.isEmpty { try Output.lines([""] + remarks) }
-    }
-
-    private static func fitted(_ text: String, to cells: Int) -> String {
-        Terminal.isOutput ? text.cut(toCells: cells) : text
     }
 
     private static func until(_ tenure: PastTenure) -> String {
@@ -65,26 +60,27 @@ enum HistoryText {
         }
     }
 
-    /// Returns a header and one record per tenure.
-    static func csv(_ tenures: [PastTenure]) -> String {
-        let header = [
-            "article", "desk", "title", "note", "editor", "device", "member", "token", "since",
-            "learned", "end", "end_at", "end_learned", "by_editor", "by_device", "by_member",
-            "revision",
-        ]
-        let records = tenures.map { tenure -> [String] in
-            let (holder, end) = (tenure.holder, tenure.end)
-            let what = [tenure.article, tenure.desk, tenure.title, tenure.note].map { $0 ?? "" }
-            let who = [holder.editor, holder.device, holder.member, "\(tenure.token)"]
-            let times = [tenure.since, tenure.learned].map(\.description)
-            let ended = [
-                end?.way.rawValue, end?.at?.description, end?.learned?.description,
-                end?.by?.editor, end?.by?.device, end?.by?.member,
-                end?.revision,
-            ].map { $0 ?? "" }
-            return what + who + times + ended
-        }
-        return ([header] + records).map { $0.map(field).joined(separator: ",") + "\r\n" }.joined()
+    static let csvHeader = csvLine([
+        "article", "desk", "title", "note", "editor", "device", "member", "token", "since",
+        "learned", "end", "end_at", "end_learned", "by_editor", "by_device", "by_member",
+        "revision",
+    ])
+
+    static func csvRecord(_ tenure: PastTenure) -> String {
+        let (holder, end) = (tenure.holder, tenure.end)
+        let what = [tenure.article, tenure.desk, tenure.title, tenure.note].map { $0 ?? "" }
+        let who = [holder.editor, holder.device, holder.member, "\(tenure.token)"]
+        let times = [tenure.since, tenure.learned].map(\.description)
+        let ended = [
+            end?.way.rawValue, end?.at?.description, end?.learned?.description,
+            end?.by?.editor, end?.by?.device, end?.by?.member,
+            end?.revision,
+        ].map { $0 ?? "" }
+        return csvLine(what + who + times + ended)
+    }
+
+    private static func csvLine(_ fields: [String]) -> String {
+        fields.map(field).joined(separator: ",") + "\r\n"
     }
 
     /// Returns a CSV field (RFC 4180) with an apostrophe before any character that could start a

@@ -2,12 +2,18 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
 internal import StandardStreams
+internal import Synchronization
 
 /// Writes to standard output and standard error without buffering.
 ///
 /// A failed write to standard output is an error with its own exit status. Its message includes
 /// `remedy`, which says what still took effect and how to recover the lost output.
 enum Output {
+    private static let isUsed = Atomic(false)
+
+    /// Whether the command has begun to write to standard output.
+    static var hasWritten: Bool { isUsed.load(ordering: .relaxed) }
+
     /// Writes lines of text without control characters, because they may quote other members.
     static func lines(_ lines: [String], orElse remedy: String? = nil) throws(Failure) {
         try write(lines.map { $0.withoutControls + "\n" }.joined(), orElse: remedy)
@@ -57,6 +63,7 @@ enum Output {
     }
 
     static func write(_ text: String, orElse remedy: String? = nil) throws(Failure) {
+        isUsed.store(true, ordering: .relaxed)
         do {
             try StandardStream.output.write(text)
         } catch {

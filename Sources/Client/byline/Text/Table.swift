@@ -10,19 +10,40 @@ struct Cell {
         case warning = "33"
     }
 
+    /// What remains of a cell in a column that is too narrow for it.
+    enum Fit {
+        case beginning
+        /// For an id or a path, whose last part tells it from its neighbours.
+        case end
+        /// For a time, or a key that is typed into another command. Its column does not shrink.
+        case whole
+        /// For a message, which continues on further lines.
+        case wrapped
+    }
+
     let text: String
     private let style: Style
+    let fit: Fit
     /// The width in terminal cells.
     let width: Int
 
-    init(_ text: String, _ style: Style = .plain) {
+    init(_ text: String, _ style: Style = .plain, fit: Fit = .beginning) {
         self.text = text.withoutControls
         self.style = style
+        self.fit = fit
         width = self.text.cells
     }
 
+    func with(_ fit: Fit) -> Cell { Cell(text, style, fit: fit) }
+
     func cut(toCells limit: Int) -> Cell {
-        width > limit ? Cell(text.cut(toCells: limit), style) : self
+        guard width > limit else { return self }
+        return Cell(fit == .end ? text.end(inCells: limit) : text.cut(toCells: limit), style)
+    }
+
+    fileprivate func lines(inCells limit: Int) -> [Cell] {
+        guard fit == .wrapped, width > limit else { return [cut(toCells: limit)] }
+        return text.wrapped(toCells: limit).map { Cell($0, style) }
     }
 
     var rendered: String {
@@ -40,45 +61,70 @@ enum Table {
     /// The minimum width to which a column is truncated.
     private static let narrowest = 8
 
-    /// Returns the lines of a table. Each column is as wide as its widest cell. If the table
-    /// exceeds `limit`, empty columns are omitted and the widest are truncated.
+    /// Returns the lines of a table. Each column is as wide as its widest cell, unless the table
+    /// then exceeds `limit`.
     static func lines(
         _ header: [String]?, _ rows: [[Cell]], within limit: Int? = nil
     ) -> [String] {
         let all = (header.map { [$0.map { Cell($0, .faint) }] } ?? []) + rows
-        var columns = Array((all.first ?? []).indices)
-        var widths = columns.map { column in all.map { $0[column].width }.max() ?? 0 }
-        func isTooWide(_ limit: Int) -> Bool {
-            columns.reduce(-gap) { $0 + widths[$1] + gap } > limit
+        var columns = (all.first ?? []).indices.map { index in
+            Column(index: index, width: all.map { $0[index].width }.max() ?? 0)
         }
-        if let limit, isTooWide(limit) {
-            columns = columns.filter { column in rows.contains { $0[column].text != "-" } }
-            while isTooWide(limit),
-                let widest = columns.max(by: { widths[$0] < widths[$1] }),
-                widths[widest] > narrowest
-            {
-                widths[widest] -= 1
+        if let limit { columns = fitted(columns, of: rows, within: limit) }
+        return all.flatMap { row in
+            let cells = columns.map { row[$0.index].lines(inCells: $0.width) }
+            return (0..<(cells.map(\.count).max() ?? 0)).map { number in
+                line(cells.map { number < $0.count ? $0[number] : Cell("") }, in: columns)
             }
         }
-        return all.map { row in
-            columns.map { column in
-                let cell = row[column].cut(toCells: widths[column])
-                // The last column needs no trailing spaces.
-                let padding = column == columns.last ? 0 : widths[column] - cell.width
-                return cell.rendered + String(repeating: " ", count: padding)
-            }.joined(separator: String(repeating: " ", count: gap))
+    }
+
+    private struct Column {
+        let index: Int
+        var width: Int
+    }
+
+    /// Leaves out the empty columns, and narrows the widest. If that is not enough, it leaves out
+    /// columns from the right.
+    private static func fitted(_ all: [Column], of rows: [[Cell]], within limit: Int) -> [Column] {
+        func isTooWide(_ columns: [Column]) -> Bool {
+            columns.reduce(-gap) { $0 + $1.width + gap } > limit
         }
+        guard isTooWide(all) else { return all }
+        var shown = all.filter { column in
+            rows.contains { !["", "-"].contains($0[column.index].text) }
+        }
+        while true {
+            var columns = shown
+            let flexible = columns.indices.filter { place in
+                !rows.contains { $0[columns[place].index].fit == .whole }
+            }
+            while isTooWide(columns),
+                let widest = flexible.max(by: { columns[$0].width < columns[$1].width }),
+                columns[widest].width > narrowest
+            {
+                columns[widest].width -= 1
+            }
+            guard isTooWide(columns), shown.count > 2 else { return columns }
+            shown.removeLast()
+        }
+    }
+
+    private static func line(_ cells: [Cell], in columns: [Column]) -> String {
+        zip(cells, columns).map { cell, column in
+            // The last column needs no trailing spaces.
+            let padding = column.index == columns.last?.index ? 0 : column.width - cell.width
+            return cell.rendered + String(repeating: " ", count: max(0, padding))
+        }.joined(separator: String(repeating: " ", count: gap))
     }
 }
 
 extension Output {
-    /// Writes a table.
-    ///
-    /// - Parameter fits: whether to truncate the table to the terminal's width.
+    /// Writes a table. It fits the terminal's width, and loses nothing in a pipe.
     static func table(
-        _ header: [String]?, _ rows: [[Cell]], fits: Bool = false, orElse remedy: String? = nil
+        _ header: [String]?, _ rows: [[Cell]], orElse remedy: String? = nil
     ) throws(Failure) {
-        let lines = Table.lines(header, rows, within: fits ? Terminal.size?.columns : nil)
+        let lines = Table.lines(header, rows, within: Terminal.size?.columns)
         try write(lines.map { $0 + "\n" }.joined(), orElse: remedy)
     }
 }

@@ -43,7 +43,7 @@ struct NewsroomView {
     private func table(_ room: Int, _ columns: Int, _ now: Timestamp) -> [String] {
         let rows = locks.prefix(room).map { lock in
             [
-                Cell(lock.article, .strong),
+                Cell(lock.article, .strong, fit: .end),
                 Cell(lock.state.rawValue, lock.state == .held ? .good : .warning),
                 Cell("\(lock.holder)"), Cell(Clock.since(lock.since, now: now), .faint),
                 Cell(Phrases.about(lock)),

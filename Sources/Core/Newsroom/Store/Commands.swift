@@ -68,7 +68,7 @@ extension NewsroomState {
         case .saved(let article, let report): locking.recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):
             locking.wait(for: article, attributed(details), isLasting: isLasting, &out)
-        case .unwait(let article): locking.unwait(article, &out)
+        case .unwait(let article, let session): locking.unwait(article, in: session, &out)
         case .give(let article, let heir, let note):
             locking.give(article, to: heir, note: note, &out)
         case .ask(let article, let question): locking.ask(article, question, &out)

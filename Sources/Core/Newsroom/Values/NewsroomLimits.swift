@@ -208,6 +208,8 @@ public enum NewsroomLimits {
     /// Wall clocks that differ by more than this are reported, because people read times to the
     /// minute.
     public static let clockTolerance = Span.seconds(120)
+    /// A larger difference between the two clocks' progress means that the wall clock was set.
+    package static let clockStep = Span.seconds(2)
     /// How long a member batches its acks. No request waits for them, and under load many acks
     /// share one transaction and one packet.
     public static let ackBatchDelay = Span.milliseconds(100)

@@ -20,10 +20,17 @@ enum DNSMessage {
         var ports: [String: UInt16] = [:]
         /// The addresses in its A and AAAA records, in network order.
         var addresses: [[UInt8]] = []
-    }
 
-    /// Returns the service instances that a response announces.
-    static func instances(in message: [UInt8]) -> [String] { response(message).instances }
+        /// Returns the instances whose own machine has answered.
+        ///
+        /// A reflector answers a multicast query from its cache, with the PTR record alone, for
+        /// over an hour after Grace has shut her laptop. Her machine adds its SRV record (RFC 6763,
+        /// section 12.1), which a reflector may pass on in a packet of its own. A one-shot query is
+        /// only passed on, so a unicast answer is always fresh.
+        func runningInstances(isUnicast: Bool) -> [String] {
+            ports.keys.sorted() + (isUnicast ? instances : [])
+        }
+    }
 
     /// Parses a response. Parsing stops at a malformed record.
     static func response(_ message: [UInt8]) -> Response {

@@ -21,8 +21,9 @@ public enum FreshQuery {
         let wanted = Set(memberTags.map(InstanceNames.prefix(memberTag:)))
         var answered: Set<String> = []
         let isUnanswered = { answered.isEmpty }
-        ask(on: interfaces, againIf: isUnanswered) { datagram, _ in
-            let instances = DNSMessage.instances(in: datagram.message)
+        ask(on: interfaces, againIf: isUnanswered) { datagram, socket in
+            let instances = DNSMessage.response(datagram.message)
+                .runningInstances(isUnicast: !socket.joinsGroup)
             answered.formUnion(
                 instances.map(InstanceNames.prefix(ofInstance:)).filter(wanted.contains))
         }
@@ -38,23 +39,64 @@ public enum FreshQuery {
             // A reflector repeats the answers of another network under its own address.
             let addresses = response.addresses.filter { $0.count == datagram.address.count }
             guard addresses.isEmpty || addresses.contains(datagram.address) else { return }
-            for instance in response.instances where answers.count < DiscoveryLimits.services {
-                answers.insert(
-                    QueryAnswer(
-                        prefix: InstanceNames.prefix(ofInstance: instance), host: datagram.host,
-                        port: response.ports[instance], isUnicast: !socket.joinsGroup))
+            // A machine with several addresses may answer from one that is in no subnet of ours.
+            let others = addresses.filter { $0.count == 4 }.map {
+                $0.map(String.init).joined(separator: ".")
+            }
+            let running = response.runningInstances(isUnicast: !socket.joinsGroup)
+            for instance in response.instances where running.contains(instance) {
+                for host in [datagram.host] + others where answers.count < DiscoveryLimits.services
+                {
+                    answers.insert(
+                        QueryAnswer(
+                            prefix: InstanceNames.prefix(ofInstance: instance), host: host,
+                            port: response.ports[instance], isUnicast: !socket.joinsGroup))
+                }
             }
         }
         return answers
+    }
+
+    /// Asks this machine's own responders for a member's service, as a newcomer would. Nothing
+    /// leaves the machine. It blocks for at most `DiscoveryLimits.queryRepeat`.
+    ///
+    /// - Returns: nil if the query itself does not arrive, as behind a firewall.
+    public static func isAnswered(memberTag: String, on interfaces: [String]) -> Bool? {
+        let sources = sources(on: interfaces)
+        let listeners = sources.compactMap { QuerySocket(from: $0, joinsGroup: true) }
+        let askers = sources.compactMap {
+            QuerySocket(from: $0, joinsGroup: false, staysLocal: true)
+        }
+        let wanted = InstanceNames.prefix(memberTag: memberTag)
+        var hasArrived = false
+        var isAnswered = false
+        for socket in askers { socket.send(DNSMessage.query) }
+        receive(on: listeners + askers, until: .now + DiscoveryLimits.queryRepeat) {
+            datagram, socket in
+            guard !socket.joinsGroup else {
+                if sources.contains(where: { $0.bytes == datagram.address }) { hasArrived = true }
+                return
+            }
+            let instances = DNSMessage.response(datagram.message).instances
+            let mayBeCut = instances.count >= DiscoveryLimits.servicesInUnicastAnswer
+            if mayBeCut || instances.map(InstanceNames.prefix(ofInstance:)).contains(wanted) {
+                isAnswered = true
+            }
+        }
+        return isAnswered || hasArrived ? isAnswered : nil
+    }
+
+    private static func sources(on interfaces: [String]) -> [LocalAddress] {
+        interfaces.compactMap { name in
+            LocalAddress.current(on: [name]).min { $0.bytes.count < $1.bytes.count }
+        }
     }
 
     private static func ask(
         on interfaces: [String], againIf isUnanswered: (() -> Bool)?,
         _ received: (QuerySocket.Datagram, QuerySocket) -> Void
     ) {
-        let sources = interfaces.compactMap { name in
-            LocalAddress.current(on: [name]).min { $0.bytes.count < $1.bytes.count }
-        }
+        let sources = sources(on: interfaces)
         let ordinary = sources.compactMap { QuerySocket(from: $0, joinsGroup: true) }
         let all = ordinary + sources.compactMap { QuerySocket(from: $0, joinsGroup: false) }
         guard !all.isEmpty else { return }

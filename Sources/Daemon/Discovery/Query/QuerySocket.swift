@@ -27,7 +27,8 @@ final class QuerySocket {
     ///
     /// - Parameter joinsGroup: whether to send from port 5353, which makes responders answer by
     ///   multicast. From any other port they answer by unicast (RFC 6762, section 6.7).
-    init?(from source: LocalAddress, joinsGroup: Bool) {
+    /// - Parameter staysLocal: whether only this machine's responders get the messages.
+    init?(from source: LocalAddress, joinsGroup: Bool, staysLocal: Bool = false) {
         let family = source.isIPv6 ? AF_INET6 : AF_INET
         let type = CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue)
         let index = bytes(of: source.interface)
@@ -41,7 +42,7 @@ final class QuerySocket {
         guard descriptor >= 0 else { return nil }
         var options: [(level: CInt, name: CInt, value: [UInt8])]
         // RFC 6762, section 11, asks for a hop limit of 255.
-        let hops = bytes(of: CInt(255))
+        let hops = bytes(of: CInt(staysLocal ? 0 : 255))
         if source.isIPv6 {
             let level = CInt(IPPROTO_IPV6)
             options = [(level, IPV6_MULTICAST_IF, index), (level, IPV6_MULTICAST_HOPS, hops)]

@@ -5,7 +5,11 @@ extension Code {
     func editorText(about machines: String) -> String? {
         let who = machines.isEmpty ? "your colleagues" : machines
         return switch self {
-        case .folderProblem, .otherNewsroom, .unsafeWatcher, .unprotected: nil
+        case .folderProblem, .otherNewsroom, .unsafeWatcher, .unprotected, .diskStalled: nil
+        case .addressConflict: "Another device may have the network address of \(who)."
+        case .portTaken: "Another program on this machine is in Byline's way."
+        case .undiscoverable: "New colleagues cannot find this machine."
+        case .diskReadOnly: "Byline cannot write to this machine's disk."
         case .homeUnusable: "Byline cannot use its own files on this machine."
         case .guestProblem: "This machine may not be able to serve its guests."
         case .notJoined: "This machine is not in a newsroom yet."

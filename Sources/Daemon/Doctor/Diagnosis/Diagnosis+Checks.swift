@@ -23,16 +23,24 @@ extension Diagnosis {
             (
                 "colleagues",
                 [
-                    .firewallColleague, .clientIsolation, .oneWay, .colleagueSilent,
+                    .firewallColleague, .addressConflict, .clientIsolation, .oneWay,
+                    .colleagueSilent,
                     .peerUnreachable, .notSynced, .cutOff,
                 ], colleaguesOutcome
             ),
-            ("multicast", [.multicastLost], multicastOutcome),
-            ("mDNS", [.mdnsBlocked], mdnsOutcome),
+            (
+                "multicast", seen.takenBeaconPort == nil ? [.multicastLost] : [.portTaken],
+                multicastOutcome
+            ),
+            (
+                "mDNS",
+                [.mdnsBlocked, .undiscoverable] + (seen.takenMDNSPort == nil ? [] : [.portTaken]),
+                mdnsOutcome
+            ),
             ("clocks", [.clockSkew], comparison("within 2 min of each other")),
             ("versions", [.mixedVersions], comparison("all \(Version.current)")),
             ("keys", [.copiedKey], seen.view == nil ? noDaemon : (.ok, "no key is used twice")),
-            ("disk", [.diskFull], diskOutcome),
+            ("disk", [.diskFull, .diskReadOnly, .diskStalled], diskOutcome),
             (
                 "folders", [.folderProblem, .unsafeWatcher, .officePython, .unprotected],
                 foldersOutcome

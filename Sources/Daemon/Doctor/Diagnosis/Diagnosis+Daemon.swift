@@ -4,7 +4,9 @@ internal import BylineClient
 extension Diagnosis {
     /// The daemon's warnings, and the findings that say the same more precisely.
     private static let covered: [WarningCode: [Code]] = [
-        .diskFailing: [.diskFull], .historyFailing: [.diskFull], .copiedKey: [.copiedKey],
+        .diskFailing: [.diskFull, .diskReadOnly], .historyFailing: [.diskFull, .diskReadOnly],
+        .diskStalled: [.diskStalled], .undiscoverable: [.undiscoverable, .portTaken],
+        .copiedKey: [.copiedKey],
         .clockSkew: [.clockSkew],
         .outdatedMember: [.mixedVersions], .interfaceMissing: [.wrongInterface, .noNetwork],
         .unusualPort: [.portOutsideProfile, .firewallHere],
@@ -24,6 +26,8 @@ extension Diagnosis {
 
     var daemon: [Finding] {
         let settings = seen.settings.problem.map { [Finding(.badSettings, quoting: $0)] } ?? []
+        // Whatever else is seen of the daemon may only follow from the disk.
+        guard !isDiskStalled else { return settings }
         switch (seen.membership, seen.daemon) {
         case (.unusable(let message), _):
             return settings + [Finding(.homeUnusable, quoting: message)]

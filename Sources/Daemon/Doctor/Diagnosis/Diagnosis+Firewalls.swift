@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import Newsroom
+internal import PrivateFiles
 internal import Transport
 
 /// Firewalls, here and on colleagues' machines.
@@ -101,6 +102,9 @@ extension Diagnosis {
     var colleagueFirewalls: [Finding] {
         machines(.firewall).map { machine in
             let port = machine.address?.port ?? Self.usualPort
+            if machine.tcp == .refused, machine.udp == .refused, !machine.missesMulticast {
+                return addressConflict(machine, port: port)
+            }
             let missesUDP = machine.missesMulticast && machine.udp != .refused
             let ports =
                 (machine.tcp == .open ? [] : ["TCP port \(port)"])
@@ -110,16 +114,34 @@ extension Diagnosis {
             return Finding(
                 .firewallColleague, about: [machine.name],
                 cause: "A firewall on the machine of \(machine.label) blocks \(ports.listed), "
-                    + "although its daemon is running.\(unusual)\(doubt(about: machine))",
+                    + "although its daemon is running.\(unusual)\(doubt(about: machine))"
+                    + (machine.tcp == .open ? "" : " Its address may also be in use twice."),
                 fix: "On that machine, run the line for its firewall: ufw, firewalld or nftables. "
                     + "If firewalld has several zones, use the lines of `byline doctor` there.",
                 commands: Firewall.openingElsewhere(port))
         }
     }
 
+    /// Returns the finding for an address that answers like a machine without Byline, although a
+    /// daemon sends from it.
+    private func addressConflict(_ machine: Machine, port: UInt16) -> Finding {
+        let host = machine.address?.host ?? ""
+        return Finding(
+            .addressConflict, about: [machine.name],
+            cause: "The daemon of \(machine.label) is running, but its address refuses TCP port "
+                + "\(port), as if no daemon ran there. The address may be in use twice, for "
+                + "example by a printer. A firewall there that rejects this port looks the same.",
+            fix: "Compare the link-layer address that answers here with that machine's own, which "
+                + "`ip link` shows there. If they differ, give one device another address. If not, "
+                + "run `byline doctor` there.",
+            commands: ["ip neighbour show \(host.quotedForShell)"])
+    }
+
     /// Returns the other cause that fits the evidence about a colleague's firewall, if any does.
     private func doubt(about machine: Machine) -> String {
-        guard machine.tcp != .open else { return "" }
+        guard machine.tcp != .open else {
+            return " Another program that has the UDP port there looks the same."
+        }
         if !machine.passesUnicast {
             return " Client isolation that began within the last minute looks the same: run "
                 + "`byline doctor` again in a minute to tell them apart."

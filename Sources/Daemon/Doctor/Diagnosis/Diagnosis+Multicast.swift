@@ -15,6 +15,21 @@ extension Machine {
 
 /// Multicast and mDNS between machines that reach each other by TCP.
 extension Diagnosis {
+    var takenBeaconPort: Finding? {
+        seen.takenBeaconPort.map {
+            finding(
+                about: $0, effect: "Byline's multicast does not work here, so locks arrive later.")
+        }
+    }
+
+    private func finding(about port: TakenPort, effect: String) -> Finding {
+        Finding(
+            .portTaken,
+            cause: "On this machine, \(port.clause) and does not share it. \(effect)",
+            fix: "End that program, or give it another port. The daemon then recovers by itself. "
+                + "To see the program:", commands: ["sudo ss -ulpn 'sport = :\(port.number)'"])
+    }
+
     var multicastLoss: [Finding] {
         let lossy = machines(.reachable).filter { $0.loss >= DoctorLimits.lossPercent }
         guard let worst = lossy.map(\.loss).max() else { return [] }
@@ -54,7 +69,9 @@ extension Diagnosis {
         }
         let isHere = lossy.contains { $0.inboundLoss == 100 }
         let fix =
-            "Allow multicast to \(group) on the access point or switch. If the switch snoops on "
+            "If it concerns one colleague, run `byline doctor` there first: another program may "
+            + "have Byline's UDP port. "
+            + "Allow multicast to \(group) on the access point or switch. If the switch snoops on "
             + "IGMP, turn on its querier, and admit IGMP in the firewall "
             + (isHere ? "of this machine:" : "there; `byline doctor` there prints the command.")
         return (fix, isHere ? seen.firewall.admittingIGMP : [])
@@ -64,6 +81,10 @@ extension Diagnosis {
         guard seen.settings.usesMDNS else { return [] }
         let port = GroupProbe.mdns.port
         let effect = "Newcomers find nobody without `--peer`."
+        if let taken = seen.takenMDNSPort { return [finding(about: taken, effect: effect)] }
+        if let warning = seen.warning(.undiscoverable) {
+            return [Finding(.undiscoverable, quoting: warning.text)]
+        }
         let answered = seen.machines.contains { $0.mdns == .multicast && $0.route != .own }
         if let passage = officeLANs.compactMap(\.mdns).first(where: { $0 != .open }), !answered {
             return [
@@ -78,7 +99,9 @@ extension Diagnosis {
         let silent = judged.filter { $0.mdns == .missing }
         guard !silent.isEmpty else { return [] }
         let isGeneral = !seen.machines.contains { $0.mdns != .missing && $0.route != .own }
-        let there = "a firewall there blocks UDP port \(port), or the daemon has `discovery` off"
+        let there =
+            "a firewall or another program there blocks UDP port \(port), or the daemon has "
+            + "`discovery` off"
         return [
             Finding(
                 .mdnsBlocked, isGeneral ? .problem : .note, about: silent.map(\.name),

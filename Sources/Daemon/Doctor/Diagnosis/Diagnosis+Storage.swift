@@ -3,7 +3,28 @@ internal import PrivateFiles
 
 /// The disk and the folders.
 extension Diagnosis {
+    var isDiskStalled: Bool { seen.disk == .stalled || seen.warning(.diskStalled) != nil }
+
     var disk: [Finding] {
+        if isDiskStalled { return [.stalledDisk(holding: seen.home.state)] }
+        return seen.disk == .working ? fullDisk : [readOnlyDisk]
+    }
+
+    private var readOnlyDisk: Finding {
+        let home = seen.home.state
+        guard seen.disk == .readOnly else {
+            return Finding(
+                .diskReadOnly, cause: "You may not write to the daemon's home, \(home).",
+                fix: "Make it writable again:", commands: ["chmod u+w \(home.quotedForShell)"])
+        }
+        return Finding(
+            .diskReadOnly,
+            cause: "The disk that holds \(home) is mounted read-only, so the daemon cannot use it.",
+            fix: "Linux does that after disk errors. Check the disk, and mount it for writing. To "
+                + "see how it is mounted:", commands: ["findmnt --target \(home.quotedForShell)"])
+    }
+
+    private var fullDisk: [Finding] {
         let isFull = seen.freeBytes.map { $0 < DoctorLimits.freeBytes } ?? false
         guard isFull || seen.warning(.diskFailing) != nil
         else { return [] }
@@ -23,6 +44,8 @@ extension Diagnosis {
     }
 
     var folders: [Finding] {
+        // The list of folders is in the home.
+        guard !isDiskStalled else { return [] }
         let reports = seen.view?.folders ?? []
         let problems = reports.isEmpty ? seen.folders.problems : reports.flatMap(\.warnings)
         let causes = Dictionary(

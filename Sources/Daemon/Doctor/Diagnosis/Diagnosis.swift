@@ -34,7 +34,7 @@ struct Diagnosis {
         all += guests + guestProblems
         // Every refusal of saves needs an explanation, and some problems do not give one.
         let causes = network.filter { $0.severity == .problem && !$0.isAboutMulticast }
-        if causes.isEmpty && !all.has(.diskFull) && !isOwnKeyCopied && !isExcluded { all += cutOff }
+        if causes.isEmpty && disk.isEmpty && !isOwnKeyCopied && !isExcluded { all += cutOff }
         all += warnings(besides: all)
         if !all.hasProblem { all += unprotected }
         return all.filter { $0.severity == .problem } + all.filter { $0.severity != .problem }
@@ -45,9 +45,8 @@ struct Diagnosis {
     }
 
     private var network: [Finding] {
-        if let cause = noNetwork ?? wrongInterface ?? deadRoute ?? divertedRoute ?? firewallHere {
-            return [cause]
-        }
+        if let cause = noNetwork ?? wrongInterface ?? deadRoute ?? divertedRoute { return [cause] }
+        if let cause = takenBeaconPort ?? firewallHere { return [cause] }
         var all = colleagueFirewalls + isolation + oneWay + multicastLoss
         all += mdns + silentColleagues
         if !all.hasProblem { all += unsynced }

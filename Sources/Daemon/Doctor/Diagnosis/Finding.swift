@@ -17,6 +17,9 @@ enum Code: String, CaseIterable {
     case portOutsideProfile = "port-outside-profile"
     case firewallGuests = "firewall-guests"
     case firewallColleague = "firewall-colleague"
+    case addressConflict = "address-conflict"
+    case portTaken = "port-taken"
+    case undiscoverable
     case clientIsolation = "client-isolation"
     case oneWay = "one-way"
     case colleagueSilent = "colleague-silent"
@@ -29,6 +32,8 @@ enum Code: String, CaseIterable {
     case mixedVersions = "mixed-versions"
     case copiedKey = "copied-key"
     case diskFull = "disk-full"
+    case diskReadOnly = "disk-read-only"
+    case diskStalled = "disk-stalled"
     case folderProblem = "folder-problem"
     case unsafeWatcher = "unsafe-watcher"
     case officePython = "libreoffice-python"
@@ -50,7 +55,9 @@ extension Finding {
     }
 
     /// Whether it concerns only multicast or mDNS, which links can replace.
-    var isAboutMulticast: Bool { [self].has(.multicastLost, .mdnsBlocked) }
+    var isAboutMulticast: Bool {
+        [self].has(.multicastLost, .mdnsBlocked, .portTaken, .undiscoverable)
+    }
 
     /// Creates a finding whose fix is a warning or an error, which has the details and next step.
     init(

@@ -10,6 +10,16 @@ struct Observations {
         case unusable(String)
     }
 
+    /// The state of the home's disk, apart from its free space.
+    enum Disk {
+        case working
+        /// The file system is mounted read-only.
+        case readOnly
+        /// The home's permissions or attributes forbid writing.
+        case notWritable
+        case stalled
+    }
+
     enum Daemon {
         case running(DaemonView)
         case absent
@@ -51,7 +61,11 @@ struct Observations {
     var daemon = Daemon.absent
     /// The free space on the home's disk; nil if the disk does not answer.
     var freeBytes: UInt64?
+    var disk = Disk.working
     var folders = FolderSurvey()
+    /// The UDP ports of the beacons and of mDNS, if another program has them.
+    var takenBeaconPort: TakenPort?
+    var takenMDNSPort: TakenPort?
 
     /// One entry for each interface that leads to a LAN.
     var lans: [LAN] = []

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import TimeLimits
 
 extension Observations.Daemon {
     /// Asks the home's daemon, and never starts it.

@@ -2,6 +2,7 @@ internal import FoundationEssentials
 internal import Glibc
 internal import Subprocess
 internal import SystemPackage
+internal import TimeLimits
 
 extension Firewall {
     /// Finds out which firewall this machine uses. Only root can list the kernel's rules, so other

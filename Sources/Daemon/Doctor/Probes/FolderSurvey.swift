@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import DocumentIO
+internal import TimeLimits
 
 /// The home's folders as they look without the watcher.
 struct FolderSurvey {

@@ -2,22 +2,26 @@ internal import BylineClient
 internal import Glibc
 internal import Newsroom
 internal import Storage
+internal import TimeLimits
 
 /// What the home says without its daemon.
 struct HomeProbe {
     var membership = Observations.Membership.member
+    var disk = Observations.Disk.working
     var boot: Boot?
     var freeBytes: UInt64?
     var lastOwner: Int32?
 
     static func read(_ home: String) async -> HomeProbe {
-        let late = "the disk that holds \(home) does not answer; keep the home on a local disk"
-        return await within(DoctorLimits.listening) { await onThread { readBlocking(home) } }
-            ?? HomeProbe(membership: .unusable(late))
+        await within(DoctorLimits.listening) { await onThread { readBlocking(home) } }
+            ?? HomeProbe(disk: .stalled)
     }
 
     private static func readBlocking(_ home: String) -> HomeProbe {
         var probe = HomeProbe(freeBytes: space(at: home), lastOwner: HomeSurvey.lastOwner(of: home))
+        if access(home, R_OK) == 0, access(home, W_OK) != 0 {
+            probe.disk = errno == EROFS ? .readOnly : .notWritable
+        }
         do throws(StorageError) {
             probe.boot = try HomeSurvey.boot(at: home)
         } catch {

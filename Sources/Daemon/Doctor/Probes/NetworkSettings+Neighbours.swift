@@ -1,4 +1,5 @@
 internal import Discovery
+internal import TimeLimits
 internal import Transport
 
 extension NetworkSettings {

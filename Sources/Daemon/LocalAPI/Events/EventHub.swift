@@ -17,6 +17,14 @@ public final class EventHub: Sendable {
         fileprivate let hub: EventHub
         fileprivate let key: UInt64
 
+        /// Puts events in front of all others, before the reader starts. It also encodes them, so
+        /// that the caller's thread does that work for a large snapshot.
+        public func prepend(_ events: [Event]) {
+            let first = events.reversed().map { OutgoingEvent($0) }
+            for outgoing in first { _ = outgoing.lines }
+            hub.state.withLock { $0.readers[key]?.beginning += first }
+        }
+
         /// Advances the cursor, and returns the reader's next step.
         func next() -> Step { hub.state.withLock { $0.next(for: key) } }
 

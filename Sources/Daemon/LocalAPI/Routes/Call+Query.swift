@@ -20,8 +20,9 @@ extension Call {
 
     /// Parses the query of `GET /v1/history`.
     public func historyQuery() throws(APIError) -> HistoryQuery {
-        let fields = try fields(["article", "editor", "desk", "at", "since", "evidence"])
+        let fields = try fields(["article", "editor", "desk", "at", "since", "evidence", "page"])
         var query = HistoryQuery()
+        query.page = fields["page"]
         query.article = try fields["article"].map(ArticleName.read)
         query.editor = try name("editor", in: fields)
         query.desk = try name("desk", in: fields)

@@ -1,3 +1,4 @@
+internal import AcceptPause
 package import Logging
 package import NIOCore
 internal import NIOHTTP1
@@ -34,6 +35,7 @@ package struct Listener: Sendable {
                 .serverChannelOption(.maxMessagesPerRead, value: 1)
                 .serverChannelInitializer { channel in
                     eventLoop.makeCompletedFuture {
+                        try AcceptPause.add(to: channel, logger: responder.api.logger)
                         try channel.pipeline.syncOperations.addHandler(connections.value)
                     }
                 }

@@ -16,7 +16,7 @@ final class RecentEvents: Sendable {
             var contents = contents
             var export = DevToolsExport(encoding: contents, at: events.first?.milliseconds ?? 0)
             for (event, milliseconds) in events {
-                contents.apply(event)
+                contents.applyWithinLimit(event)
                 export.add(
                     "byline/\(event.name.rawValue)", payload: event, leadingTo: contents,
                     at: milliseconds)
@@ -39,7 +39,7 @@ final class RecentEvents: Sendable {
             if let contents { kept = Steps(contents: contents) }
             // The initial state counts as one step.
             if kept.events.count == DevToolsExport.mostSteps - 1 {
-                kept.contents.apply(kept.events.removeFirst().event)
+                kept.contents.applyWithinLimit(kept.events.removeFirst().event)
             }
             kept.events.append((event, milliseconds))
         }
@@ -48,10 +48,21 @@ final class RecentEvents: Sendable {
 
 extension Views {
     fileprivate var currentSnapshot: Snapshot {
-        Snapshot(
+        let listed = state.locking.lockTable.contests
+            .compactMap { $1.lock != nil || !$1.pending.isEmpty ? $0 : nil }
+            .sorted().prefix(NewsroomAPILimits.devToolsLocks)
+        return Snapshot(
             Event(.snapshot, "") {
                 $0.presence = presence()
-                $0.locks = locks()
+                $0.locks = listed.flatMap(locks(of:))
             })
+    }
+}
+
+extension Snapshot {
+    fileprivate mutating func applyWithinLimit(_ event: Event) {
+        let isNewLock = event.lock.map { lock(of: $0.article) == nil } ?? false
+        guard !isNewLock || lockCount < NewsroomAPILimits.devToolsLocks else { return }
+        apply(event)
     }
 }

@@ -55,6 +55,8 @@ public struct Refresher: Service {
         private let isUnverified: Bool
         /// An earlier holder's save may be recorded late.
         private let saved: WallTime?
+        /// The minutes by which the holder's clock is ahead. The lock's times depend on it.
+        private let clockLead: Int64?
         private let handover: Handover?
         private let seenBy: SeenBy?
         private let pending: [PendingView]
@@ -65,6 +67,9 @@ public struct Refresher: Service {
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
             isUnverified = lock.flatMap { state.locking.unverifiedReason(about: $0.claim) } != nil
             saved = state.locking.lastRevision(of: article)?.at
+            clockLead = claim.flatMap { state.peers.clockLead(of: $0.member) }.map {
+                Int64((Double($0.milliseconds) / 60_000).rounded())
+            }
             handover = lock.flatMap { state.locking.handover(before: $0.claim) }
             let own = claim?.member == state.member ? state.locking.lock(of: article) : nil
             seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
@@ -149,14 +154,30 @@ public struct Refresher: Service {
     /// Publishes the changes. It reads the state again on the node's loop, so the published values
     /// are never older than earlier events.
     private func publish(_ news: VisibleChanges) async {
-        let (articles, members, daemon) = (news.articles, news.members, news.daemon)
-        guard !articles.isEmpty || !members.isEmpty || daemon != nil else { return }
+        guard !news.articles.isEmpty || !news.members.isEmpty || news.daemon != nil else { return }
+        var rest = await sorted(news.articles)[...]
+        while rest.count > NewsroomAPILimits.locksAtOnce {
+            await publish(rest.prefix(NewsroomAPILimits.locksAtOnce), members: [], daemon: nil)
+            rest = rest.dropFirst(NewsroomAPILimits.locksAtOnce)
+            await node.letLoopRead()
+        }
+        await publish(rest, members: news.members, daemon: news.daemon)
+    }
+
+    private func sorted(_ articles: Set<ArticleID>) async -> [ArticleID] {
+        guard articles.count > NewsroomAPILimits.shortScan else { return articles.sorted() }
+        return await runOffLoop { articles.sorted() }
+    }
+
+    private func publish(
+        _ articles: ArraySlice<ArticleID>, members: Set<String>, daemon: DaemonSummary?
+    ) async {
         await node.read { [hub] state in
             let views = Views(state: state)
             let text = "\(articles.count) locks and \(members.count) members have changed"
             hub.publish(
                 Event(.refreshed, text) {
-                    $0.locks = articles.sorted().flatMap { views.locks(of: $0) }
+                    $0.locks = articles.flatMap { views.locks(of: $0) }
                     $0.presence = state.roster.orderedIDs.filter { members.contains("\($0)") }
                         .compactMap { state.locking.presence(of: $0) }.map { views.presence($0) }
                     $0.daemon = daemon

@@ -38,5 +38,8 @@ extension PrometheusText {
         add(
             "notifications_total", .counter, "Desktop notifications shown.",
             count("notifications.shown"))
+        add(
+            "loop_stalls_total", .counter, "Times that the daemon did nothing else for a second.",
+            count("loop.stalls"))
     }
 }

@@ -1,5 +1,4 @@
 internal import BylineClient
-internal import Foundation
 internal import LocalAPI
 internal import Newsroom
 internal import Node
@@ -11,15 +10,15 @@ extension LocalNewsroom {
         [
             Route(.get, "/v1/actions") { call in
                 let filter = EventFilter(type: try call.actionType())
-                return await node.read { Views(state: $0).emitted(filter) }
+                return await read { $0.emitted(filter) }
             },
             Route(.post, "/v1/actions") {
-                try await emit($0.decode(VerbatimActionRequest.self).request)
+                try await emit($0.decode(OpaqueActionRequest.self))
             },
         ]
     }
 
-    private func emit(_ request: ActionRequest) async throws(APIError) -> EmittedID {
+    private func emit(_ request: OpaqueActionRequest) async throws(APIError) -> EmittedID {
         guard let type = try text("type", request.type, NewsroomLimits.actionTypeBytes) else {
             throw .badRequest(
                 "the action's type is empty; specify a type, such as chat/said", field: "type")
@@ -29,13 +28,11 @@ extension LocalNewsroom {
                 "types that begin with \(EmittedAction.reservedPrefix) are reserved for "
                     + "Byline; begin the type with your application's name", field: "type")
         }
-        guard let json = try? APICoding.encode(request.content) else {
-            throw .badRequest("the action has a number that JSON cannot represent; correct it")
-        }
+        let json = request.content.bytes
         guard json.count <= NewsroomLimits.actionPayloadBytes else {
             throw .actionTooLarge(bytes: json.count, limit: NewsroomLimits.actionPayloadBytes)
         }
-        let command = Command.emit(type, Array(json))
+        let command = Command.emit(type, json)
         return try await ask(command) { reply, state in
             Result { () throws(APIError) in
                 guard case .emitted(let id) = reply else {
@@ -67,6 +64,6 @@ extension Views {
             id: "\(action.id)", stamp: action.id.lamport.value, by: holder(action.id.member),
             at: timestamp(state.peers.localTime(action.emitted, of: action.id.member)),
             window: isPast || !state.peers.detector.isCaughtUp)
-        return EmittedAction(type, emission, saying: Data(action.payload))
+        return EmittedAction(type, emission, content: action.content)
     }
 }

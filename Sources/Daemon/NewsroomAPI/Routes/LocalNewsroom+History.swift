@@ -5,6 +5,7 @@ internal import Newsroom
 internal import Node
 internal import Replication
 internal import Storage
+internal import TimeLimits
 
 extension LocalNewsroom {
     func history(
@@ -16,15 +17,39 @@ extension LocalNewsroom {
                 "this daemon keeps no history: its journal could not be opened; run "
                     + "`byline status` for the cause")
         }
-        let page: JournalPage
-        do {
-            page = try await journal.changes(of: article)
-        } catch {
-            throw .internal("\(error)")
+        let start = try query.page.map(Self.articleBefore)
+        let reading = await within(NewsroomAPILimits.journalAnswer) {
+            () async -> Result<JournalPage, StorageError> in
+            do throws(StorageError) {
+                guard let start, article == nil else {
+                    return .success(try await journal.changes(of: article))
+                }
+                return .success(try await journal.changes(afterArticle: start))
+            } catch {
+                return .failure(error)
+            }
+        }
+        guard let page = try reading?.mapError({ APIError.internal("\($0)") }).get() else {
+            throw .unavailable(
+                "the disk that holds the history does not answer, or is very slow; the daemon "
+                    + "itself runs; check the disk with `byline doctor`")
         }
         // Work on a copy, so that the query does not block the node's loop.
         let state = await node.read { $0 }
         return try HistoryAnswer(state: state, page: page).answer(query)
+    }
+
+    fileprivate static let pagePrefix = "after:"
+
+    /// Returns the article after which a page begins; empty for the first page.
+    private static func articleBefore(page: String) throws(APIError) -> String {
+        if page == HistoryQuery.firstPage { return "" }
+        guard page.utf8.starts(with: pagePrefix.utf8) else {
+            throw .badRequest(
+                "the query's page is not valid; use \(HistoryQuery.firstPage), and then each "
+                    + "response's `next`", field: "page")
+        }
+        return String(decoding: page.utf8.dropFirst(pagePrefix.utf8.count), as: UTF8.self)
     }
 }
 
@@ -42,7 +67,9 @@ struct HistoryAnswer {
             }
         }
         let all = Newsroom.History.tenures(of: page.entries, under: state.policy.rules).map(ended)
-        if let desk = query.desk, query.article == nil { try require(desk, in: all) }
+        if let desk = query.desk, query.article == nil, query.page == nil {
+            try require(desk, in: all)
+        }
         let fitting = all.filter { tenure in
             (members?.contains(tenure.claim.member) ?? true)
                 && (query.desk.map { tenure.claim.desk?.description == $0 } ?? true)
@@ -52,12 +79,13 @@ struct HistoryAnswer {
                 } ?? true)
         }
         let views = Views(state: state)
-        return BylineClient.History(
-            tenures: fitting.suffix(NewsroomAPILimits.tenures).map {
-                view($0, views, withEvidence: query.evidence)
-            },
-            isCut: page.isTruncated || fitting.count > NewsroomAPILimits.tenures,
+        let limit = query.page == nil ? NewsroomAPILimits.tenures : fitting.count
+        var history = BylineClient.History(
+            tenures: fitting.suffix(limit).map { view($0, views, withEvidence: query.evidence) },
+            isCut: page.isTruncated || fitting.count > limit,
             begins: page.begins.map(views.timestamp))
+        history.next = page.lastArticle.map { LocalNewsroom.pagePrefix + $0 }
+        return history
     }
 
     /// Marks a tenure as ended if its claim disappeared without a release, because the claimant was

@@ -12,7 +12,7 @@ extension LocalNewsroom {
         [
             Route(.get, "/v1/devices") { _ in await node.read { Views(state: $0).devices } },
             Route(.post, "/v1/devices") { try await linkDevice($0.decode(DeviceRequest.self)) },
-            Route(.get, "/v1/notices") { _ in await node.read { Views(state: $0).unseen } },
+            Route(.get, "/v1/notices") { _ in await read { $0.unseen } },
             Route(.post, "/v1/notices/seen") { try await markSeen($0.decode(SeenRequest.self)) },
         ] + peerRoutes + networkRoutes
     }

@@ -98,12 +98,18 @@ extension LocalNewsroom {
 
     private func endSession(_ session: String) async throws(APIError) -> EndedSession {
         guard let id = try sessionID(session) else { throw .noSession(session) }
-        let ended = try await ask(.endSession(id)) { reply, _ -> [String]? in
-            guard case .session(let articles) = reply else { return nil }
-            return articles.map(\.description)
+        var released: [String]?
+        while true {
+            let (articles, isOver) = try await ask(.endSession(id)) { reply, state in
+                guard case .session(let articles) = reply else { return ([String]?.none, true) }
+                return (articles.map(\.description), state.locking.sessionTable.sessions[id] == nil)
+            }
+            if let articles { released = (released ?? []) + articles }
+            if isOver { break }
+            await node.letLoopRead()
         }
-        guard let ended else { throw .noSession(session) }
-        return EndedSession(released: ended)
+        guard let released else { throw .noSession(session) }
+        return EndedSession(released: released)
     }
 
     private func events(

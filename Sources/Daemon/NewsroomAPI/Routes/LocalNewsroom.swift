@@ -62,11 +62,11 @@ public struct LocalNewsroom: Sendable {
             Route(.get, "/v1/status") { _ in try await runOffLoop(status) },
             Route(.get, "/v1/presence") { call in
                 let desk = try call.desk()
-                return await node.read { Views(state: $0).presence(desk: desk) }
+                return await read { $0.presence(desk: desk) }
             },
             Route(.get, "/v1/locks") { call in
                 let desk = try call.desk()
-                return await node.read { Views(state: $0).locks(desk: desk) }
+                return await read { $0.locks(desk: desk) }
             },
             Route(.get, "/v1/locks/{article}") { call in
                 let article = try id(call.article)
@@ -83,22 +83,32 @@ public struct LocalNewsroom: Sendable {
             Route(streaming: .get, "/v1/events") { call in
                 let query = try call.eventQuery()
                 let close = try await open(query.sessions)
-                let daemon = await summary(of: node.read { $0 })
-                let cursor = await node.read { subscribe(query, of: daemon, in: $0) }
+                let cursor = await subscribe(query)
                 return Feed(cursor, hasFastHeartbeat: query.wantsHeartbeat, onClose: close)
             },
         ]
     }
 
+    /// Builds a response that grows with the stored data. It works on a copy of the state, because
+    /// the node sends no beacon while its loop is busy.
+    func read<Value: Sendable>(_ body: @Sendable (Views) -> Value) async -> Value {
+        let state = await node.read { $0 }
+        return await runOffLoop { body(Views(state: state)) }
+    }
+
     /// Subscribes to a snapshot followed by live events. A reconnecting client instead resumes
     /// after its last event, if possible.
-    private func subscribe(
-        _ query: Call.EventQuery, of daemon: DaemonSummary, in state: NewsroomState
-    ) -> EventHub.Cursor {
+    private func subscribe(_ query: Call.EventQuery) async -> EventHub.Cursor {
         let (filter, id) = (query.filter, query.after)
         if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
-        let first = Views(state: state).initialEvents(filter, of: daemon, isGap: id != nil)
-        return hub.subscribe(startingWith: first, where: filter.admits)
+        let (cursor, state) = await node.read {
+            (hub.subscribe(startingWith: [], where: filter.admits), $0)
+        }
+        await runOffLoop {
+            let daemon = await summary(of: state)
+            cursor.prepend(Views(state: state).initialEvents(filter, of: daemon, isGap: id != nil))
+        }
+        return cursor
     }
 
     private func status() async throws(APIError) -> Status {
@@ -144,6 +154,7 @@ public struct LocalNewsroom: Sendable {
 
     private func warnings(about state: NewsroomState) async -> [DaemonWarning] {
         var all = Warnings.all(about: state) + journalWarnings + (await node.interfaceWarnings)
+        if let stalled = await node.diskWarning { all.append(stalled) }
         all += sinks.hooks.problems.map { DaemonWarning(.hookProblem, $0) }
         all += board.warnings.map { DaemonWarning(.boardUnavailable, $0) }
         return all + portWarnings() + folders.warnings(in: state)
@@ -193,7 +204,7 @@ public struct LocalNewsroom: Sendable {
         }.get()
     }
 
-    /// Performs a command on the node's loop. The response is sent before the network packet.
+    /// Performs a command on the node's loop. The response follows the datagram at once.
     func perform(
         _ command: Command, having revision: Text? = nil, _ respond: @escaping Route.Respond
     ) {
@@ -266,9 +277,12 @@ public struct LocalNewsroom: Sendable {
 
     private func context(_ value: JSONValue?) throws(APIError) -> [UInt8]? {
         guard let value else { return nil }
-        guard let json = try? APICoding.encode(value) else {
-            throw .badRequest(
-                "the context has a number that JSON cannot represent; correct it", field: "context")
+        let json: [UInt8]
+        do {
+            json = try JSONText(encoding: value).claimContext().bytes
+        } catch {
+            let cause = (error as? JSONText.Problem ?? .numberOutOfRange).cause
+            throw .badRequest("the context \(cause); correct it", field: "context")
         }
         guard json.count <= NewsroomLimits.contextBytes else {
             throw APIError(
@@ -276,7 +290,7 @@ public struct LocalNewsroom: Sendable {
                 "the context has \(json.count) bytes of JSON, and the limit is "
                     + "\(NewsroomLimits.contextBytes); attach ids instead of whole records")
         }
-        return Array(json)
+        return json
     }
 
     func claimID(_ name: String?, field: String) throws(APIError) -> StampID? {
@@ -313,6 +327,7 @@ public struct LocalNewsroom: Sendable {
             counters["drop.quota.\(quota.rawValue)"] = count
         }
         for (drop, count) in await node.drops { counters["drop.wire.\(drop.rawValue)"] = count }
+        counters["loop.stalls"] = await node.stalls
         counters["unknown.relayed"] = state.log.unknownStatements
         counters["unknown.skipped"] = await node.skippedStatements
         guard let traffic = await node.traffic else { return counters }

@@ -99,8 +99,9 @@ extension Views {
             }
         }
         let presence = presence()
-        let locks = locks(desk: filter.desk).filter {
-            (filter.article ?? $0.article) == $0.article
+        let article = filter.article.flatMap { try? ArticleID($0) }
+        let locks = (article.map(locks(of:)) ?? locks()).filter {
+            (filter.desk ?? $0.desk) == $0.desk && (filter.article ?? $0.article) == $0.article
         }
         let here = presence.filter { $0.state == .here }
             .map { $0.editor + ($0.isSelf ? " (you)" : "") }
@@ -293,7 +294,7 @@ extension Views {
     private func loss(_ notice: Notice) -> Event {
         let winner = notice.winner
         let who = winner.map(holder(of:)) ?? recipient(of: notice)
-        let since = winner.map { timestamp(state.peers.localTime($0.since, of: $0.member)) }
+        let since = winner.map { timestamp(state.peers.localTime($0.began, of: $0.member)) }
         var words = TimedText(text(of: notice, to: who))
         if notice.reason == .takenOver, let since {
             words = TimedText(words.text + " at ", since, now: timestamp(state.now.wall)).then(

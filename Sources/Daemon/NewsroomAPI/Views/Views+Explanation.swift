@@ -38,7 +38,7 @@ extension Views {
 
     private func holding(_ claim: Claim) -> [String] {
         let who = holder(of: claim)
-        let since = ago(state.peers.localTime(claim.since, of: claim.member))
+        let since = ago(state.peers.localTime(claim.began, of: claim.member))
         let verb = who.isSelf && who.agent == nil ? "hold" : "holds"
         var sentences = [
             "\(who)\(awayRemark(claim.member)) \(verb) \(claim.article), claimed \(since) "
@@ -48,7 +48,7 @@ extension Views {
             sentences.append(report(handover).text)
         }
         if claim.isUnsaved { sentences.append(unsavedChanges(in: claim).text) }
-        if let changes = claim.changes, changes.state == .saved {
+        if let changes = claim.correctedChanges, changes.state == .saved {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")
         }

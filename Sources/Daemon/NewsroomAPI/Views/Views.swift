@@ -95,7 +95,7 @@ struct Views {
             article: claim.article.description, desk: claim.desk?.description,
             title: claim.title?.description, state: condition, holder: holder(of: claim),
             term: claim.term.number, token: claim.id.lamport.value, claim: "\(claim.id)",
-            since: timestamp(state.peers.localTime(claim.since, of: claim.member)),
+            since: timestamp(state.peers.localTime(claim.began, of: claim.member)),
             note: claim.note?.description,
             established: isEstablished,
             seenBy: seenBy ?? leastSeenBy(claim, of: state.peers.membersHere.count),
@@ -106,7 +106,7 @@ struct Views {
             lastRevision: state.locking.lastRevision(of: claim.article).map {
                 revision($0, of: claim.article)
             }, line: line)
-        lock.changes = claim.changes.map { changes($0, of: claim.member) }
+        lock.changes = claim.correctedChanges.map { changes($0, of: claim.member) }
         lock.handover = state.locking.handover(before: claim).map(report)
         lock.away = away(claim.member)
         if claim.member == state.member,
@@ -114,9 +114,7 @@ struct Views {
         {
             lock.lasting = true
         }
-        lock.context = claim.context.flatMap {
-            try? APICoding.decode(JSONValue.self, from: Data($0))
-        }
+        lock.opaqueContext = claim.context.map { OpaqueContext(JSONText(checked: $0)) }
         return lock
     }
 
@@ -183,7 +181,7 @@ struct Views {
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
-            state.locking.lockTable.contests[article]?.lock?.claim.changes
+            state.locking.lockTable.contests[article]?.lock?.claim.correctedChanges
                 .map { ("\(article)", changes($0, of: member)) }
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }

@@ -182,26 +182,54 @@ public final class Journal: Sendable {
     /// node learned of them. A nil `article` selects all articles. Includes changes that were
     /// queued before the call.
     public func changes(of article: ArticleID?) async throws(StorageError) -> JournalPage {
+        try await read { db in
+            try self.page(
+                where: "?1 IS NULL OR article = ?1", [article.map { Data($0.text.utf8) }], in: db)
+        }
+    }
+
+    /// Returns all changes of the articles that follow `article` in the order of their bytes, up to
+    /// the article with which `StorageLimits.journalPage` changes are reached.
+    public func changes(afterArticle article: String) async throws(StorageError) -> JournalPage {
+        let start = Data(article.utf8)
+        return try await read { db in
+            let last = try Data.fetchOne(
+                db,
+                sql: "SELECT article FROM changes WHERE article > ? ORDER BY 1 LIMIT 1 OFFSET ?",
+                arguments: [start, StorageLimits.journalPage])
+            // No UTF-8 has the byte 255.
+            var page = try self.page(
+                where: "article > ? AND article <= ?", [start, last ?? Data([255])], in: db)
+            page.lastArticle = last.map { String(decoding: $0, as: UTF8.self) }
+            return page
+        }
+    }
+
+    private func read(
+        _ body: @escaping @Sendable (Database) throws -> JournalPage
+    ) async throws(StorageError) -> JournalPage {
         flush()
         do {
-            return try await queue.read { db in
-                let rows = try Row.fetchAll(
-                    db,
-                    sql: """
-                        SELECT certified, learned, content, signature FROM changes
-                        WHERE ?1 IS NULL OR article = ?1 ORDER BY id DESC LIMIT ?2
-                        """,
-                    arguments: [article.map { Data($0.text.utf8) }, StorageLimits.journalRead + 1])
-                let page = rows.prefix(StorageLimits.journalRead)
-                return JournalPage(
-                    entries: try page.reversed().map { try self.entry(of: $0) },
-                    isTruncated: rows.count > page.count,
-                    begins: try Int64.fetchOne(db, sql: "SELECT min(learned) FROM changes")
-                        .map { WallTime(millisecondsSinceEpoch: $0) })
-            }
+            return try await queue.read(body)
         } catch {
             throw .journal(path: path, reason: Journal.reason(of: error))
         }
+    }
+
+    private func page(
+        where condition: String, _ arguments: [Data?], in db: Database
+    ) throws -> JournalPage {
+        let rows = try Row.fetchAll(
+            db,
+            sql: """
+                SELECT certified, learned, content, signature FROM changes WHERE \(condition)
+                ORDER BY id DESC LIMIT \(StorageLimits.journalRead + 1)
+                """, arguments: StatementArguments(arguments))
+        let newest = rows.prefix(StorageLimits.journalRead)
+        return JournalPage(
+            entries: try newest.reversed().map(entry), isTruncated: rows.count > newest.count,
+            begins: try Int64.fetchOne(db, sql: "SELECT min(learned) FROM changes")
+                .map { WallTime(millisecondsSinceEpoch: $0) })
     }
 
     /// Writes the queued changes, waits for a running task, and closes the database.
@@ -300,4 +328,6 @@ public struct JournalPage: Sendable {
     public let isTruncated: Bool
     /// When the oldest change in the journal was learned, or nil if the journal is empty.
     public let begins: WallTime?
+    /// The article after which the next page begins; nil if none follows.
+    public var lastArticle: String?
 }

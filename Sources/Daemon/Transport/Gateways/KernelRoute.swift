@@ -52,7 +52,7 @@ struct KernelRoute: Equatable {
 }
 
 extension KernelRoute {
-    private static func hops(of entry: RouteNetlink.Entry) -> [KernelRoute] {
+    static func hops(of entry: RouteNetlink.Entry) -> [KernelRoute] {
         guard entry.header[7] == unicastType else { return [] }
         let any = [UInt8](repeating: 0, count: CInt(entry.header[0]) == AF_INET ? 4 : 16)
         func route(_ interface: UInt32, _ attributes: [UInt16: [UInt8]]) -> KernelRoute {

@@ -22,7 +22,7 @@ struct Neighbour {
 
     static func all() -> [Neighbour] { RouteNetlink.dump(.neighbours).compactMap(Neighbour.init) }
 
-    private init?(_ entry: RouteNetlink.Entry) {
+    init?(_ entry: RouteNetlink.Entry) {
         guard let interface = entry.header.integer(at: 4, as: UInt32.self),
             let state = entry.header.integer(at: 8, as: UInt16.self),
             let address = entry.attributes[Self.addressKey],

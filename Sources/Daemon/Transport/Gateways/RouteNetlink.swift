@@ -85,7 +85,7 @@ enum RouteNetlink {
         return entries
     }
 
-    private static func entries(in bytes: [UInt8]) -> [Entry] {
+    static func entries(in bytes: [UInt8]) -> [Entry] {
         var entries: [Entry] = []
         var offset = 0
         while let length = bytes.integer(at: offset, as: UInt32.self).map(Int.init),

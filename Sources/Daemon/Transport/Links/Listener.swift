@@ -1,3 +1,4 @@
+internal import AcceptPause
 internal import Glibc
 internal import Logging
 internal import NIOCore
@@ -93,6 +94,11 @@ final class Listener {
             .serverChannelOption(.backlog, value: TransportLimits.acceptBacklog)
             // Lets a restarted daemon rebind its port immediately.
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+            .serverChannelInitializer { [logger] channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try AcceptPause.add(to: channel, logger: logger)
+                }
+            }
             .linkOptions()
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture { try bound.value.accept(channel) }

@@ -74,6 +74,25 @@ public struct GroupProbe: Sendable {
         return result
     }
 
+    /// Whether another program has the port over IPv4, and does not share it.
+    var isPortTaken: Bool {
+        guard let group = try? Endpoint(host: ipv4, port: port).literalAddress() else {
+            return false
+        }
+        do {
+            let descriptor = try Descriptor(SOCK_DGRAM, for: group)
+            try descriptor.setOption(SOL_SOCKET, SO_REUSEADDR, to: 1)
+            let number = descriptor.number
+            let isTaken = group.withSockAddr {
+                bind(number, $0, socklen_t($1)) != 0 && errno == EADDRINUSE
+            }
+            _ = consume descriptor
+            return isTaken
+        } catch {
+            return false
+        }
+    }
+
     private final class GroupSocket {
         let path: MulticastPath
         private let descriptor: Descriptor

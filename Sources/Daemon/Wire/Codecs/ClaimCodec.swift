@@ -49,6 +49,7 @@ public enum ClaimCodec {
             if let handover = claim.handover { $0.handover = handover.field }
             $0.handoverNote = claim.handoverNote?.description ?? ""
             $0.takesBack = claim.takesBack == true
+            $0.clockCorrection = claim.clockCorrection?.milliseconds ?? 0
             if let loss = claim.loss {
                 $0.loss.reason = loss.reason?.rawValue ?? ""
                 $0.loss.at = loss.at.millisecondsSinceEpoch
@@ -92,8 +93,12 @@ public enum ClaimCodec {
                 field: field.handoverNote, limit: NewsroomLimits.noteBytes)
         }
         if field.takesBack { claim.takesBack = true }
+        if field.clockCorrection != 0 {
+            claim.clockCorrection = .milliseconds(field.clockCorrection)
+        }
         if (1...NewsroomLimits.contextBytes).contains(field.context.count) {
-            claim.context = Array(field.context)
+            // A context that some client could not read costs only itself.
+            claim.context = try? JSONText(checking: field.context).claimContext().bytes
         }
         if field.hasLoss, field.released {
             let since = field.loss.winnerSince

@@ -18,6 +18,15 @@ extension MessageCodec {
         envelopes(for: message, limit: NewsroomLimits.frameBytes)
     }
 
+    /// Splits a received message into messages of about `bytes` each, as its sender could have.
+    /// Only entries are split: facts are judged as a set, and all else is cheap to apply.
+    public static func split(_ message: Message, into bytes: Int) -> [Message] {
+        switch message {
+        case .entries, .deltas: parts(of: message, limit: bytes)
+        default: [message]
+        }
+    }
+
     private static func envelopes(for message: Message, limit: Int) -> [[UInt8]] {
         let whole = encode(message)
         guard whole.count > limit else { return [whole] }

@@ -688,6 +688,12 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._takesBack = newValue}
   }
 
+  /// The milliseconds by which the author's clock has been set forward after `since`.
+  var clockCorrection: Int64 {
+    get {_storage._clockCorrection}
+    set {_uniqueStorage()._clockCorrection = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2955,7 +2961,7 @@ nonisolated extension Byline_V1_ClaimId: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Claim"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0")
 
   fileprivate class _StorageClass {
     var _article: String = String()
@@ -2984,6 +2990,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _handover: Byline_V1_Handover? = nil
     var _handoverNote: String = String()
     var _takesBack: Bool = false
+    var _clockCorrection: Int64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3020,6 +3027,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _handover = source._handover
       _handoverNote = source._handoverNote
       _takesBack = source._takesBack
+      _clockCorrection = source._clockCorrection
     }
   }
 
@@ -3064,6 +3072,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 34: try { try decoder.decodeSingularMessageField(value: &_storage._handover) }()
         case 35: try { try decoder.decodeSingularStringField(value: &_storage._handoverNote) }()
         case 36: try { try decoder.decodeSingularBoolField(value: &_storage._takesBack) }()
+        case 37: try { try decoder.decodeSingularSInt64Field(value: &_storage._clockCorrection) }()
         default: break
         }
       }
@@ -3154,6 +3163,9 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._takesBack != false {
         try visitor.visitSingularBoolField(value: _storage._takesBack, fieldNumber: 36)
       }
+      if _storage._clockCorrection != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._clockCorrection, fieldNumber: 37)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3189,6 +3201,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._handover != rhs_storage._handover {return false}
         if _storage._handoverNote != rhs_storage._handoverNote {return false}
         if _storage._takesBack != rhs_storage._takesBack {return false}
+        if _storage._clockCorrection != rhs_storage._clockCorrection {return false}
         return true
       }
       if !storagesAreEqual {return false}

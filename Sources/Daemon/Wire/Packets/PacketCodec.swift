@@ -5,7 +5,8 @@ public import Replication
 public struct PacketCodec: ~Copyable, Sendable {
     private let newsroom: NewsroomID
     private let member: MemberID
-    private var codec: MessageCodec
+    /// The decoder of envelopes. A copy shares its cache, and can work on another thread.
+    public private(set) var codec: MessageCodec
     private var opener: Opener?
     private var sealer: Sealer?
     private var lastSealed: [UInt8]?

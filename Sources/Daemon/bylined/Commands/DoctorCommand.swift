@@ -5,6 +5,7 @@ internal import Discovery
 internal import Doctor
 internal import Foundation
 internal import StandardStreams
+internal import TimeLimits
 
 /// `bylined doctor`: examines this machine and its network, and prints the report as JSON.
 struct DoctorCommand: AsyncParsableCommand {
@@ -18,12 +19,20 @@ struct DoctorCommand: AsyncParsableCommand {
     func run() async throws {
         // As in the daemon, the keys are in memory.
         _ = set_dumpable(0)
+        try StandardStream.output.write(json: await report())
+        // A thread that waits for the disk can keep this process from ending.
+        close(STDOUT_FILENO)
+        close(STDERR_FILENO)
+        _exit(EXIT_SUCCESS)
+    }
+
+    private func report() async throws -> DoctorReport {
         let home = try HomeLocation(home: daemon.home)
-        let report = await Examination(
-            home: home, isAlwaysOn: alwaysOn,
-            settings: NetworkSettings(of: home, isAlwaysOn: alwaysOn)
-        ).report()
-        try StandardStream.output.write(json: report)
+        let settings = await within(DaemonLimits.settingsRead) { [alwaysOn] in
+            await onThread { NetworkSettings(of: home, isAlwaysOn: alwaysOn) }
+        }
+        guard let settings else { return DoctorReport(stalledDiskHolding: home.state) }
+        return await Examination(home: home, isAlwaysOn: alwaysOn, settings: settings).report()
     }
 }
 

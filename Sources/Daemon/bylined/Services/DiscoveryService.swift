@@ -1,12 +1,13 @@
+internal import BylineClient
 internal import Discovery
 internal import Logging
 internal import NIOCore
-internal import NIOPosix
 internal import Newsroom
 internal import Node
 internal import Replication
 internal import ServiceLifecycle
 internal import Synchronization
+internal import TimeLimits
 internal import Wire
 
 /// Passes the newsroom's daemons that mDNS finds to the node. It sends one limited batch per tick,
@@ -18,6 +19,9 @@ final class DiscoveryService: Service, Sendable {
         var pendingServices: [String: DiscoveredService] = [:]
         /// Whether a delivery to the node is scheduled.
         var isScheduled = false
+        /// The discovery whose events count, and its mode.
+        var active: (discovery: Discovery, mode: DiscoveryMode)?
+        var warning: DaemonWarning?
     }
 
     private let node: NodeActor
@@ -50,37 +54,70 @@ final class DiscoveryService: Service, Sendable {
         }
     }
 
+    /// Why newcomers cannot find this daemon, if that is known.
+    var warning: DaemonWarning? { backlog.withLock { $0.warning } }
+
     func run() async throws {
+        start(options.discovery)
+        await cancelWhenGracefulShutdown {
+            async let _: Void? = try? self.stayFindable()
+            await self.skipPresentMembers()
+        }
+        // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
+        await onThread { [discovery] in discovery?.stop() }
+    }
+
+    private var discovery: Discovery? { backlog.withLock { $0.active?.discovery } }
+
+    private func start(_ mode: DiscoveryMode) {
         let discovery = Discovery(
-            mode: options.discovery,
+            mode: mode,
             advertisement: Advertisement(
                 newsroomTag: "\(newsroom)", memberTag: "\(member)", port: port),
             interfaces: options.interfaces, logger: logger
-        ) { self.take($0) }
+        ) { self.take($0, from: mode) }
+        let former = backlog.withLock { exchange(&$0.active, with: (discovery, mode)) }?.discovery
         discovery.start()
-        await cancelWhenGracefulShutdown { await self.skipPresentMembers(in: discovery) }
-        // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
-        try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
-            discovery.stop()
-        }.get()
+        // Nobody waits for it, because its avahi-daemon may hang.
+        if let former { Task { await onThread { former.stop() } } }
+    }
+
+    /// Changes to the embedded responder if avahi-daemon does not answer for this daemon, and warns
+    /// if nothing does.
+    private func stayFindable() async throws {
+        var mode = options.discovery
+        let check = FindabilityCheck(memberTag: "\(member)", interfaces: options.interfaces)
+        while mode != .off {
+            let result = try await check.run()
+            let isEmbedded = backlog.withLock { $0.state } == .running(.embedded)
+            if case .unanswered = result, mode == .auto, !isEmbedded {
+                logger.notice("avahi-daemon does not answer for this daemon; using its own mDNS")
+                mode = .embedded
+                start(mode)
+                continue
+            }
+            let warning = result.warning(mode: mode)
+            let earlier = backlog.withLock { exchange(&$0.warning, with: warning) }
+            if let warning, earlier == nil { logger.warning("\(warning.text)") }
+            try await Task.sleep(for: DaemonLimits.findabilityPeriod)
+        }
     }
 
     /// Keeps mDNS from resolving the members who are here and whose addresses are known. It returns
     /// when the task is cancelled.
-    private func skipPresentMembers(in discovery: Discovery) async {
+    private func skipPresentMembers() async {
         for await _ in node.presenceChanges {
             let tags = await node.read { state in
                 state.peers.membersHere.filter { !state.peers.addresses(of: $0).isEmpty }
                     .map { "\(MemberTag($0, in: state.membership.newsroom))" }
             }
-            try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
-                discovery.skipResolving(memberTags: tags)
-            }.get()
+            await onThread { [discovery] in discovery?.skipResolving(memberTags: tags) }
         }
     }
 
-    private func take(_ event: DiscoveryEvent) {
+    private func take(_ event: DiscoveryEvent, from mode: DiscoveryMode) {
         let isFirst = backlog.withLock { findings in
+            guard findings.active?.mode == mode else { return false }
             switch event {
             case .stateChanged(let new): findings.state = new
             case .found(let service)

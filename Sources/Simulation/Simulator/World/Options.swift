@@ -120,6 +120,8 @@ public enum Invariant: String, Sendable, CaseIterable {
     case revisions = "revisions"
     /// A request that was reported as failed has no effect.
     case refused = "refused"
+    /// A claim leaves the machine before its request is answered.
+    case effectOrder = "effect order"
     /// Only fresh beacons from an instance that is proven live count as signs of life.
     case beacons = "beacons"
     /// Every member's journal has each change that any member recorded, with its signature.

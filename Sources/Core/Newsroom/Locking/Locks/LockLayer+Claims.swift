@@ -102,9 +102,8 @@ extension LockLayer {
             [released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
     }
 
-    /// Creates a claim, for a request or because it is this member's turn. The reply comes first,
-    /// then the broadcast, then the disk write. Desk and title belong to the article, so they carry
-    /// over unless the claimant supplies new ones.
+    /// Creates a claim, for a request or because it is this member's turn. Desk and title belong
+    /// to the article, so they carry over unless the claimant supplies new ones.
     mutating func createClaim(
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID],
         _ out: inout Outbox
@@ -123,7 +122,7 @@ extension LockLayer {
         all.isTakeover =
             details.isTakeover
             || last.map { $0.isHeld && $0.member != member && !isOrphaned($0) } ?? false
-        let names = rules.names(self, article, named)
+        let names = rules.supersededClaims(self, article, named)
         sessionTable.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
         var claim = makeClaim(article, all, naming: names, since: now.wall)
@@ -246,6 +245,7 @@ extension LockLayer {
             article, ClaimDetails(of: mine), naming: named, since: mine.since)
         (again.changes, again.yielded) = (mine.changes, mine.yielded)
         (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
+        again.clockCorrection = mine.clockCorrection
         let entry = write(.claim(again), .claim(article), stamp: again.id.lamport, &out)
         commitClaim(again, entry, &out)
     }

@@ -10,7 +10,7 @@ public struct LockRules: Sendable {
     /// Returns the action that the owner of a held claim must take, given all contenders.
     package var settle: @Sendable (Claim, [Contender]) -> Settlement
     /// Returns the claims that a new claim supersedes, given those that its caller named.
-    let names: @Sendable (LockLayer, ArticleID, [StampID]) -> [StampID]
+    let supersededClaims: @Sendable (LockLayer, ArticleID, [StampID]) -> [StampID]
     package var judge: @Sendable (LockLayer, Claim, Configuration?) -> AckDecision
     /// Whether changes to a member's own claims are sent only after they are durable.
     package var persistsClaimsBeforeSending: Bool
@@ -34,7 +34,7 @@ extension AdvisoryPolicy {
         deciding: { contenders in deciding(contenders) },
         pending: { _ in [] },
         settle: { mine, contenders in settle(mine, among: contenders) },
-        names: { _, _, requested in requested },
+        supersededClaims: { _, _, requested in requested },
         judge: { state, claim, _ in
             state.lockTable.promises[claim.article]?[claim.term] == nil
                 ? .acknowledge : .refuse(Obstacles(claims: [], isOutranked: true))
@@ -50,7 +50,9 @@ extension QuorumPolicy {
         deciding: { contenders in deciding(contenders) },
         pending: pending,
         settle: { mine, contenders in settle(mine, among: contenders) },
-        names: { state, article, requested in state.supersededUnderQuorum(article, requested) },
+        supersededClaims: { state, article, requested in
+            state.supersededUnderQuorum(article, requested)
+        },
         judge: { state, claim, configuration in state.judge(claim, under: configuration) },
         persistsClaimsBeforeSending: true,
         acknowledge: { state, article, out in state.judgePending(article, &out) })

@@ -13,10 +13,7 @@ extension LockLayer {
     /// rewritten at new versions, then the presence entry raises the floor, which invalidates all
     /// entries below it.
     package mutating func collectTombstones(_ out: inout Outbox) {
-        let isCrowded =
-            lockTable.releases.count > lockTable.retentionPolicy.releases
-            || lockTable.hasManyPromises
-            || waitQueue.isCrowded
+        let isCrowded = hasTooManyReleases || lockTable.hasManyPromises || waitQueue.isCrowded
         let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
         guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return }
         // order-free: any of them
@@ -47,6 +44,20 @@ extension LockLayer {
             software: node.software)
         batch.append(write(.presence(presence), .presence, &out))
         log.publish(batch, recording: records, &out)
+    }
+
+    /// Whether the number of tombstones calls for a collection.
+    ///
+    /// A collection signs every held claim again. While there are many, as during `release --all`,
+    /// it therefore waits until the member's namespace is nearly full.
+    private var hasTooManyReleases: Bool {
+        guard lockTable.releases.count > lockTable.retentionPolicy.releases,
+            let own = log.replica.namespaces[member]?.current
+        else { return false }
+        guard own.count < NewsroomLimits.nearlyFullNamespace else { return true }
+        // order-free: a count
+        let claims = own.entries.keys.count { if case .claim = $0 { true } else { false } }
+        return claims - lockTable.releases.count <= NewsroomLimits.claimsRewrittenFreely
     }
 
     /// Whether this member has just rewritten its live entries, which may still be propagating.

@@ -26,9 +26,7 @@ public struct Acquisition: Hashable, Sendable {
     /// The program that makes the request; nil if it follows a claim that any program may share.
     private let requester: ClaimDetails?
     private let deadline: Moment?
-    /// The deadline as a wall-clock time for the store, which keeps it across restarts.
-    private let wallDeadline: WallTime?
-    /// The store's deadline for the place in line, as last seen.
+    /// The store's deadline for this request's wait, as last seen.
     private var lineDeadline: WallTime?
     private var question: StampID?
     private var stage = Stage.new
@@ -58,7 +56,6 @@ public struct Acquisition: Hashable, Sendable {
             entry?.claimDetails
             ?? (state.sessionTable.isExclusive(owner) ? ClaimDetails(session: owner) : nil)
         deadline = patience.map { state.moment + $0 }
-        wallDeadline = patience.map { state.now.wall.deadline(after: $0) }
     }
 
     /// Returns the next step for the state and the last reply; nil if nothing has changed.
@@ -68,7 +65,7 @@ public struct Acquisition: Hashable, Sendable {
             return reply.map { .end($0) }
         default: break
         }
-        let wait = state.waitQueue.waits[article]
+        let wait = waiter(in: state)
         if let wait { lineDeadline = wait.deadline }
         let lock = state.lockTable.lock(of: article).flatMap {
             $0.member == state.member ? $0 : nil
@@ -76,7 +73,7 @@ public struct Acquisition: Hashable, Sendable {
         let pending = state.ownPending(article)
         // An ask that was declined or has expired must not lead to a new claim.
         let isAskOver = question != nil && wait == nil && lock == nil && pending == nil
-        if stage == .new, !isAskOver, let step = enter() { return step }
+        if stage == .new, !isAskOver, let step = enter(state) { return step }
         // Another program on this machine may have displaced this one.
         if let requester,
             let refusal = state.conflict(over: article, with: requester)
@@ -102,16 +99,27 @@ public struct Acquisition: Hashable, Sendable {
                 to: .inLine(place, isBlocked: isBlocked), reporting: .waiting(article, place: place)
             )
         }
-        if stage == .pending, let step = enter() { return step }
+        if stage == .pending, let step = enter(state) { return step }
         if case .inLine = stage { return .end(.leftLine) }
         return .end(state.obstacle(to: article))
     }
 
-    private mutating func enter() -> Step? {
+    /// Returns this request's own waiter, or else the one that it follows.
+    private func waiter(in state: LockLayer) -> LocalWaiter? {
+        guard let own = state.waitQueue.ownPlace(for: article) else { return nil }
+        guard let details = entry?.claimDetails else { return own.waiters.first }
+        let followsAsk = stage == .new && question != nil
+        return own[details.session] ?? (followsAsk ? own.waiters.first : nil)
+    }
+
+    private mutating func enter(_ state: LockLayer) -> Step? {
         guard case .wait(let article, var details, let isLasting)? = entry else { return nil }
+        // The store keeps a wall-clock time, which outlasts a restart.
+        let own = deadline.map { state.now.wall.deadline(after: $0 - state.moment) }
         // Waiting for an ask's answer does not outlast the ask.
         let inherited = question == nil ? nil : lineDeadline
-        details.waitDeadline = [wallDeadline, inherited].compactMap(\.self).min()
+        details.waitDeadline = [own, inherited].compactMap(\.self).min()
+        if question != nil { details.continuesAsk = true }
         stage = .claimed
         return .ask(.wait(article, details, isLasting: isLasting))
     }
@@ -126,13 +134,16 @@ public struct Acquisition: Hashable, Sendable {
     private mutating func timeOut(reporting expiry: ReceivedAnswer?, in state: LockLayer)
         -> Step?
     {
-        guard let timedOutAt else {
+        if timedOutAt == nil, let details = entry?.claimDetails {
             timedOutAt = state.moment
-            return .ask(.unwait(article))
+            return .ask(.unwait(article, session: details.session))
         }
+        // A request that only follows a claim has no place in line to leave.
+        let since = timedOutAt ?? deadline ?? state.moment - NewsroomLimits.goneAfter
+        timedOutAt = since
         let detector = state.peers.detector
         let isInformed = detector.isVerified && detector.isCaughtUp
-        guard isInformed || state.moment - timedOutAt >= NewsroomLimits.goneAfter else {
+        guard isInformed || state.moment - since >= NewsroomLimits.goneAfter else {
             return nil
         }
         return .end(expiry.map { .heard($0) } ?? state.obstacle(to: article))

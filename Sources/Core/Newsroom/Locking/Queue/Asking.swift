@@ -22,7 +22,7 @@ extension LockLayer {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         let agent = sessionTable.attributed(question.requester).agent
-        let kept = keptWait(for: article, by: question.requester)
+        let kept = keptPlace(for: article, by: question.requester)
         // The holder would take an ask in a person's wait request for the person's own.
         if let kept, kept.wish.agent == nil, agent != nil {
             return out.answer(.awaitedHere)
@@ -30,36 +30,41 @@ extension LockLayer {
         let stamp = node.clock.tick()
         let ask = Ask(lamport: stamp, message: question.message, within: question.within)
         let deadline = now.wall.deadline(after: ask.lifetime)
-        var wait =
+        var own =
             kept
-            ?? Wait(
+            ?? OwnPlace(
                 wish: WaitEntry(
                     article: article, lamport: stamp, member: member,
-                    metadata: ClaimMetadata(agent: agent)),
+                    metadata: ClaimMetadata(agent: agent)), waiters: [])
+        own.wish.ask = ask
+        own.askDeadline = deadline
+        var asker =
+            own[question.session]
+            ?? LocalWaiter(
                 session: question.session, isLasting: !sessionTable.isExclusive(question.session),
-                deadline: deadline)
-        (wait.wish.ask, wait.askDeadline) = (ask, deadline)
-        wait.extend(to: deadline)
-        storeWait(wait, stamp: stamp, &out)
+                deadline: deadline, isOnlyAsking: question.session == nil)
+        asker.extend(to: deadline)
+        own.set(asker)
+        storePlace(own, stamp: stamp, &out)
         out.answerWhenDurable(.asked(lock))
     }
 
     /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
     /// leaves it after a refusal, but stays if the holder names a later time.
     mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
-        guard var wait = waitQueue.waits[article], let ask = wait.wish.ask,
+        guard var own = waitQueue.ownPlace(for: article), let ask = own.wish.ask,
             let holder = lockTable.lock(of: article)?.member,
             let answerBody = log.replica.entry(holder, .answer(article, member))?.payload.body,
             case .answer(let answer) = answerBody, answer.ask == ask.lamport
         else { return }
         let heard = ReceivedAnswer(answer: answer, by: holder, at: now.wall)
-        if answer.isRefusal && wait.isOnlyAsking { return leaveLine(article, having: heard, &out) }
+        if answer.isRefusal { own.removeWaiters(where: \.isOnlyAsking) }
         if case .later(let delay) = answer.word {
-            let promised = now.wall.deadline(after: delay)
-            wait.extend(to: promised.deadline(after: NewsroomLimits.laterGrace))
+            let end = now.wall.deadline(after: delay).deadline(after: NewsroomLimits.laterGrace)
+            own.updateWaiters { $0.extend(to: end) }
         }
-        wait.closeAsk()
-        storeWait(wait, stamp: nil, having: heard, &out)
+        own.closeAsk()
+        storePlace(own, having: heard, &out)
     }
 
     mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {

@@ -29,16 +29,18 @@ extension LockLayer {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         // Reuse an existing wait request, so that a reconnecting program keeps its place.
-        let kept = keptWait(for: article, by: details)
-        let wish =
-            kept?.wish
-            ?? WaitEntry(
-                article: article, lamport: node.clock.tick(), member: member,
-                metadata: details.metadata)
-        let wait = Wait(
-            wish: wish, session: details.session, isLasting: isLasting,
-            deadline: details.waitDeadline, askDeadline: kept?.askDeadline)
-        storeWait(wait, stamp: wish.lamport, &out)
+        var own =
+            keptPlace(for: article, by: details)
+            ?? OwnPlace(
+                wish: WaitEntry(
+                    article: article, lamport: node.clock.tick(), member: member,
+                    metadata: details.metadata), waiters: [])
+        var waiter = LocalWaiter(
+            session: details.session, isLasting: isLasting, deadline: details.waitDeadline)
+        if details.session == nil, let shared = own[nil] { waiter.extend(to: shared.deadline) }
+        if details.continuesAsk == true { own.removeWaiters(where: \.isOnlyAsking) }
+        own.set(waiter)
+        storePlace(own, stamp: own.wish.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
     }
@@ -50,12 +52,14 @@ extension LockLayer {
     }
 
     /// Publishes this member's wait request if it has changed, and persists the wait together with
-    /// the answer that changed it.
-    mutating func storeWait(
-        _ wait: Wait, stamp: LamportStamp?, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
+    /// the answer that changed it. Leaves the line if no waiter is left.
+    mutating func storePlace(
+        _ own: OwnPlace, stamp: LamportStamp? = nil, having heard: ReceivedAnswer? = nil,
+        _ out: inout Outbox
     ) {
-        let article = wait.wish.article
-        let before = waitQueue.store(wait)
+        let article = own.wish.article
+        guard let wait = own.wait else { return leaveLine(article, having: heard, &out) }
+        let before = waitQueue.store(wait, for: own.waiters)
         guard before != wait else { return }
         if before?.wish != wait.wish {
             let entry = write(.wish(wait.wish), .wish(article), stamp: stamp, &out)
@@ -65,10 +69,21 @@ extension LockLayer {
         out.write([.ownWish(wait)])
     }
 
-    package mutating func unwait(_ article: ArticleID, _ out: inout Outbox) {
+    /// Ends the wait of one session, or else of all programs.
+    package mutating func unwait(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
         guard waitQueue.waits[article] != nil else { return out.answer(.notWaiting) }
         out.answer(.leftLine)
-        leaveLine(article, &out)
+        guard let id else { return leaveLine(article, &out) }
+        endWait(for: article, in: id, &out)
+    }
+
+    /// Ends a session's wait. Returns false if it was not waiting.
+    @discardableResult
+    mutating func endWait(for article: ArticleID, in id: SessionID, _ out: inout Outbox) -> Bool {
+        guard var own = waitQueue.ownPlace(for: article), own[id] != nil else { return false }
+        own.removeWaiters { $0.session == id }
+        storePlace(own, &out)
+        return true
     }
 
     mutating func leaveLine(
@@ -196,7 +211,7 @@ extension LockLayer {
     var mayTakeTurns: Bool { peers.detector.isVerified && !peers.isCutOff }
 
     private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
-        var wait = waitQueue.waits[article]
+        var wait = waitQueue.ownPlace(for: article)
         if wait.map({ isFulfilled($0.wish) }) ?? false
             || lockTable.lock(of: article)?.member == member
         {
@@ -218,21 +233,29 @@ extension LockLayer {
             wait != nil || heir(of: article) == member
         else { return }
         // A briefly disconnected program may reconnect in time for its turn.
-        guard sessionTable.isOpen(wait?.session) else { return }
+        let waiters = wait?.waiters.filter { sessionTable.isOpen($0.session) } ?? []
+        guard wait == nil || !waiters.isEmpty else { return }
         guard wait != nil || hasRoom(for: vacancy) else {
             return log.refuse(.gifts, of: vacancy.claim?.member ?? member)
         }
         guard waitQueue.takeTurn(for: article, at: moment) else { return }
         var details = sessionTable.attributed(
-            ClaimDetails(metadata: wait?.wish.metadata ?? ClaimMetadata(), session: wait?.session))
-        if wait?.isLasting == true, !sessionTable.isExclusive(wait?.session) {
-            details.session = nil
-        }
+            ClaimDetails(
+                metadata: wait?.wish.metadata ?? ClaimMetadata(), session: waiters.first?.session))
+        details.session = waiters.first.flatMap(owner)
         createClaim(article, details, naming: names, &out)
+        if lockTable.claim(of: article, by: member)?.isHeld == true {
+            for waiter in waiters.dropFirst() { open(article, in: owner(for: waiter), &out) }
+        }
         countGift(article)
         if let wait = waitQueue.waits[article], isFulfilled(wait.wish) {
             forgetWait(for: article, &out)
         }
+    }
+
+    /// Returns the session that owns a waiter's claim; nil for the daemon.
+    private func owner(for waiter: LocalWaiter) -> SessionID? {
+        waiter.isLasting && !sessionTable.isExclusive(waiter.session) ? nil : waiter.session
     }
 
     /// Withdraws this member's unclaimed gift, so that the article is free even on nodes that

@@ -3,7 +3,8 @@ internal import Replication
 /// Ends this member's waits and asks at their deadlines.
 ///
 /// Deadlines are wall-clock times, because the monotonic clock does not survive a restart. Only
-/// this machine's own clock is read, so a colleague's wrong clock has no effect.
+/// this machine's own clock is read, so a colleague's wrong clock has no effect, and
+/// `followClockStep` moves them when it is set.
 extension LockLayer {
     /// Withdraws everything that has expired. Runs on waking, so that the first beacon after a
     /// suspend already announces the withdrawal.
@@ -14,8 +15,7 @@ extension LockLayer {
 
     mutating func expireWait(for article: ArticleID, _ out: inout Outbox) {
         guard let (remaining, notice) = expiry(of: article) else { return }
-        guard let remaining else { return leaveLine(article, having: notice, &out) }
-        storeWait(remaining, stamp: nil, having: notice, &out)
+        storePlace(remaining, having: notice, &out)
     }
 
     /// Drops expired waits and asks before the wait requests are rewritten, such as at startup. No
@@ -23,13 +23,13 @@ extension LockLayer {
     mutating func dropExpiredWaits(_ out: inout Outbox) {
         for article in waitQueue.waits.keys.sorted() {
             guard let (remaining, notice) = expiry(of: article) else { continue }
-            guard let remaining else {
+            guard let wait = remaining.wait else {
                 forgetWait(for: article, having: notice, &out)
                 continue
             }
-            _ = waitQueue.store(remaining)
+            _ = waitQueue.store(wait, for: remaining.waiters)
             if let notice { recordReceivedAnswer(notice, &out) }
-            out.write([.ownWish(remaining)])
+            out.write([.ownWish(wait)])
         }
     }
 
@@ -37,25 +37,32 @@ extension LockLayer {
     /// deadline has passed.
     private mutating func expiry(
         of article: ArticleID
-    ) -> (remaining: Wait?, notice: ReceivedAnswer?)? {
-        guard var wait = waitQueue.waits[article] else { return nil }
-        let ask = wait.wish.ask
+    ) -> (remaining: OwnPlace, notice: ReceivedAnswer?)? {
+        guard let own = waitQueue.ownPlace(for: article) else { return nil }
+        let ask = own.wish.ask
         let askDeadline = ask.map {
-            wait.askDeadline ?? log.pastRuns.lastAlive.deadline(after: $0.lifetime)
+            own.askDeadline ?? log.pastRuns.lastAlive.deadline(after: $0.lifetime)
         }
-        let isAskOver = askDeadline.map { now.wall >= $0 } ?? false
-        let isOver = wait.deadline.map { now.wall >= $0 } ?? (isAskOver && wait.isOnlyAsking)
+        let wall = now.wall
+        let isAskOver = askDeadline.map { wall >= $0 } ?? false
+        var remaining = own
+        remaining.removeWaiters { waiter in
+            guard let deadline = waiter.deadline else { return isAskOver && waiter.isOnlyAsking }
+            return wall >= deadline
+        }
+        guard isAskOver || remaining.waiters.count < own.waiters.count else { return nil }
         // A wait whose turn came in time has led to a claim, and the claim decides.
-        guard isOver || isAskOver, ownPending(article) == nil, !isFulfilled(wait.wish),
+        guard ownPending(article) == nil, !isFulfilled(own.wish),
             lockTable.lock(of: article)?.member != member
         else { return nil }
+        guard isAskOver || remaining.waiters.isEmpty else { return (remaining, nil) }
         // A program that waits in a session reports the timeout itself.
-        guard ask != nil || wait.session == nil else { return (nil, nil) }
+        guard ask != nil || own[nil] != nil else { return (remaining, nil) }
         let answer = Answer(
             article: article, asker: member, ask: ask?.lamport ?? node.clock.tick(),
             word: .declined,
             message: nil)
-        wait.closeAsk()
-        return (isOver ? nil : wait, ReceivedAnswer(answer: answer, by: member, at: now.wall))
+        remaining.closeAsk()
+        return (remaining, ReceivedAnswer(answer: answer, by: member, at: wall))
     }
 }

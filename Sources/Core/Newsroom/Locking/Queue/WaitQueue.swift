@@ -6,6 +6,8 @@ public struct WaitQueue: Hashable, Sendable {
     public private(set) var lines: [ArticleID: [MemberID: WaitEntry]] = [:]
     /// This member's waits, by article.
     public private(set) var waits: [ArticleID: Wait] = [:]
+    /// The programs behind each of those waits.
+    private var waiters: [ArticleID: [LocalWaiter]] = [:]
     /// When this member's wait requests and answers became obsolete, for collection after the
     /// horizon.
     private(set) var obsoleteEntries: [EntryKey: Moment] = [:]
@@ -17,8 +19,11 @@ public struct WaitQueue: Hashable, Sendable {
     /// When this member last claimed each article on its turn; cleared after `turnPause`.
     private var turns: [ArticleID: Moment] = [:]
 
-    init(waits: [Wait] = [], ownAnswers: [Answer] = []) {
-        for wait in waits { self.waits[wait.wish.article] = wait }
+    init(waits stored: [Wait] = [], ownAnswers: [Answer] = []) {
+        for wait in stored {
+            waits[wait.wish.article] = wait
+            waiters[wait.wish.article] = [LocalWaiter(restoring: wait)]
+        }
         for answer in ownAnswers { recordAnswer(answer) }
     }
 
@@ -60,10 +65,18 @@ public struct WaitQueue: Hashable, Sendable {
 
     func awaited(in id: SessionID) -> [ArticleID] {
         // order-free: callers sort the result
-        waits.filter { $0.value.session == id }.map(\.key)
+        waiters.filter { $0.value.contains { $0.session == id } }.map(\.key)
     }
 
-    mutating func store(_ wait: Wait) -> Wait? {
+    func ownPlace(for article: ArticleID) -> OwnPlace? {
+        waits[article].map {
+            OwnPlace(wish: $0.wish, askDeadline: $0.askDeadline, waiters: waiters[article] ?? [])
+        }
+    }
+
+    /// Stores a wait with its waiters, and returns the wait that it replaces.
+    mutating func store(_ wait: Wait, for waiters: [LocalWaiter]) -> Wait? {
+        self.waiters[wait.wish.article] = waiters
         let before = waits.updateValue(wait, forKey: wait.wish.article)
         if before != wait { obsoleteEntries[.wish(wait.wish.article)] = nil }
         return before
@@ -71,6 +84,7 @@ public struct WaitQueue: Hashable, Sendable {
 
     mutating func markObsolete(wishFor article: ArticleID, at moment: Moment) -> Bool {
         guard waits.removeValue(forKey: article) != nil else { return false }
+        waiters[article] = nil
         obsoleteEntries[.wish(article)] = moment
         return true
     }
@@ -85,7 +99,7 @@ public struct WaitQueue: Hashable, Sendable {
 
     /// Deletes this member's waits and answers, and returns the records to persist.
     mutating func forgetOwn() -> [Record] {
-        defer { (waits, ownAnswers) = ([:], [:]) }
+        defer { (waits, waiters, ownAnswers) = ([:], [:], [:]) }
         return waits.keys.sorted().map { .forgetOwnWish($0) }
             + undeliveredAnswers.map { .forgetOwnAnswer($0.article, $0.asker) }
     }

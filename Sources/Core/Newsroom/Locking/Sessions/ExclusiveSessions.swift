@@ -33,10 +33,7 @@ extension LockLayer {
         case .release(let article, _, _, let session?)
         where sessionTable.sessions[session]?.isExclusive != false:
             guard !sessionTable.hasOpen(article, session) else { return nil }
-            if waitQueue.waits[article]?.session == session {
-                leaveLine(article, &out)
-                return .leftLine
-            }
+            if endWait(for: article, in: session, &out) { return .leftLine }
             return heldClaim(of: article).map { .refused($0, .exclusive) }
         default: return nil
         }
@@ -59,21 +56,22 @@ extension LockLayer {
             else { return nil }
             return .refused(mine, .exclusive)
         }
-        guard let wait = waitQueue.waits[article], wait.session != details.session,
-            isExclusive || isAwaitedExclusively(wait), keptWait(for: article, by: details) != nil
+        guard let wait = waitQueue.waits[article], let own = keptPlace(for: article, by: details),
+            own.waiters.contains(where: { $0.session != details.session }),
+            isExclusive || isAwaitedExclusively(wait)
         else { return nil }
         return .awaitedHere
     }
 
-    /// Returns the wait whose place in line a request continues; nil if there is none, or if a
-    /// person's request displaces her agent's wait.
-    func keptWait(for article: ArticleID, by details: ClaimDetails) -> Wait? {
-        guard let wait = waitQueue.waits[article] else { return nil }
-        let isSameSession = details.session != nil && details.session == wait.session
+    /// Returns the place in line that a request continues; nil if there is none, or if a person's
+    /// request displaces her agent's wait.
+    func keptPlace(for article: ArticleID, by details: ClaimDetails) -> OwnPlace? {
+        guard let own = waitQueue.ownPlace(for: article) else { return nil }
+        let isSameSession = details.session != nil && own[details.session] != nil
         let isDisplaced =
-            wait.wish.agent != nil && !isSameSession
+            own.wish.agent != nil && !isSameSession
             && sessionTable.attributed(details).agent == nil
-        return isDisplaced ? nil : wait
+        return isDisplaced ? nil : own
     }
 
     private func isAwaitedExclusively(_ wait: Wait) -> Bool {

@@ -18,7 +18,8 @@ extension LockLayer {
         out.answer(.session(articles(of: id)))
     }
 
-    /// Ends a session and all its connections at its own request. Its claims are released at once.
+    /// Ends a session and all its connections at its own request. Repeat it until the session is
+    /// gone.
     package mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
         guard sessionTable.sessions[id] != nil else { return out.answer(.noSession) }
         out.answer(.session(releaseAll(of: id, &out)))
@@ -54,17 +55,22 @@ extension LockLayer {
         }
     }
 
-    /// Ends a session, and returns the articles that this member no longer holds or waits for.
-    /// The session keeps its claims of `kept`, and lasts until they have ended.
+    /// Ends a session, and returns the articles that it no longer holds or waits for. The session
+    /// keeps its claims of `kept`, and lasts until they have ended.
+    ///
+    /// Each release is signed, so a session with very many ends over several calls.
     private mutating func releaseAll(
         of id: SessionID, except kept: [ArticleID] = [], _ out: inout Outbox
     ) -> [ArticleID] {
-        let over = articles(of: id).filter { article in
-            let isAwaited = waitQueue.waits[article]?.session == id
-            if isAwaited { leaveLine(article, &out) }
-            return !kept.contains(article) && close(article, in: id, &out) || isAwaited
+        let kept = Set(kept)
+        let awaited = Set(waitQueue.awaited(in: id))
+        let due = articles(of: id).filter { !kept.contains($0) || awaited.contains($0) }
+        let over = due.prefix(NewsroomLimits.releasesAtOnce).filter { article in
+            let wasAwaited = endWait(for: article, in: id, &out)
+            let isReleased = !kept.contains(article) && close(article, in: id, &out)
+            return isReleased || wasAwaited
         }
-        if kept.isEmpty { sessionTable.end(id) }
+        if kept.isEmpty, due.count <= NewsroomLimits.releasesAtOnce { sessionTable.end(id) }
         return over
     }
 

@@ -189,7 +189,7 @@ public struct SessionTable: Hashable, Sendable {
     }
 
     mutating func markLossSeen(of claim: StampID) {
-        for id in sessions.keys.sorted() { sessions[id]?.losses.remove(claim) }
+        for id in sessions(thatLost: claim) { sessions[id]?.losses.remove(claim) }
     }
 
     /// Returns the sessions that had a lost claim open and still need its notice.

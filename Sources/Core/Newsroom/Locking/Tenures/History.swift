@@ -32,8 +32,8 @@ public enum History {
 
 /// All of the journal's entries for one claim.
 struct JournaledClaim {
-    /// The claim as originally made, without later updates.
-    let claim: Claim
+    /// The claim as originally made, without later updates other than those of its clock.
+    private(set) var claim: Claim
     private(set) var isCertified = false
     /// The change that released it.
     private(set) var release: JournalEntry?
@@ -60,6 +60,7 @@ struct JournaledClaim {
 
     mutating func add(_ entry: JournalEntry) {
         changes.append(entry)
+        claim.clockCorrection = entry.claim.clockCorrection ?? claim.clockCorrection
         isCertified = isCertified || entry.isCertified
         if !entry.claim.isHeld { release = release ?? entry }
         heir = entry.claim.offer?.member ?? heir
@@ -133,13 +134,13 @@ struct ArticleHistory {
     }
 
     private func end(of last: JournaledClaim, next: JournaledClaim?) -> PastTenure.End? {
-        let since = last.claim.since
+        let since = last.claim.began
         guard let release = last.release else {
             if let winner = winner(over: last, before: nil) { return ending(last, won: winner) }
             // The same member made a new claim, so it had released this one.
             guard let next, next.claim.member == last.claim.member else { return nil }
             return PastTenure.End(
-                .released, by: nil, at: max(next.claim.since, since), learned: next.learned)
+                .released, by: nil, at: max(next.claim.began, since), learned: next.learned)
         }
         // A release that records a save and no loss was the editor's own act, even if an unknown
         // rival existed.
@@ -149,12 +150,12 @@ struct ArticleHistory {
         {
             guard isWithdrawal(release.entry, of: last, for: winner) else {
                 return PastTenure.End(
-                    .succeeded, by: winner.claim, at: max(winner.claim.since, since),
+                    .succeeded, by: winner.claim, at: max(winner.claim.began, since),
                     learned: release.learned)
             }
             return ending(last, won: winner)
         }
-        let at = min(release.learned, next?.claim.since ?? release.learned)
+        let at = min(release.learned, next?.claim.began ?? release.learned)
         return PastTenure.End(
             last.heir == nil ? .released : .given, by: nil, at: max(at, since),
             learned: release.learned, heir: last.heir,
@@ -167,7 +168,7 @@ struct ArticleHistory {
         let heard = isNamed ? nil : last.release?.learned
         return PastTenure.End(
             isNamed ? .takenOver : .lost, by: winner.claim,
-            at: max(heard ?? winner.claim.since, last.claim.since),
+            at: max(heard ?? winner.claim.began, last.claim.began),
             learned: last.release?.learned ?? winner.learned,
             revision: last.release?.claim.savedRevision?.name)
     }

@@ -14,7 +14,7 @@ public struct PastTenure: Hashable, Sendable {
     public var end: End?
 
     /// When the claimant got the article, by its wall clock.
-    public var since: WallTime { claim.since }
+    public var since: WallTime { claim.began }
 
     /// The end of a tenure.
     public struct End: Hashable, Sendable {

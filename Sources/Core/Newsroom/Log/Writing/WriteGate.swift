@@ -145,7 +145,17 @@ extension LogLayer {
         }
         for (request, command) in out.deferred { gate.hold(command, request) }
         if let write { effects.append(write) }
-        return effects
+        return Self.sendingFirst(effects)
+    }
+
+    /// Moves the answers behind the last datagram with entries. Wording an answer takes longer than
+    /// sending a claim, and colleagues should not wait for it. All of these effects have passed
+    /// their barriers.
+    private static func sendingFirst(_ effects: [Effect]) -> [Effect] {
+        guard let datagram = effects.lastIndex(where: \.isEntryDatagram) else { return effects }
+        let early = effects[...datagram]
+        guard early.contains(where: \.isAnswer) else { return effects }
+        return early.filter { !$0.isAnswer } + early.filter(\.isAnswer) + effects[(datagram + 1)...]
     }
 
     private func requiredBarrier(
@@ -183,6 +193,14 @@ extension Message {
 }
 
 extension Effect {
+    fileprivate var isEntryDatagram: Bool {
+        if case .multicast(.entries) = self { true } else { false }
+    }
+
+    fileprivate var isAnswer: Bool {
+        if case .answer = self { true } else { false }
+    }
+
     /// Whether the effect announces anything other than an application action.
     fileprivate var isOrderedAnnouncement: Bool {
         switch self {

@@ -80,14 +80,22 @@ public struct People: Sendable {
     public func names(of id: MemberID) -> Names? { names[id] }
 
     /// Returns all current and former members that match `word`, sorted. It can be an editor name,
-    /// a device name, a displayed name, a key or a key prefix.
+    /// a device name, a displayed name, a key or a key prefix. If nothing matches exactly, a name
+    /// matches in any case.
     public func everybody(called word: String) throws(NameError) -> [MemberID] {
         // order-free: sorted
-        let named = names.keys.filter { id in
+        var named = names.keys.filter { id in
             names[id].map { "\($0.editor)" == word || "\($0.device)" == word } == true
                 || editor(id) == word
                 || word.utf8.count >= Self.fewestDigits && "\(id)".hasPrefix(word.lowercased())
         }.sorted()
+        if named.isEmpty {
+            let lowered = word.lowercased()
+            // order-free: sorted
+            named = names.filter { _, names in
+                [names.editor, names.device].contains { "\($0)".lowercased() == lowered }
+            }.keys.sorted()
+        }
         guard !named.isEmpty else {
             throw .unknown(word, known: Set(names.values.map(\.editor.description)).sorted())
         }

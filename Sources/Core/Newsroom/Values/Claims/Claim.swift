@@ -69,8 +69,10 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     public package(set) var title: Text?
     /// A note for colleagues.
     public package(set) var note: Text?
-    /// When the claimant got the article, by its wall clock.
+    /// When the claimant got the article, by its wall clock then. It identifies the tenure.
     public let since: WallTime
+    /// How far the claimant's clock has been set forward since.
+    public var clockCorrection: Span?
     /// The reason for a take-over, shown to the previous holder.
     public let reason: Text?
     /// The name of the claiming program, such as a linter; nil for a person.
@@ -81,7 +83,8 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// other claim assumes that there is no active holder; if there is one, that holder keeps the
     /// article.
     public let isTakeover: Bool
-    /// JSON that the claimant's application attached. The core never reads it.
+    /// JSON that the claimant's application attached. It has been checked where it entered this
+    /// daemon, and the core never reads it.
     public var context: [UInt8]?
     /// Set once the claim is lost. Daemons before 0.4.0 omit it.
     public var loss: Loss?
@@ -117,6 +120,17 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
         self.revision = revision
         self.isTakeover = isTakeover
         self.metadata = metadata
+    }
+
+    /// When the claimant got the article, by its wall clock as it is now.
+    public var began: WallTime { clockCorrection.map(since.deadline) ?? since }
+
+    /// The same for ``changes``. They cannot have begun before the tenure, so an earlier time was
+    /// read before the clock was set.
+    public var correctedChanges: Changes? {
+        guard var changes, let clockCorrection, changes.since < began else { return changes }
+        changes.since = changes.since.deadline(after: clockCorrection)
+        return changes
     }
 
     /// The claimant.

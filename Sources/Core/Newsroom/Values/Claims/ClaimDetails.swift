@@ -18,6 +18,8 @@ public struct ClaimDetails: Hashable, Sendable, Codable, HasClaimMetadata {
     public var agent: Text?
     /// When a wait in line ends; nil for no time limit.
     public var waitDeadline: WallTime?
+    /// True if the wait takes the place of this editor's ask, which then ends with it.
+    package var continuesAsk: Bool?
     /// The base revision of the claimant's text.
     public var revision: Text?
     /// A token that the claim must exceed, because an external store has already seen it.

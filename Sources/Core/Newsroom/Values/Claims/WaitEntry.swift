@@ -32,7 +32,7 @@ public struct WaitEntry: Hashable, Sendable, Codable, HasClaimMetadata {
     }
 }
 
-/// One of this member's wait requests, with its local lifetime.
+/// One of this member's wait requests, with the lifetime of the first program that waits for it.
 public struct Wait: Hashable, Sendable, Codable {
     /// The replicated wait request.
     public package(set) var wish: WaitEntry
@@ -59,9 +59,4 @@ public struct Wait: Hashable, Sendable, Codable {
 
     /// Whether this member is in line only because of its open ask.
     package var isOnlyAsking: Bool { wish.lamport == wish.ask?.lamport && session == nil }
-
-    /// Moves the deadline to `time`, unless it is later already or there is none.
-    package mutating func extend(to time: WallTime) { deadline = deadline.map { max($0, time) } }
-
-    package mutating func closeAsk() { (wish.ask, askDeadline) = (nil, nil) }
 }

@@ -52,6 +52,11 @@ public struct Span: Hashable, Comparable, Sendable, Codable {
         left.milliseconds < right.milliseconds
     }
 
+    /// Both spans together.
+    public static func + (left: Span, right: Span) -> Span {
+        Span(milliseconds: left.milliseconds &+ right.milliseconds)
+    }
+
     /// `count` times as long.
     public static func * (span: Span, count: Int64) -> Span {
         Span(milliseconds: span.milliseconds &* count)
@@ -109,6 +114,16 @@ public struct Time: Hashable, Sendable, Codable {
     public init(monotonic: Moment, wall: WallTime) {
         self.monotonic = monotonic
         self.wall = wall
+    }
+
+    /// Returns how far the wall clock was set forward since earlier readings, if it was set.
+    package func clockStep(since earlier: Time) -> Span? {
+        guard wall != .unknown, earlier.wall != .unknown else { return nil }
+        let expected = earlier.wall.deadline(after: monotonic - earlier.monotonic)
+        guard let step = wall.lead(over: expected),
+            step.milliseconds.magnitude > NewsroomLimits.clockStep.milliseconds.magnitude
+        else { return nil }
+        return step
     }
 }
 

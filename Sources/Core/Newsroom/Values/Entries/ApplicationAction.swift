@@ -10,6 +10,10 @@ public struct ApplicationAction: Hashable, Sendable, Codable {
     public let payload: [UInt8]
     /// The time of emission, by the author's wall clock.
     public let emitted: WallTime
+    /// What subscribers get: the payload after its check, or no content if it has failed that.
+    package let content: JSONText
+
+    private enum CodingKeys: CodingKey { case id, type, payload, emitted }
 
     /// The size of the type and payload, in bytes.
     package var size: Int { type.utf8.count + payload.count }
@@ -20,6 +24,19 @@ public struct ApplicationAction: Hashable, Sendable, Codable {
         self.type = type
         self.payload = payload
         self.emitted = emitted
+        let checked = try? JSONText(checking: payload).actionContent()
+        // The usual payload passes unchanged, and then needs no second copy in memory.
+        content = checked?.bytes == payload ? JSONText(checked: payload) : checked ?? .noContent
+    }
+
+    /// Decodes a recorded action.
+    public init(from decoder: any Decoder) throws {
+        let fields = try decoder.container(keyedBy: CodingKeys.self)
+        self.init(
+            id: try fields.decode(StampID.self, forKey: .id),
+            type: try fields.decode(Text.self, forKey: .type),
+            payload: try fields.decode([UInt8].self, forKey: .payload),
+            emitted: try fields.decode(WallTime.self, forKey: .emitted))
     }
 }
 

@@ -32,8 +32,8 @@ public enum Command: Hashable, Sendable, Codable {
     case saved(ArticleID, SaveReport)
     /// Claim an article, or join its line. A lasting claim outlives its session.
     case wait(ArticleID, ClaimDetails, isLasting: Bool)
-    /// Leave the line for an article.
-    case unwait(ArticleID)
+    /// Leave the line for an article. With a session, only that session stops waiting.
+    case unwait(ArticleID, session: SessionID? = nil)
     /// Hand an article that this member holds over to another.
     case give(ArticleID, MemberID, note: Text? = nil)
     /// Ask the holder of an article for it.
@@ -115,7 +115,7 @@ extension Command {
         case .releaseAll: Requirements(role: .member, machine: .speaker, isWork: true)
         case .saved(let article, _), .reportChanges(let article, _):
             Requirements(article: article, role: .member, machine: .speaker)
-        case .release(let article, _, _, _), .unwait(let article), .give(let article, _, _),
+        case .release(let article, _, _, _), .unwait(let article, _), .give(let article, _, _),
             .answer(let article, _, _, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Leaving would also remove the other machine that uses this key.

@@ -11,7 +11,7 @@ public struct NewsroomReducer: Reducer {
     /// Applies an action to `state`, and returns the effects in the order in which to perform them.
     public func reduce(_ state: inout NewsroomState, _ timed: TimedAction) -> [Effect] {
         var out = Outbox(signing: signing, clockRule: state.locking.common.advanceClock)
-        state.take(timed, &out)
+        state.apply(timed, &out)
         return state.log.release(
             holdsClaimsBack: state.locking.rules.persistsClaimsBeforeSending, &out)
     }
@@ -22,10 +22,12 @@ extension NewsroomState {
     // MARK: One action
 
     /// Applies first the elapsed time, then the action, then their consequences.
-    mutating func take(_ timed: TimedAction, _ out: inout Outbox) {
+    mutating func apply(_ timed: TimedAction, _ out: inout Outbox) {
         let slept = timed.time.monotonic - now.monotonic
+        let clockStep = timed.time.clockStep(since: now)
         node.now = timed.time
         if membershipState != .stopping {
+            if let clockStep { locking.followClockStep(clockStep, &out) }
             if slept > NewsroomLimits.goneAfter {
                 resume(after: slept, &out)
                 locking.expireWaits(&out)

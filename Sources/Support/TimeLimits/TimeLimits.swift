@@ -2,7 +2,7 @@ internal import Dispatch
 
 /// Returns the result of `work`, or nil after `limit`. It does not wait for late work, which may
 /// hang for ever on a stopped daemon or a file server that has gone.
-func within<Value: Sendable>(
+package func within<Value: Sendable>(
     _ limit: Duration, _ work: @escaping @Sendable () async -> Value
 ) async -> Value? {
     let (results, continuation) = AsyncStream<Value>.makeStream()
@@ -20,9 +20,9 @@ func within<Value: Sendable>(
 }
 
 /// Runs blocking work on a thread of its own.
-func onThread<Value: Sendable>(_ work: @escaping @Sendable () -> Value) async -> Value {
+package func onThread<Value: Sendable>(_ work: @escaping @Sendable () -> Value) async -> Value {
     await withCheckedContinuation { continuation in
         // Unlike the global queue, a serial one gets a thread even if all cores are blocked.
-        DispatchQueue(label: "byline.doctor").async { continuation.resume(returning: work()) }
+        DispatchQueue(label: "byline.blocking").async { continuation.resume(returning: work()) }
     }
 }

@@ -1,0 +1,95 @@
+internal import BylineClient
+internal import Glibc
+
+/// Writes a history that is too long for one response, as CSV or JSON.
+///
+/// The daemon's pages go by article, but the export goes by time. The records therefore wait in a
+/// temporary file, and only their times and positions stay in memory.
+final class HistoryExport {
+    private struct Record {
+        let since: Timestamp
+        let token: UInt64
+        let bytes: Range<Int>
+    }
+
+    private let isCSV: Bool
+    private let file: Int32
+    private var records: [Record] = []
+
+    init(isCSV: Bool) throws(Failure) {
+        self.isCSV = isCSV
+        var path = Array(
+            ((getenv("TMPDIR").map { String(cString: $0) } ?? "/tmp") + "/byline-"
+                + String(repeating: "X", count: 6)).utf8CString)
+        file = mkstemp(&path)
+        guard file >= 0 else { throw Self.fileFailure }
+        unlink(path)
+    }
+
+    deinit { if file >= 0 { close(file) } }
+
+    /// Returns false, and writes nothing, if the daemon is too old to have pages.
+    func write(_ query: HistoryQuery, through client: DaemonClient) async throws -> Bool {
+        var query = query
+        query.page = HistoryQuery.firstPage
+        var summary = (isCut: false, begins: Timestamp?.none)
+        while query.page != nil {
+            guard let page = try await Self.page(query, through: client) else { return false }
+            for tenure in page.tenures { try add(tenure) }
+            summary = (summary.isCut || page.isCut, page.begins)
+            query.page = page.next
+        }
+        let begins = try Output.compact(summary.begins)
+        let opening = "{\"begins\":\(begins),\"cut\":\(summary.isCut),\"tenures\":["
+        try Output.write(isCSV ? HistoryText.csvHeader : opening)
+        try writeRecords(separator: isCSV ? "" : ",")
+        if !isCSV { try Output.write("]}\n") }
+        if summary.isCut {
+            Output.error("byline: an article has so many changes that its oldest were omitted")
+        }
+        return true
+    }
+
+    private static func page(_ query: HistoryQuery, through client: DaemonClient) async throws
+        -> History?
+    {
+        do {
+            return try await client.history(query)
+        } catch {
+            if case .api(_, let refusal) = error, refusal.error == .badRequest { return nil }
+            throw error
+        }
+    }
+
+    private func add(_ tenure: PastTenure) throws {
+        let text = isCSV ? HistoryText.csvRecord(tenure) : try Output.compact(tenure)
+        let bytes = Array(text.utf8)
+        guard Glibc.write(file, bytes, bytes.count) == bytes.count else { throw Self.fileFailure }
+        let start = records.last?.bytes.upperBound ?? 0
+        records.append(
+            Record(since: tenure.since, token: tenure.token, bytes: start..<start + bytes.count))
+    }
+
+    private func writeRecords(separator: String) throws(Failure) {
+        records.sort { ($0.since, $0.token) < ($1.since, $1.token) }
+        var text = ""
+        for (place, record) in records.enumerated() {
+            var bytes = [UInt8](repeating: 0, count: record.bytes.count)
+            guard pread(file, &bytes, bytes.count, record.bytes.lowerBound) == bytes.count else {
+                throw Self.fileFailure
+            }
+            text += (place > 0 ? separator : "") + String(decoding: bytes, as: UTF8.self)
+            if text.utf8.count > CommandLimits.outputChunkBytes {
+                try Output.write(exchange(&text, with: ""))
+            }
+        }
+        try Output.write(text)
+    }
+
+    private static var fileFailure: Failure {
+        Failure(
+            .other,
+            "the export cannot use its temporary file: \(String(cString: strerror(errno))); free "
+                + "some space, or set TMPDIR to another directory")
+    }
+}

@@ -1,0 +1,45 @@
+/// Follows a change of this machine's wall clock, as when NTP corrects it.
+///
+/// Ada's clock is two hours slow. She claims one article, and waits 30 minutes for another. When
+/// the clock is set, her claim is still a minute old, and her wait still has 29 minutes.
+///
+/// Times from before this run stay as they are. The clock may have been right then, and wrong only
+/// since the machine started.
+extension LockLayer {
+    /// - Parameter step: how far the clock has just been set forward.
+    package mutating func followClockStep(_ step: Span, _ out: inout Outbox) {
+        guard membership.isActive, !peers.isCloned(member) else { return }
+        let before = now.wall.deadline(after: step * -1)
+        // The two clocks drift a little against each other.
+        let start = before.deadline(after: (node.uptime + NewsroomLimits.clockStep) * -1)
+        let thisRun = min(start, before)...before
+        for article in waitQueue.waits.keys.sorted() {
+            moveDeadlines(of: article, by: step, setDuring: thisRun, &out)
+        }
+        // People read times to the minute.
+        guard max(step, step * -1) > NewsroomLimits.clockTolerance / 2 else { return }
+        for var claim in ownClaims where claim.isHeld && thisRun.contains(claim.began) {
+            let correction = (claim.clockCorrection ?? .zero) + step
+            claim.clockCorrection = correction == .zero ? nil : correction
+            amend(claim, &out)
+        }
+        // After a restart, a time from 1970 would put all claims beyond the horizon.
+        log.saveLiveness(&out)
+    }
+
+    private mutating func moveDeadlines(
+        of article: ArticleID, by step: Span, setDuring thisRun: ClosedRange<WallTime>,
+        _ out: inout Outbox
+    ) {
+        guard var own = waitQueue.ownPlace(for: article) else { return }
+        own.updateWaiters { waiter in
+            if !waiter.isRestored { waiter.deadline = waiter.deadline?.deadline(after: step) }
+        }
+        if let ask = own.wish.ask, let deadline = own.askDeadline,
+            thisRun.contains(deadline.deadline(after: ask.lifetime * -1))
+        {
+            own.askDeadline = deadline.deadline(after: step)
+        }
+        storePlace(own, &out)
+    }
+}

@@ -1,0 +1,11 @@
+internal import Replication
+
+/// The limits on the work of one action, during which the node sends no beacon.
+extension NewsroomLimits {
+    /// Claims of an ending session that one action releases.
+    package static let releasesAtOnce = 64
+    /// With more held claims, tombstones are collected only when the room is needed.
+    package static let claimsRewrittenFreely = 256
+    /// The entries of a member from which it is. The rest is for the writes until the collection.
+    package static let nearlyFullNamespace = ReplicationLimits.entriesPerMember - 1_536
+}

@@ -1,0 +1,112 @@
+import ArgumentParser
+import Foundation
+import Testing
+
+@testable import byline
+
+/// No value is lost, wherever and however its option is written.
+@Suite struct OptionTests {
+    /// The parser's own description of a command.
+    private struct Described: Decodable {
+        struct Argument: Decodable {
+            struct Name: Decodable { let kind, name: String }
+
+            let kind: String
+            let isOptional: Bool
+            let names: [Name]?
+            let valueName: String?
+            let allValues: [String]?
+
+            var longName: String? { names?.first { $0.kind == "long" }.map { "--" + $0.name } }
+            var sample: String { allValues?.last ?? (valueName == "duration" ? "47s" : "47") }
+        }
+
+        let commandName: String
+        let arguments: [Argument]?
+        let subcommands: [Described]?
+
+        func leaves(below path: [String]) -> [(path: [String], arguments: [Argument])] {
+            (subcommands ?? []).filter { $0.commandName != "help" }.flatMap { command in
+                let path = path + [command.commandName]
+                return [(path, command.arguments ?? [])] + command.leaves(below: path)
+            }
+        }
+    }
+
+    private func commands() throws -> [(path: [String], arguments: [Described.Argument])] {
+        struct Tool: Decodable { let command: Described }
+        return try JSONDecoder().decode(Tool.self, from: Data(Byline._dumpHelp().utf8))
+            .command.leaves(below: [])
+    }
+
+    /// Returns the parsed command with all its values, or else the error.
+    private func parsed(_ words: [String]) throws -> String {
+        let readings = try TypedArguments(words).readings()
+        let results = readings.map { reading in Result { try Byline.parseAsRoot(reading) } }
+        let command = results.lazy.compactMap { try? $0.get() }.first
+        if let command { return String(describing: command) }
+        guard case .failure(let error) = results[0] else { return "" }
+        return Byline.message(for: error)
+    }
+
+    @Test func `every value arrives in both spellings, before and after the other arguments`()
+        throws
+    {
+        var checked = 0
+        for (path, arguments) in try commands() {
+            let operands = arguments.filter { $0.kind == "positional" && !$0.isOptional }.map(
+                \.sample)
+            let others =
+                operands + (arguments.contains { $0.longName == "--json" } ? ["--json"] : [])
+            for option in arguments where option.kind == "option" {
+                guard let name = option.longName else { continue }
+                let (apart, joined) = ([name, option.sample], [name + "=" + option.sample])
+                let expected = try parsed(path + others + apart)
+                for form in [
+                    apart + others, joined + others, others + joined,
+                    operands + joined + others.dropFirst(operands.count),
+                ] {
+                    #expect(try parsed(path + form) == expected, "\(path + form)")
+                }
+                if expected.contains("47") { checked += 1 }
+            }
+        }
+        #expect(checked > 80)
+    }
+
+    @Test func `every option that takes a duration takes it in several words`() throws {
+        for (path, arguments) in try commands() {
+            let operands = arguments.filter { $0.kind == "positional" && !$0.isOptional }.map(
+                \.sample)
+            for option in arguments where option.valueName?.hasPrefix("duration") == true {
+                let name = try #require(option.longName)
+                let expected = try parsed(path + operands + [name, "1 h 30 min"])
+                #expect(
+                    try parsed(path + [name, "1", "h", "30", "min"] + operands) == expected,
+                    "\(name)")
+            }
+        }
+    }
+
+    @Test(arguments: [
+        ("1min", 60), ("90 s", 90), ("1h30m", 5_400), ("2 hours", 7_200), ("1 day 2 hrs", 93_600),
+        ("7", 7),
+    ])
+    func `a duration may have a word as its unit`(text: String, seconds: Int) {
+        #expect(DurationArgument(argument: text)?.duration == .seconds(seconds))
+    }
+
+    @Test(arguments: [
+        ("--json who", "who --json"),
+        ("--home D --json folder list", "folder list --home D --json"),
+        ("--home=D edit a -- vi --json", "edit a --home=D -- vi --json"),
+        ("claim --wait 5 m", "claim m --wait 5s"),
+    ])
+    func `two spellings mean the same command`(typed: String, usual: String) throws {
+        let words = [typed, usual].map { $0.split(separator: " ").map(String.init) }
+        #expect(
+            try parsed(words[0]).replacing("lacksUnit: true", with: "lacksUnit: false")
+                == parsed(words[1]))
+        #expect(try parsed(words[1]).contains("Command("))
+    }
+}

@@ -1,0 +1,99 @@
+import APITestSupport
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+/// Commands as people type them who know other programs.
+@Suite(.timeLimit(.minutes(3))) struct HabitCommandTests {
+    private struct ErrorObject: Decodable {
+        let error, message: String
+        let exitStatus: Int32
+    }
+
+    @Test(arguments: [
+        ("--json who", "noDaemon", 5), ("claim --json", "usage", 64), ("xyzzy --json", "usage", 64),
+    ])
+    func `with --json, an error is an object with its code`(
+        line: String, code: String, status: Int32
+    )
+        async throws
+    {
+        let said = try await Command.run(
+            line.split(separator: " ").map(String.init), home: TestServer.freshHome())
+        let object = try JSONDecoder().decode(ErrorObject.self, from: Data(said.output.utf8))
+        #expect(said.status == status && object.exitStatus == status && object.error == code)
+        #expect(said.errors.contains(object.message), "\(said)")
+    }
+
+    @Test func `the daemon's code is passed on, and a refusal prints only its answer`() async throws
+    {
+        let (ada, _) = try await TestOffice.pair()
+        let unknown = try await ada.json("history --editor Eve", exits: 1, as: ErrorObject.self)
+        #expect(unknown.error == "noEditor")
+        #expect(try await ada.json("claim mayor", exits: 3).outcome == .refused)
+    }
+
+    @Test func `a name matches in any case, unless another matches exactly`() async throws {
+        let office = try await TestOffice("Ada", "Jon", "Eve", "EVE")
+        for article in ["lead", "sports"] { try await office.ada.hold(article) }
+        try await office.ada.byline("give lead jon", saying: "to Jon")
+        try await office.ada.byline("give sports eve", exits: 64, saying: "more than one member")
+        try await office.ada.byline("give sports EVE", saying: "host-4")
+    }
+
+    @Test(arguments: [
+        ("claim Front Page", 0, "byline claim 'Front Page'"),
+        ("invite --expires 7", 0, "--expires 7d"), ("away off", 0, "byline away --clear"),
+        ("ask grace sports", 3, "byline ask sports"),
+        ("claim mayor --force", 64, "byline take mayor"),
+        ("who mayor", 64, "byline why mayor"),
+    ])
+    func `a likely mistake gets a hint, and keeps its exit status`(
+        line: String, status: Int32, hint: String
+    ) async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let said = try await ada.command(line.split(separator: " ").map(String.init))
+        #expect(said.status == status && said.errors.contains(hint), "\(said)")
+    }
+
+    @Test func `daemon status shows the daemon's state`() async throws {
+        let ada = try await TestOffice("Ada").ada
+        try await ada.byline("daemon status", saying: "running, \(Version.current), pid", "unit")
+        await ada.stop()
+        let state = try await ada.json("daemon status", exits: 5, as: [String: JSONValue].self)
+        #expect(state["daemon"] == .string("stopped"))
+    }
+
+    @Test func `help works in the narrowest terminal, and very long input is refused`() async throws
+    {
+        for program in ["\"$0\" claim", "\"$0\"d"] {
+            let script = "COLUMNS=1 exec \(program) --help"
+            let help = try await Command([], home: "/nowhere", script: script).result()
+            #expect(help.status == 0 && help.output.contains("USAGE"), "\(help)")
+        }
+        let letters = String(repeating: "a", count: 4_000)
+        for words in [["claim"] + (1...4_000).map(String.init), [letters], ["who", "-" + letters]] {
+            let said = try await Command.run(words, home: "/nowhere")
+            #expect(said.status == 64 && said.errors.count < 300, "\(said.errors.prefix(300))")
+        }
+    }
+
+    @Test func `an export has every tenure, in order of time`() async throws {
+        let ada = try await TestOffice("Ada").ada
+        // The pages go by article, so let the names fall while the time rises.
+        let articles = (0..<1_600).map { "article-\(9_999 - $0)" }
+        for start in stride(from: 0, to: articles.count, by: 16) {
+            let batch = BatchRequest(Array(articles[start..<start + 16]))
+            _ = try await ada.client.claimAll(batch)
+            _ = try await ada.request { try await $0.releaseAll(batch) }
+        }
+        var query = HistoryQuery()
+        query.page = HistoryQuery.firstPage
+        #expect(try await ada.client.history(query).next != nil)
+        let history = try await ada.json("history", as: History.self)
+        #expect(history.tenures.map(\.article) == articles && !history.isCut)
+        let csv = try await ada.byline("history --csv").components(separatedBy: "\r\n")
+        #expect(csv.map { String($0.prefix { $0 != "," }) } == ["article"] + articles + [""])
+    }
+}

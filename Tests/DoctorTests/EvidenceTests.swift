@@ -1,0 +1,46 @@
+import BylineClient
+import Testing
+
+@testable import Doctor
+@testable import Transport
+
+/// The doctor names a cause only if it has seen it.
+@Suite struct EvidenceTests {
+    @Test func `a taken port is named with its program, and the switch is not blamed`() throws {
+        let grace = Machine.colleague {
+            ($0.sendsBeacons, $0.inbound, $0.outbound) = (false, path(.link), path(.link))
+        }
+        let report = try diagnose(grace) {
+            $0.takenBeaconPort = TakenPort(number: 7_947, program: "socat (process 41)")
+        }
+        #expect(report.codes == ["port-taken"])
+        #expect(report.findings[0].cause.contains("socat (process 41) has UDP port 7947"))
+    }
+
+    @Test func `the daemon's failed check of its own mDNS is one finding`() throws {
+        let view = DaemonView.daemon(warning: .undiscoverable)
+        #expect(try diagnose(view: view).codes == ["undiscoverable"])
+        let taken = try diagnose(view: view) {
+            $0.takenMDNSPort = TakenPort(number: 5_353, program: nil)
+        }
+        #expect(taken.codes == ["port-taken"])
+    }
+
+    @Test func `an address that refuses a running daemon's port may be in use twice`() throws {
+        let report = try diagnose(.colleague { $0.tcp = .refused })
+        #expect(report.codes == ["address-conflict"])
+        #expect(report.findings[0].cause.contains("firewall"))
+    }
+
+    @Test func `a read-only disk comes before the advice to start the daemon`() throws {
+        let report = try diagnose { ($0.disk, $0.daemon) = (.readOnly, .absent) }
+        #expect(report.codes == ["disk-read-only", "no-daemon"])
+        #expect(report.checks.first { $0.name == "disk" }?.result == .problem)
+    }
+
+    @Test func `a stalled disk is named instead of the daemon`() throws {
+        let unread = try diagnose { ($0.disk, $0.daemon) = (.stalled, .hung(pid: nil)) }
+        #expect(unread.codes == ["disk-stalled"])
+        #expect(try diagnose(view: .daemon(warning: .diskStalled)).codes == ["disk-stalled"])
+    }
+}

@@ -8,6 +8,7 @@ from harness import start
 from seats import BAR, CMS, write
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
+POLICY = """<meta http-equiv="Content-Security-Policy" content="connect-src 'self'">"""
 
 
 @needs("/usr/bin/chromium", "/usr/bin/node", REDUX)
@@ -95,3 +96,68 @@ class ExampleCMS(Canary):
         self.assertEqual(page.texts("textarea"), ["The council voted."])
         page.click("#close")
         taker.sees_free("budget")
+
+    def test_an_editor_allows_the_cms_and_connects_it_on_her_board(self):
+        (ada,) = self.newsroom("Ada")
+        ada.watch_folder()
+        port = free_port()
+        site = f"http://127.0.0.1:{port}"
+        daemon = self.serve(ada, port)
+        page = self.browse(site)
+        page.sees("#cause", f"allow {site} under Details")
+
+        self.open_details(page, ada)
+        page.click("#add-site")
+        page.fill("dialog input", f"{site}/front?page=1")
+        page.click("dialog [type=submit]")
+        page.sees("#sites li", site)
+        page.photograph("board-sites")
+
+        front = f"{site}/?desk=city#/front"
+        page.new_tab(front)
+        page.sees("#gate", "first choose Byline in the application menu")
+        with page.second_tab(ada.byline("board")["url"]):
+            page.sees("#board")
+        page.sees("#gate", f"May {site} see")
+        page.photograph("board-connect")
+        page.click("[data-verb=decline]")
+        page.sees("#cause", "Reload it to sign in")
+        page.reload()
+        page.click("[data-verb=connect]")
+        page.sees("body > #status", "live")
+        self.assertEqual(page.run("() => location.href"), front)
+
+        self.open_details(page, ada)
+        self.try_a_foreign_page(page, daemon, site)
+        page.click("#sites button")
+        page.sees_no("#sites li")
+        page.new_tab(site)
+        page.sees("#cause", "does not allow this page")
+
+        index = self.site / "index.html"
+        index.write_text(index.read_text().replace("<title>", f"{POLICY}<title>"))
+        page.new_tab(site)
+        page.sees("#cause", "Content Security Policy")
+
+    def open_details(self, page, machine):
+        page.new_tab(machine.byline("board")["url"])
+        page.click("#details > summary")
+
+    def try_a_foreign_page(self, page, daemon, site):
+        """It gets no code for itself, none for an allowed address that might redirect to it, and no frame."""
+        port = free_port()
+        foreign = f"http://127.0.0.1:{port}"
+        start(["node", CMS / "server.mjs", str(port), self.scratch, self.scratch])
+        sees_listener(port)
+        for target, refusal in ((foreign, "You have not allowed"), (site, "This link cannot connect")):
+            link = f"{daemon}/?connect#return={target}/"
+            (self.scratch / "index.html").write_text(f'<a href="{link}">Go</a><iframe src="{link}"></iframe>')
+            with page.second_tab(foreign):
+                page.sees("a")
+                page.until("all has loaded", lambda: page.run("() => document.readyState") == "complete")
+                targets = page.call("Target.getTargets")["targetInfos"]
+                frames = [one["url"] for one in targets if one["type"] == "iframe"]
+                self.assertNotIn("board-", str([frames, page.call("Page.getFrameTree")]))
+                page.click("a")
+                page.sees("#gate", refusal)
+                self.assertEqual(page.texts("[data-verb=connect]"), [])

@@ -102,9 +102,12 @@ public actor LSPServer {
             wake()
         }
         // An editor that disconnects without a shutdown may go on, and then needs the watcher.
-        if let editor, phase == .running, !Task.isCancelled {
-            DocumentNotes(in: home.state).unregister(editor)
-        }
+        guard let editor, phase == .running, !Task.isCancelled else { return }
+        let notes = DocumentNotes(in: home.state)
+        guard notes.isRegistered(editor) else { return }
+        notes.unregister(editor)
+        // Otherwise Ada's unsaved document would pass to Grace, who waits in line for it.
+        try? await Task.sleep(for: LanguageServerLimits.watcherTakeover)
     }
 
     func requireRunning(_ call: Call) throws(RPCError) {

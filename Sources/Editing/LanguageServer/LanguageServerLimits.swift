@@ -13,6 +13,9 @@ public enum LanguageServerLimits {
     static let loading = Duration.milliseconds(1_500)
     /// How long after a keystroke the editor counts as active.
     static let activeFor = Duration.seconds(120)
+    /// How long the locks of a program that has stopped reporting are kept for the watcher, which
+    /// looks at least every two seconds.
+    static let watcherTakeover = Duration.seconds(5)
     /// How long a request waits for a session to open.
     static let daemonResponse = Duration.seconds(3)
 }

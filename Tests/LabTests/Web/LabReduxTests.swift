@@ -6,6 +6,9 @@ extension LabSuite {
     /// The example CMS in `cms`, with the real Redux, in browsers on separate hosts.
     @Suite(.enabled(if: Browser.problem == nil, "needs a browser")) struct Redux {
         private static let port = 9_000
+        private static let editing = "byline-lock[state=editing]"
+        private static let lost = "byline-lock[state=lost]"
+        private static let bar = "document.querySelector('byline-lock').shadowRoot"
         private static let library = "/usr/share/nodejs/redux/dist/redux.js"
         private static let react = [
             "/usr/share/nodejs/react/umd/react.development.js",
@@ -91,13 +94,17 @@ extension LabSuite {
                 try await ada.press("#budget .edit")
                 try await write("The council voted to", in: ada)
                 try await eventually("Grace sees the changes") {
-                    try grace.text("#budget em") == "Ada edits it, with unsaved changes"
+                    try grace.text("#budget em") == "Ada is editing, with unsaved changes"
                 }
-                try await grace.press("#budget .take")
+                try await grace.press("#budget .edit")
+                try await press("take", in: grace)
+                try await press("takeNow", in: grace)
                 try await eventually("Grace edits, and Ada reads", within: .seconds(8)) {
-                    try grace.text("#mode") == "You edit it." && ada.text("#mode") == "You read it."
+                    try grace.count(Self.editing) == 1 && ada.count(Self.lost) == 1
                 }
-                #expect(try grace.text("#message") == "Ada on host-1 saved it as revision 1")
+                let message = try grace.finish(
+                    "arguments[0]([\(Self.bar).querySelector('p').textContent])")
+                #expect(message == ["Ada on host-1 saved it as revision 1."])
                 for browser in [ada, grace] {
                     let text = try browser.finish(
                         "arguments[0]([document.querySelector('textarea').value])")
@@ -111,12 +118,11 @@ extension LabSuite {
             defer { ada.end() }
             try await open(ada, on: lab[1])
             try await ada.press("#budget .edit")
-            try await eventually("Grace sees the lock, and cannot edit") {
-                try grace.text("#budget em") == "Ada edits it"
-                    && grace.count("#budget .edit:disabled") == 1
+            try await eventually("Grace sees the lock") {
+                try grace.text("#budget em") == "Ada is editing"
             }
             try await eventually("Ada edits") {
-                try ada.text("#mode") == "You edit it."
+                try ada.count(Self.editing) == 1
             }
             try await ada.press("#budget .flag")
             try await grace.press("#mayor .flag")
@@ -130,14 +136,24 @@ extension LabSuite {
             try await ada.press("#close")
             try await ada.press("#weather .edit")
             try await eventually("Grace sees it") {
-                try grace.count("#weather .edit:disabled") == 1
+                try grace.count("#weather [state=locked]") == 1
             }
             let killed = ContinuousClock.now
             ada.killTab()
             try await eventually("the article is free after ten seconds", within: .seconds(15)) {
-                try grace.count("#weather .edit:disabled") == 0
+                try grace.count("#weather [state=locked]") == 0
             }
             #expect(ContinuousClock.now - killed > .seconds(8), "a page may be reloaded")
+        }
+
+        /// Presses a button of the element `byline-lock`, once it is offered.
+        private func press(_ verb: String, in browser: Browser) async throws {
+            let script = """
+                const button = \(Self.bar).querySelector('[data-verb=\(verb)]');
+                button?.click();
+                arguments[0](button ? ['pressed'] : []);
+                """
+            try await eventually("\(verb) is offered") { try browser.finish(script) == ["pressed"] }
         }
 
         /// Verifies that the editor becomes read-only after a take-over.
@@ -145,14 +161,14 @@ extension LabSuite {
             try await write("my text", in: browser)
             #expect(try other.take("budget").outcome == "held")
             try await eventually("Ada reads on") {
-                try browser.text("#mode") == "You read it."
+                try browser.count(Self.lost) == 1
                     && browser.count("textarea:read-only") == 1
             }
         }
 
         /// The field is read-only until the page has seen its claim, and would drop the keys.
         private func write(_ text: String, in browser: Browser) async throws {
-            try await eventually("she may edit") { try browser.text("#mode") == "You edit it." }
+            try await eventually("she may edit") { try browser.count(Self.editing) == 1 }
             try await browser.type(text, into: "textarea")
             let typed = try browser.finish(
                 "arguments[0]([document.querySelector('textarea').value])")

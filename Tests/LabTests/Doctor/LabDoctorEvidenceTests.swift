@@ -97,6 +97,8 @@ extension LabSuite {
                 let printer = lab[3]
                 lab.setLastHostAside()
                 try await lab.found(["Ada", "Grace"])
+                for host in lab.hosts { try await host.start() }
+                try await lab.meet()
                 let linkAddress = try printer.run("cat", "/sys/class/net/eth0/address").lastWord
                 try printer.sh("ip address add \(lab[2].address)/24 dev eth0")
                 try lab[1].sh(
@@ -113,7 +115,9 @@ extension LabSuite {
                     "truncate -s 400M /run/disk", "mkfs.ext4 -q /run/disk",
                     #"mount -o loop /run/disk "$BYLINE_HOME""#, #"chmod 700 "$BYLINE_HOME""#)
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
-                try await lab[1].start()
+                // Only the host sees this home's socket.
+                try lab[1].launch()
+                try await eventually("the daemon answers") { try lab[1].byline("who").status == 0 }
                 try lab[1].sh(#"fsfreeze --freeze "$BYLINE_HOME""#)
                 defer { try? lab[1].sh(#"fsfreeze --unfreeze "$BYLINE_HOME""#) }
                 _ = try lab[1].byline("claim", "lead")

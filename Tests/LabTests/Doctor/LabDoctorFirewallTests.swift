@@ -30,8 +30,10 @@ extension LabSuite {
         {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab[2].filter("tcp dport 7947 reject with tcp reset")
-                let tcp = try await lab[1].awaitFinding("firewall-colleague")
+                // From outside, that looks like another device at her address.
+                let tcp = try await lab[1].awaitFinding("address-conflict")
                 #expect(tcp.machines == ["Grace on host-2"] && !tcp.cause.contains("UDP"))
+                #expect(tcp.cause.contains("A firewall there"))
                 #expect(try await lab[2].awaitFinding("firewall-here").cause.contains("TCP port"))
 
                 try lab[2].filter("udp dport 7947 drop")

@@ -61,7 +61,8 @@ enum Parsers {
             var reader = FrameReader(framing, limit: 1_024)
             for part in [input.prefix(input.count / 2), input.dropFirst(input.count / 2)] {
                 reader.append(part)
-                while case let frame = Result(catching: { try reader.next() }) {
+                while true {
+                    let frame = Result { try reader.next() }
                     guard case .success(let json) = frame else { continue }
                     guard let json else { break }
                     _ = try? JSONRPC.Call(json, expectsResponses: true)?.parameters(

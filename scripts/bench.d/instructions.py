@@ -67,7 +67,8 @@ def count(turns: list[Turn], period: tuple[float, float], marks: set[str], until
         if set().union(*(part.marks for part in parts)) == marks:
             counts.append(sum(part.instructions for part in parts))
     if not counts:
-        sys.exit(f"bench: no turn of the loop reaches {until} after {sorted(marks)}; are the programs stripped?")
+        sys.exit(f"bench: no turn of the loop reaches {until} after {sorted(marks)}; "
+                 "are the programs stripped?")
     return int(statistics.median(counts))
 
 

@@ -9,6 +9,7 @@ import importlib
 import os
 import re
 import statistics
+import subprocess
 import sys
 import tempfile
 import time
@@ -84,10 +85,14 @@ def measure(directory: Path) -> dict[str, int]:
     counted, colleague = newsroom.found(2)
     counted.process.terminate()
     counted.process.wait()
+    # Valgrind 3.19 gives up on Swift's DWARF 5. The symbols alone name the functions.
+    program = directory / "bylined"
+    built = Path(os.environ["BYLINE_BIN"], "bylined")
+    subprocess.run(["objcopy", "--strip-debug", built, program], check=True)
     counted.process = newsroom.begin(
         1, "valgrind", "--tool=callgrind", "--separate-threads=yes", "--compress-strings=no",
         "--dump-line=no", f"--callgrind-out-file={directory}/part",
-        *(f"--dump-before={function}" for function in (SLEEP, DATAGRAM, STREAM)), "bylined")
+        *(f"--dump-before={function}" for function in (SLEEP, DATAGRAM, STREAM)), str(program))
     newsroom.wait("the daemon runs under callgrind", lambda: counted.present() == 2, limit=300, pause=2)
     time.sleep(IDLE_S / 2)
     idle = (time.time(), time.time() + IDLE_S)

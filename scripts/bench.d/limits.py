@@ -80,6 +80,15 @@ def drain(streams: list[socket.socket]) -> None:
                 selector.unregister(key.fd)
 
 
+def keep_session(path: str, name: str) -> None:
+    """Holds a session. A flood of events ends every stream, so it subscribes again, as a program would."""
+    with contextlib.suppress(OSError):
+        while True:
+            with stream(path, f"?type=none&sessions={name}") as connection:
+                while connection.recv(1 << 20):
+                    pass
+
+
 def probe(path: str, longest: Any) -> None:
     """Records the slowest answer to a request that only waits for the loop."""
     os.nice(-10)
@@ -145,18 +154,18 @@ def fill(office: Office) -> None:
     with office.step(f"{STREAMS} subscribers, {SESSIONS} sessions"):
         lists = [",".join(map(session, range(start, SESSIONS, STREAMS))) for start in range(STREAMS)]
         streams = [stream(first, f"?sessions={sessions}") for sessions in lists]
-        # Its filter keeps this stream from overflowing, so that its session lasts.
-        streams.append(stream(second, f"?type=none&sessions={session(0)}"))
         office.run(drain, streams)
-    with office.step(f"{LOCKS} claims with a context"):
-        client = office.client(1)
-        for number in range(LOCKS):
-            client.ask(f"/v1/locks/one-{number}/claim", {"context": CONTEXT, "title": "t" * 256})
-        office.agree(LOCKS)
+        office.run(keep_session, second, session(0))
+    # This comes first: a claim is refused while its session's stream is being replaced.
     with office.step(f"{LOCKS} claims in one session"):
         client = office.client(2)
         for articles in batches("two", LOCKS):
             client.ask("/v1/batch/claim", {"articles": articles, "session": session(0)})
+        office.agree(LOCKS)
+    with office.step(f"{LOCKS} claims with a context"):
+        client = office.client(1)
+        for number in range(LOCKS):
+            client.ask(f"/v1/locks/one-{number}/claim", {"context": CONTEXT, "title": "t" * 256})
         office.agree(2 * LOCKS)
     with office.step("three full windows of actions"):
         for number in (1, 2, 3):
@@ -214,7 +223,7 @@ def bench(chosen: argparse.Namespace) -> None:
     newsroom.lab("up", "3")
     try:
         office = Office()
-        print(f"{'':42}{'took, s':>8}{'longest hold of each loop, ms':>21}, and MiB")
+        print(f"{'':42}{'took, s':>8}  longest hold of each loop, ms; memory, MiB")
         fill(office)
         read(office)
         empty(office)

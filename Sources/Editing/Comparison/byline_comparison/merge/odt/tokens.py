@@ -42,7 +42,7 @@ def tree(sequence: Iterable[Token]) -> Node:
 
 
 def with_shared_corrections(base: Node, file: Node, other: Node) -> Node:
-    """Returns the base with the edits to its words that both sides made alike."""
+    """Returns the base after applying the word edits that are identical on both sides."""
     old, ours, theirs = (list(tokens(body)) for body in (base, file, other))
 
     def changes_only_text(edit: Edit) -> bool:

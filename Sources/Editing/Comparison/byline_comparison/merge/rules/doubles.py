@@ -16,7 +16,7 @@ from byline_comparison.merge.edits import find_edits, similarity
 from byline_comparison.merge.quotation import quotation
 from byline_comparison.merge.rules.prose import passages
 
-# Two sentences are nearly the same if they share this part of their words.
+# Two sentences are nearly the same if they share this fraction of their words.
 NEARLY_THE_SAME = 0.75
 # A sentence with at least this many words is also repeated by a longer one that has them all.
 CONTAINED_WORDS = 5

@@ -9,6 +9,7 @@ private func runDriver(
     _ callback: Callback
 ) -> CInt
 
+/// Runs the chosen target on one input. libFuzzer finds this function by its C name.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func testOneInput(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
     Fuzzer.target(Array(UnsafeBufferPointer(start: start, count: count)))

@@ -44,7 +44,6 @@ package struct Browser {
         return Answer(text: try await RawConnection.exchange(address, text))
     }
 
-    /// Redeems a code.
     package func redeem(_ code: String) async throws -> Answer {
         try await ask("POST /v1/board/token", body: "{\"code\":\"\(code)\"}")
     }
@@ -71,7 +70,6 @@ package struct Browser {
             Int(text.dropFirst("HTTP/1.1 ".count).prefix(3)) ?? 0
         }
 
-        /// The error code.
         package var error: String? { try? decoded(APIError.self).error.rawValue }
 
         package var body: String {

@@ -20,7 +20,6 @@ struct StatementCheck {
             })
     }
 
-    /// Checks the statements in a message.
     mutating func check(_ message: Message) throws {
         switch message {
         case .entries(let entries):

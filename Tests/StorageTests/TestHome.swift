@@ -105,7 +105,6 @@ func claim(
         since: WallTime(millisecondsSinceEpoch: 1_700_000_000_000))
 }
 
-/// An application action of `member`.
 func action(_ type: String, stamp: UInt64, of member: MemberID) throws -> ApplicationAction {
     ApplicationAction(
         id: StampID(lamport: LamportStamp(clamping: stamp), member: member),

@@ -43,7 +43,6 @@ struct Rule: Sendable, CustomStringConvertible {
         }
     }
 
-    /// All rules.
     static let all: [Rule] = [
         imports, clocks, randomness, tasks, unorderedIteration,
         traps, leftovers, functionLength, fileLength, lineLength,

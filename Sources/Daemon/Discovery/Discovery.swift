@@ -87,7 +87,6 @@ public final class Discovery: Sendable {
     }
 }
 
-/// The settings of a `Discovery`.
 struct DiscoverySettings: Sendable {
     let mode: DiscoveryMode
     let advertisement: Advertisement

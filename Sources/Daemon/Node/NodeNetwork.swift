@@ -16,7 +16,6 @@ public protocol NodeTransport: Sendable {
     func hold(_ link: LinkID)
     /// Resumes a link's events.
     func release(_ link: LinkID, after verifications: Int)
-    /// Closes a link.
     func close(_ link: LinkID, reason: String)
     /// Tells members from strangers.
     func update(members: Set<MemberID>)

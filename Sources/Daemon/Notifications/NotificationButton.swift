@@ -39,7 +39,6 @@ public struct NotificationButton: Hashable, Sendable {
             action: .resolve(text: text))
     }
 
-    /// Returns the buttons for an event's notification.
     static func all(for event: Event) -> [Self] {
         guard let article = event.article else { return [] }
         func button(_ label: String, _ verb: LockRequest.Verb, _ fill: (inout LockRequest) -> Void)

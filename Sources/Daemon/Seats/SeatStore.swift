@@ -32,7 +32,6 @@ final class SeatStore: Sendable {
         }
     }
 
-    /// Returns the seat of a token.
     func seat(of token: String?) throws(APIError) -> SeatRegistry.Seat {
         let seat = state.withLock { registry in
             let before = registry

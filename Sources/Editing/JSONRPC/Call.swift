@@ -4,7 +4,6 @@ internal import FoundationEssentials
 public enum RequestID: Codable, Hashable, Sendable {
     /// A whole number.
     case number(Int64)
-    /// A string.
     case text(String)
 
     /// Decodes a whole number or a string.

@@ -3,9 +3,7 @@ internal import Glibc
 /// Standard output or standard error. A failed write throws an error, and never terminates the
 /// program.
 public enum StandardStream: Int32, Sendable {
-    /// Standard output.
     case output = 1
-    /// Standard error.
     case error = 2
 
     /// Makes the standard streams safe to use. Call it before opening any file.

@@ -145,7 +145,6 @@ extension LabSuite {
 }
 
 extension Host {
-    /// A file of the home.
     func file(_ name: String) -> URL { home.appendingPathComponent(name) }
 
     func hook(_ name: String, _ script: String) throws {

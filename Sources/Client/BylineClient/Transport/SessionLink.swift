@@ -10,7 +10,6 @@ package final class SessionLink: Sendable {
     private let connections = Connections()
     private let task: Task<Void, any Error>
 
-    /// A new session id.
     package static var randomID: String {
         (0..<32).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
     }

@@ -33,7 +33,6 @@ package struct HostJournal {
     private var indices: [Change: Int] = [:]
     private var cursors: [MemberID: JournalCursor] = [:]
 
-    /// Creates an empty journal.
     package init(number: UInt64, newsroom: NewsroomID, verifier: any SignatureVerifier) {
         self.number = number
         self.newsroom = newsroom

@@ -26,7 +26,6 @@ public struct FactSet: Hashable, Sendable {
     /// The facts that the roster or the voter chain depends on.
     package var counted: Set<FactID> { countedForRoster.union(voters.counted) }
 
-    /// Creates an empty set.
     package init(newsroom: NewsroomID) { self.newsroom = newsroom }
 
     /// All facts in stamp order. A long list is sent in parts, and this order lets the receiver

@@ -27,9 +27,7 @@ public enum EntryKey: Hashable, Sendable, Codable {
 public indirect enum EntryBody: Hashable, Sendable, Codable {
     /// The member's instance, with its base and floor versions.
     case presence(Presence)
-    /// A claim.
     case claim(Claim)
-    /// An application action.
     case action(ApplicationAction)
     /// An application action that its author dropped because it is too old to deliver.
     case expiredAction

@@ -2,9 +2,7 @@ public import Replication
 
 /// A statement whose signature has not been verified yet, decoded to decide whether it needs to be.
 public enum UnverifiedStatement {
-    /// An entry.
     case entry(NewsroomEntry)
-    /// A beacon.
     case beacon(Beacon)
     /// An ack of a claim.
     case ack(Ack)

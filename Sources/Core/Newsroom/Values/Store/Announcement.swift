@@ -60,9 +60,7 @@ public enum Announcement: Hashable, Sendable {
     case membership(MemberID, Fact)
     /// A member was renamed. These are its previous names.
     case renamed(MemberID, from: Names)
-    /// A member is here.
     case memberHere(MemberID)
-    /// A member is gone.
     case memberGone(MemberID)
     /// An application action from any member, including this one.
     case action(ApplicationAction)

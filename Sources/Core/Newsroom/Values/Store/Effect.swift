@@ -3,7 +3,6 @@
 /// The enum is indirect, like `Action`, because lists of effects are passed on several times and
 /// contain whole claims.
 public indirect enum Effect: Hashable, Sendable {
-    /// Answer a request.
     case answer(RequestID, Reply)
     /// Build the response to a request now, from the current state. It is sent when `answer`
     /// follows.

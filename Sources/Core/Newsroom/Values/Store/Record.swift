@@ -54,7 +54,6 @@ public struct Notice: Hashable, Sendable, Codable {
 public enum Record: Hashable, Sendable, Codable {
     /// The highest stamp that may be used.
     case ceiling(LamportStamp)
-    /// A fact.
     case fact(Fact)
     /// Deletes a fact because its author has exceeded the quota of facts.
     case forgetFact(FactID)
@@ -100,7 +99,6 @@ public enum Record: Hashable, Sendable, Codable {
     case peer(MemberID, Endpoint)
     /// Deletes the record of an address.
     case forgetPeer(Endpoint)
-    /// The newsroom key.
     case newsroomKey(NewsroomKey)
     /// The daemon was running at this time.
     case alive(WallTime)

@@ -1,19 +1,19 @@
 // Types of byline-redux.js. They need no other package, and fit those of Redux 4 and 5 and of RTK.
 
 export interface Action { type: string }
-/** A Flux Standard Action. It is no interface, because Redux 5's `Dispatch` would not accept one. */
-export type StandardAction<Payload = unknown> = {
-  type: string;
+/** A Flux Standard Action. */
+export interface StandardAction<Payload = unknown> extends Action {
   payload?: Payload;
   error?: boolean;
   meta?: Record<string, unknown>;
-};
-export type PayloadAction<Payload> = StandardAction<Payload> & { payload: Payload };
+}
+/** A mapped type, because Redux 5's `Dispatch` does not accept an interface. */
+export type PayloadAction<Payload> = { [Key in keyof StandardAction]: StandardAction[Key] } & { payload: Payload };
 /**
  * An action that the middleware answers with a promise. Redux types the result of `dispatch` as the action
  * itself, so this type has the promise's `then`. Only the result has it at run time.
  */
-export type RequestAction<Payload> = PayloadAction<Payload> & { then: Promise<Answer>["then"] };
+export type RequestAction<Payload> = PayloadAction<Payload> & { then: Promise<ExplainedAnswer>["then"] };
 export type Reducer<State> = (state: State | undefined, action: any) => State;
 
 /** As RTK's entity adapters have them. */
@@ -161,7 +161,6 @@ export const reducer: Reducer<NewsroomState>;
 export interface Emission { id: string; stamp: number; by: Holder; at: string; window: boolean }
 export interface EmittedAction<Payload = unknown> extends StandardAction<Payload> {
   meta: { byline: Emission; [more: string]: unknown };
-  [more: string]: unknown;
 }
 
 export interface EventCreator {
@@ -199,15 +198,19 @@ export function converge<State>(reducer: Reducer<State>): Reducer<{
 export interface Answer {
   isDone: boolean;
   outcome: "held" | "pending" | "refused" | "released" | "saved" | "failed" | string;
-  text: string;
-  /** What was amiss although the request was carried out, such as a title that was shortened. */
-  warning?: string;
+  text?: string;
   /** The answer as whole sentences without a command. */
   editorText?: string;
   /** For the outcome `asked`. */
   ifUnanswered?: AskOutlook;
   lock?: Lock;
   [more: string]: unknown;
+}
+/** The answer to a start, a stop or a save. */
+export interface ExplainedAnswer extends Answer {
+  text: string;
+  /** What was amiss although the request was carried out, such as a title that was shortened. */
+  warning?: string;
 }
 export interface EditingDetails {
   title?: string;
@@ -296,10 +299,6 @@ export interface Byline<Root = any> {
     matches: (action: any) => boolean, apply: (action: any) => void): Promise<void>;
   /** Runs `callback` only if this tab may save. The promise never fails: look at `isDone`. */
   save(article: string, callback: SaveCallback): Promise<Answer>;
-  /** The token of a lock that this tab holds, at once and without asking the daemon; else null. */
-  permit(article: string | number): Permit | null;
-  /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
-  defineElements(): void;
   /** Reports a change, or with false that there is none. It may be called on every keystroke. */
   setUnsaved(article: string, isUnsaved?: boolean): void;
   start(): void;
@@ -315,7 +314,15 @@ export interface Byline<Root = any> {
    */
   now(): number;
 }
-export function createByline(options?: Options): Byline;
+/** What `createByline` returns. Apps implement `Byline` in their mocks, so new members belong here. */
+export interface BylineClient<Root = any> extends Byline<Root> {
+  save(article: string, callback: SaveCallback): Promise<ExplainedAnswer>;
+  /** The token of a lock that this tab holds, at once and without asking the daemon; else null. */
+  permit(article: string | number): Permit | null;
+  /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
+  defineElements(): void;
+}
+export function createByline(options?: Options): BylineClient;
 
 export interface LockElement extends HTMLElement {
   /**
@@ -325,6 +332,8 @@ export interface LockElement extends HTMLElement {
   load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
 }
 declare global {
+  // For projects without the library "dom".
+  interface HTMLElement {}
   interface HTMLElementTagNameMap { "byline-lock": LockElement; "byline-holder": HTMLElement }
 }
 

@@ -1,6 +1,6 @@
 // Types of socket.js.
 
-import type { Byline, EditingDetails, Lock, Options } from "./byline-redux.js";
+import type { BylineClient, EditingDetails, Lock, Options } from "./byline-redux.js";
 
 export type Listener = (...values: any[]) => unknown;
 
@@ -43,6 +43,6 @@ export function io(address?: string | object, options?: object): Socket;
 export namespace io {
   function connect(address?: string | object, options?: object): Socket;
   /** Connects the socket, and returns its client. Events that were emitted before are sent now. */
-  function configure(options: SocketOptions): Byline;
+  function configure(options: SocketOptions): BylineClient;
 }
 export { io as connect, io as default };

@@ -17,7 +17,7 @@ const library = `${root}/Sources/Web/redux`;
 for (const file of ["package.json", ...JSON.parse(readFileSync(`${library}/package.json`)).files]) {
   cpSync(`${library}/${file}`, `${project}/node_modules/byline-redux/${file}`, { recursive: true });
 }
-cpSync(new URL("manual.d.ts", import.meta.url), `${project}/manual.d.ts`);
+for (const file of ["manual.d.ts", "released-types.ts"]) cpSync(new URL(file, import.meta.url), `${project}/${file}`);
 
 const pages = `${execFileSync("find", [`${root}/Sources/Documentation`, `${root}/README.md`, "-name", "*.md"])}`;
 // Blank lines before an example give an error the line number of its page.
@@ -31,16 +31,24 @@ const examples = pages.trim().split("\n").flatMap((page) => {
   });
 });
 
+/** Fails with the compiler's report unless the project's files compile. */
+function compile(options, ...files) {
+  const all = `--noEmit --strict --target es2022 --module es2022 --moduleDetection force --skipDefaultLibCheck ${options}`;
+  const compiler = `${root}/.build/lint/node/lib/node_modules/typescript/bin/tsc`;
+  const { status, stdout, stderr } = spawnSync(process.execPath,
+    [compiler, ...all.split(" "), ...files], { cwd: project, encoding: "utf8" });
+  assert.equal(status, 0, stdout + stderr);
+}
+
 // node10 is what older projects use. It reads `main` and `types`, but not `exports`.
 for (const resolution of ["bundler", "node10"]) {
   test(`the manual's examples compile with moduleResolution ${resolution}`, () => {
     assert.ok(examples.length > 15);
     // The examples are JavaScript, so their own parameters have no types.
-    const options = "--noEmit --strict --noImplicitAny false --jsx preserve --target es2022 --module es2022 "
-      + `--moduleDetection force --moduleResolution ${resolution} --skipDefaultLibCheck`;
-    const compiler = `${root}/.build/lint/node/lib/node_modules/typescript/bin/tsc`;
-    const { status, stdout, stderr } = spawnSync(process.execPath,
-      [compiler, ...options.split(" "), "manual.d.ts", ...examples], { cwd: project, encoding: "utf8" });
-    assert.equal(status, 0, stdout + stderr);
+    compile(`--noImplicitAny false --jsx preserve --moduleResolution ${resolution}`, "manual.d.ts", ...examples);
   });
 }
+
+test("code for the released types compiles, also without the DOM's types", () => {
+  compile("--moduleResolution bundler --lib es2022,webworker", "released-types.ts");
+});

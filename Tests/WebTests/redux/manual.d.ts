@@ -48,7 +48,7 @@ declare global {
     interface IntrinsicElements { [tag: string]: object }
   }
 
-  const byline: module.Byline, store: Store, url: string, token: string, storage: unknown;
+  const byline: module.BylineClient, store: Store, url: string, token: string, storage: unknown;
   const rootReducer: Reducer, flags: Reducer, actionTypes: Record<string, string>, storeText: module.SaveCallback;
   const editor: { text: string }, textarea: HTMLTextAreaElement;
   const cms: Reducer & {

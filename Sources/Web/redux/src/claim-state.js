@@ -1,6 +1,6 @@
 // A tab's claim of one article: when it must be requested again, and with which details.
 
-/** @import { Answer, EditingDetails, Lock } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, EditingDetails, Lock } from "../byline-redux.js" */
 /** @typedef {EditingDetails & {context?: unknown}} ClaimDetails */
 
 /**

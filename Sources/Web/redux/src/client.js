@@ -13,7 +13,7 @@ import { reducer } from "./reducer.js";
 import { createSelectors } from "./selectors.js";
 import { StoreBridge, combine, createPlainStore } from "./store.js";
 
-/** @import { Byline, Options } from "../byline-redux.js" */
+/** @import { Byline, BylineClient, Options } from "../byline-redux.js" */
 
 /**
  * The parts of the browser that tests replace.
@@ -22,7 +22,7 @@ import { StoreBridge, combine, createPlainStore } from "./store.js";
 
 /**
  * @param {Options & Platform} [options]
- * @returns {Byline}
+ * @returns {BylineClient}
  */
 export function createByline({
   url = "", token = "", key = "byline", timeout = 10_000, optimistic = false, locking: lockingOptions, onYield,

@@ -11,7 +11,8 @@ import { findEntity, memberKey } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
 
-/** @import { Answer, EditingDetails, NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
+/** @import { EditingDetails, NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
 /** @import { Connector } from "./connector.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */

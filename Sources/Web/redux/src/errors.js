@@ -2,7 +2,7 @@
 
 import { sleep } from "./async.js";
 
-/** @import { Answer } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @typedef {{status: "connecting" | "live" | "away" | "refused", cause: string | null, code: string | null}} Status */
 
 /** An error response from the daemon. */

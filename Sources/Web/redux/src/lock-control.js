@@ -5,7 +5,7 @@ import { causeOf } from "./errors.js";
 import { asSentence, lockView, openRequest } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
 
-/** @import { Answer, EditingDetails, LockElement } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, EditingDetails, LockElement } from "../byline-redux.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { LockProgress, LockView } from "./lock-view.js" */

@@ -4,7 +4,7 @@ import { Waiters } from "./async.js";
 import { causeOf, notDone } from "./errors.js";
 import { revisionName } from "./working-copy.js";
 
-/** @import { Answer, SaveCallback } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, SaveCallback } from "../byline-redux.js" */
 /** @import { Article } from "./article.js" */
 /** @import { SaveReport } from "./working-copy.js" */
 

@@ -14,7 +14,7 @@ import { compareRevision, recordSave, reportChanges } from "./reports.js";
 import { StepLoop } from "./step-loop.js";
 import { WorkingCopy, revisionName } from "./working-copy.js";
 
-/** @import { Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
 
@@ -53,6 +53,8 @@ export class Article {
   #refusal = null;
   /** Saves in progress, which keep the article open. */
   #saves = 0;
+  /** Claims in a row that found the session closed, although the stream has kept it all the time. */
+  #misses = 0;
   #claim = new ClaimState();
   #loop = new StepLoop({
     nextStep: () => this.#nextStep(),
@@ -102,7 +104,7 @@ export class Article {
     if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal };
     if (!this.isWanted) return { ...state, status: "closing" };
     if (this.#lock?.state === "pending") return { ...state, status: "pending" };
-    if (!claim || !copy.isChecked) return { ...state, status: "claiming" };
+    if (!this.#claim.grant || !copy.isChecked) return { ...state, status: "claiming" };
     if (this.changes.isYielding) return { ...state, status: "yielding" };
     return { ...state, status: copy.staleness ? "stale" : "held", text: copy.staleness };
   }
@@ -247,6 +249,7 @@ export class Article {
 
   /** Call this after any change that may need a request. */
   reconcile() {
+    if (!this.#context.link.sessions.includes(this.session ?? "")) this.#misses = 0;
     this.#claim.observe(this.#context.lockOf(this.id)?.claim ?? "");
     if (this.#claim.isInStore) this.#shown.resolve(true);
     this.#loop.run();
@@ -298,14 +301,14 @@ export class Article {
       if (!answer.isDone) return this.#giveUp(answer);
       if (!answer.lock) throw new Error("the claim ended while it was answered");
       this.#claim.noteGrant(answer, given, interruptions);
-      this.loss = null;
+      [this.loss, this.#misses] = [null, 0];
       if (latest && this.copy.base) this.copy.noteSave({ revision: this.copy.base, claim: this.claim, session });
     } catch (error) {
       if (session !== this.session) return;
       if (isPermanent(error)) return this.#reject(/** @type {Refused} */ (error));
       this.#claim.forceRequest();
       // The session is closed briefly whenever the stream is reopened. If that lasts, it was ended.
-      if (codeOf(error) === "noSession" && this.#loop.failures >= 2) this.session = randomID();
+      if (codeOf(error) === "noSession" && ++this.#misses > 2) [this.session, this.#misses] = [randomID(), 0];
       throw error;
     }
     if (!this.#claim.isInStore && !this.#starts.isEmpty) await this.#shown.add(eventTimeout, () => false);

@@ -60,7 +60,10 @@ export class Leader {
       } catch (error) {
         if (signal.aborted) continue;
         this.#isConnecting = false;
-        if (error !== overflow) this.#context.link.interrupt(statusOf(error));
+        const { link } = this.#context;
+        // After an overflow the tabs stay live, but no session is open until the next stream is.
+        if (error !== overflow) link.interrupt(statusOf(error));
+        else if (link.isLive) link.confirm(link.freshUntil, []);
         this.#publishState();
         await sleep(retryPause(failures++), signal);
       }

@@ -1,9 +1,9 @@
 // This tab's places in the lines for articles. Each has a session, so that it ends with the tab.
 
-import { Waiters, randomID } from "./async.js";
-import { timeoutError } from "./errors.js";
+import { Waiters, randomID, retryPause, sleep } from "./async.js";
+import { codeOf, notDone, timeoutError } from "./errors.js";
 
-/** @import { Answer } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
 
@@ -36,10 +36,20 @@ export class LinePlaces {
     this.#sessions.set(article, session);
     onChange();
     const end = Date.now() + http.timeout;
-    while (!link.sessions.includes(session)) {
-      if (!await this.#changed.add(end - Date.now(), () => false)) throw http.attribute(timeoutError());
+    while (this.#sessions.get(article) === session) {
+      if (!link.sessions.includes(session)) {
+        if (!await this.#changed.add(end - Date.now(), () => false)) throw http.attribute(timeoutError());
+        continue;
+      }
+      try {
+        return await http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, { session });
+      } catch (error) {
+        // The session is closed briefly whenever the stream is reopened.
+        if (codeOf(error) !== "noSession" || Date.now() > end) throw error;
+        await sleep(retryPause(0));
+      }
     }
-    return http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, { session });
+    return notDone("left", "you left the line");
   }
 
   /**

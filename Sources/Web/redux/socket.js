@@ -173,12 +173,12 @@ class Socket {
    * @param {any} action
    * @param {SocketOptions} rules
    */
-  #receive({ type, payload, meta }, { start, stop, article, reply }) {
+  #receive({ type, payload, meta }, { start, stop, reply }) {
     if (!type.startsWith(prefix) || meta.byline.local) return;
     const event = type.slice(prefix.length);
     if (this.#isBroadcast(type)) return this.#fire(event, ...(Array.isArray(payload) ? payload : [payload]));
-    if (event === start) this.#sessions.set(String(article(payload)), payload);
-    if (event === stop) this.#sessions.delete(String(article(payload)));
+    if (event === start) this.#sessions.set(meta.byline.article, payload);
+    if (event === stop) this.#sessions.delete(meta.byline.article);
     this.#fire(event, reply ? reply(event, payload, undefined) : payload);
   }
 }

@@ -136,6 +136,17 @@ test("a release elsewhere is a refusal in nobody's name", async () => {
   assert.match(meta.byline.text, /keep a copy/);
 });
 
+test("a loss is reported before the next start is granted", async () => {
+  const hers = await originalApp(ada);
+  await hers.dispatch(startEditing(data("ada")));
+  ada.release("budget");
+  await eventually("it is free", () => !lockIn(hers));
+  await hers.dispatch(startEditing(data("ada")));
+  await eventually("she has it again", () => sessionIn(hers));
+  assert.deepEqual(refusalsIn(hers).map(({ payload }) => payload.user.name), ["Nobody"]);
+  assert.equal(hers.dispatched.findLast(({ meta }) => meta?.byline).type, locking.start);
+});
+
 test("when a second login on one machine leaves, the first one's payload returns", async () => {
   const [first, second, theirs] = [await originalApp(ada), await originalApp(ada), await originalApp(grace)];
   await first.dispatch(startEditing(data("ada")));
@@ -196,6 +207,12 @@ test("a flat start arrives whole, and a lock without a start is flat too", async
 test("an emitting thunk keeps its creators", () => {
   const thunk = Object.assign(() => () => {}, { fulfilled: { type: "save/fulfilled" }, typePrefix: "save" });
   assert.equal(emitAction(thunk).fulfilled, thunk.fulfilled);
+});
+
+test("an emitting creator keeps a type and a matcher that are not enumerable", () => {
+  const creator = Object.defineProperties(() => {}, { type: { value: "noted" }, match: { value: () => true } });
+  const { type, match } = emitAction(creator);
+  assert.deepEqual([type, match], ["noted", creator.match]);
 });
 
 test("a client refuses a second store until it is stopped", () => {

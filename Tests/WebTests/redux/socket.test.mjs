@@ -58,6 +58,16 @@ test("a request for the list waits for the connection, and only its sender gets 
   assert.ok(!ada.received.includes(rules.list));
 });
 
+test("the list has locks whose default data the rule article cannot read", async () => {
+  const ada = await openApp("Ada", { more: { article: (data) => data.story.id } });
+  const grace = newsroom.join("Grace");
+  for (const article of ["budget", "mayor", "storm"]) grace.claim(article);
+  grace.release("mayor");
+  await eventually("all have come", () => ada.received.includes(rules.stop));
+  const { payload } = await new Promise((resolve) => { ada.socket.once(rules.list, resolve).emit(rules.list); });
+  assert.deepEqual(Object.keys(payload), ["budget", "storm"]);
+});
+
 test("other events reach every other socket once, and no later page", async () => {
   const heard = { Ada: [], Grace: [], Linus: [], once: [] };
   const open = (name) =>

@@ -77,12 +77,12 @@ export const matchers = {
 /**
  * Wraps an action creator so that every member's store dispatches its actions. Of a thunk, the actions
  * that it dispatches are emitted. The creator's properties stay, such as `match` and a thunk's `fulfilled`.
- * @param {((...values: any[]) => any) & {type?: string}} actionCreator
+ * @param {((...values: any[]) => any) & {type?: string, match?: unknown}} actionCreator
  */
 export function emitAction(actionCreator) {
   const emitting = (/** @type {any[]} */ ...values) => markForEmission(actionCreator(...values));
-  const { type } = actionCreator;
-  return Object.assign(emitting, actionCreator, type === undefined ? {} : { toString: () => type });
+  const { type, match } = actionCreator;
+  return Object.assign(emitting, actionCreator, type === undefined ? {} : { type, match, toString: () => type });
 }
 
 /** @type {(action: any) => any} */

@@ -9,7 +9,7 @@ import { findEntity } from "./reducer.js";
 import { articleID, isActive } from "./selectors.js";
 import { contextOf, objectOrEmpty } from "./sharing.js";
 
-/** @import { Answer, Holder, Lock, Locking } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, Holder, Lock, Locking } from "../byline-redux.js" */
 /** @import { DaemonClock } from "./clock.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { StoreBridge } from "./store.js" */
@@ -139,7 +139,7 @@ export class LockingActions {
       this.#started.delete(article);
       if (lock.holder.self) this.#ended.delete(article);
       else this.#ended.set(article, lock);
-      this.#dispatch(stop, fields, { by: lock.holder });
+      this.#dispatch(stop, fields, lock);
     }
     for (const article of this.#ended.keys()) if (!findEntity(editing, article)) this.#ended.delete(article);
     for (const lock of Object.values(locks.entities).filter(isActive)) {
@@ -148,7 +148,7 @@ export class LockingActions {
       const isSame = known && JSON.stringify(known.lock.context) === JSON.stringify(lock.context);
       const fields = isSame ? known.fields : this.#fieldsFor(lock);
       this.#started.set(lock.article, { lock, fields });
-      if (!isSame || mustReplay) this.#dispatch(start, fields, { by: lock.holder });
+      if (!isSame || mustReplay) this.#dispatch(start, fields, lock);
     }
   }
 
@@ -172,11 +172,13 @@ export class LockingActions {
     const { refused } = this.#options;
     for (const [article, refusal] of this.#refusals) {
       const known = this.#successor(article, refusal);
-      if (!known && refusal.mayWait) continue;
+      // A refusal that followed the next grant would close an editor that has the article.
+      const isStartedAgain = findEntity(this.#store.state.editing, article)?.status === "claiming";
+      if (!known && refusal.mayWait && !isStartedAgain) continue;
       this.#refusals.delete(article);
       clearTimeout(refusal.timer);
       const holding = known ?? { article, holder: nobody, since: this.#clock.timestamp() };
-      if (refused) this.#dispatch(refused, this.#fieldsFor(holding), { by: holding.holder, text: refusal.answer.text });
+      if (refused) this.#dispatch(refused, this.#fieldsFor(holding), holding, refusal.answer.text);
     }
   }
 
@@ -219,9 +221,11 @@ export class LockingActions {
   /**
    * @param {string} type
    * @param {any} fields
-   * @param {{by: Holder, text?: string}} byline
+   * @param {Holding} lock
+   * @param {string} [text]
    */
-  #dispatch(type, fields, byline) {
+  #dispatch(type, fields, { holder, article }, text) {
+    const byline = { by: holder, article, ...(text && { text }) };
     this.#store.deliver({ ...fields, type, meta: { ...objectOrEmpty(fields.meta), byline } });
   }
 }

@@ -34,14 +34,12 @@ package struct Examination: Sendable {
         let lan = map.networks.first { settings.uses($0.interface) }
         async let firewall = Firewall.detect(on: lan?.interface)
         async let folders = FolderSurvey.read(home)
+        async let reading = HomeProbe.read(home.state)
         var seen = Observations(
             home: home, isAlwaysOn: isAlwaysOn, settings: settings, tunnels: map.tunnels,
             unplugged: map.unplugged)
         seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
-        let first = seen.view
-        // A thread that waits for a stalled disk can keep this process from ending.
-        let isStalled = seen.warning(.diskStalled) != nil
-        let stored = isStalled ? HomeProbe(disk: .stalled) : await HomeProbe.read(home.state)
+        let (first, stored) = (seen.view, await reading)
         (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)
         seen.disk = stored.disk
         seen.takenBeaconPort = GroupProbe.beacons.takenPort

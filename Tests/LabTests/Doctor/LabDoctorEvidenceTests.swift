@@ -120,6 +120,8 @@ extension LabSuite {
                 try await eventually("the daemon answers") { try lab[1].byline("who").status == 0 }
                 try lab[1].sh(#"fsfreeze --freeze "$BYLINE_HOME""#)
                 defer { try? lab[1].sh(#"fsfreeze --unfreeze "$BYLINE_HOME""#) }
+                // The doctor ends even before the daemon has noticed the stall.
+                #expect(try lab[1].byline("doctor").output.contains("found."))
                 _ = try lab[1].byline("claim", "lead")
                 try await eventually("status names the disk", within: .seconds(30)) {
                     try lab[1].byline("status", "--json").output.contains("diskStalled")

@@ -56,7 +56,6 @@ enum DaemonProgram {
         guard await !client.isListening() else { return true }
         guard let (reader, writer) = try? pipe() else { return false }
         defer { close(reader) }
-        for end in [reader, writer] { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         let status = await HelperProgram.run(
             ["setsid", "--fork", path] + arguments, output: writer)
         close(writer)
@@ -98,6 +97,8 @@ enum DaemonProgram {
         guard Glibc.pipe(&ends) == 0 else {
             throw Failure(.other, "cannot create a pipe: \(String(cString: strerror(errno)))")
         }
+        // A child that inherited a second copy of its output could not close that output.
+        for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         return (ends[0], ends[1])
     }
 }

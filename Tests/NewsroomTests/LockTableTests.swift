@@ -44,6 +44,24 @@ import Testing
         #expect(table.promises.isEmpty && table.forgotten == LamportStamp(clamping: 2))
     }
 
+    @Test("An article is listed for each claimant until her claim is released or disappears")
+    func claimedArticles() {
+        var table = LockTable()
+        func set(_ member: Int, _ claim: Claim?) -> [Set<ArticleID>] {
+            let contender = claim.map { Contender(claim: $0, isEstablished: false) }
+            table.set(
+                members[member], to: contender, for: article, under: LockPolicy.advisory.rules)
+            return members.prefix(2).map { table.articles(claimedBy: $0) }
+        }
+        var released = claim(0, 1)
+        released.status = .released
+        #expect(set(0, claim(0, 1)) == [[article], []])
+        #expect(set(1, claim(1, 2)) == [[article], [article]])
+        #expect(set(0, released) == [[], [article]])
+        #expect(set(1, nil) == [[], []])
+        #expect(set(0, nil) == [[], []] && table == LockTable())
+    }
+
     @Test("A lock whose entry disappears is remembered until its holder resends or releases it")
     func vanishedLock() {
         var table = LockTable()

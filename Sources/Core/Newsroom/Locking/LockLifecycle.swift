@@ -2,7 +2,7 @@ package import Replication
 
 /// Follows this node's start and sleep, and who belongs to the newsroom and is alive.
 extension LockLayer {
-    package var isAtStake: Bool { !waitQueue.waits.isEmpty || ownClaims.contains(where: \.isHeld) }
+    package var isAtStake: Bool { !waitQueue.waits.isEmpty || !heldArticles.isEmpty }
 
     /// This member's newest claim on each article, held or released.
     package var ownClaims: [Claim] {
@@ -98,7 +98,7 @@ extension LockLayer {
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
     package mutating func startOver(_ out: inout Outbox) {
         node.mark(.sleptBeyondHorizon)
-        for article in heldArticles { endTenure(of: article) }
+        for article in heldArticles.sorted() { endTenure(of: article) }
         drop(ownClaims, &out)
         out.write(waitQueue.forgetOwn())
         lockTable.forgetReleases()

@@ -18,10 +18,11 @@ extension LockLayer {
         let before = lastAnnounced.locks[article]
         // A colleague's vanished lock may come back. This member's own has ended.
         guard lockTable.vanished[article] == nil || before?.claim.member == member else { return }
-        let after = lockTable.lock(of: article)
+        let holder = lockTable.contests[article]?.lock
+        let after = holder?.claim
         let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
         lastAnnounced.setLock(
-            after.map { AnnouncedLock(claim: $0, isOrphaned: isOrphaned) }, of: article)
+            holder.map { AnnouncedLock(holder: $0, isOrphaned: isOrphaned) }, of: article)
         switch (before, after) {
         case (nil, nil): return
         case (let before?, nil):
@@ -141,8 +142,10 @@ extension LockLayer {
     /// Marks the last known locks as announced, because hooks and the log got them in the last run.
     mutating func markLastKnownLocksAnnounced() {
         for article in lockTable.contests.keys.sorted() {
-            guard let lock = lockTable.lock(of: article), lock.member != member else { continue }
-            lastAnnounced.setLock(AnnouncedLock(claim: lock, isOrphaned: false), of: article)
+            guard let lock = lockTable.contests[article]?.lock, lock.claim.member != member else {
+                continue
+            }
+            lastAnnounced.setLock(AnnouncedLock(holder: lock, isOrphaned: false), of: article)
         }
     }
 

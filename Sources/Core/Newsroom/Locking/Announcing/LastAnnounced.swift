@@ -57,6 +57,8 @@ public struct LastAnnounced: Hashable, Sendable {
 
 /// A lock as it was announced to local subscribers.
 struct AnnouncedLock: Hashable, Sendable {
-    let claim: Claim
+    let holder: Contender
     var isOrphaned: Bool
+
+    var claim: Claim { holder.claim }
 }

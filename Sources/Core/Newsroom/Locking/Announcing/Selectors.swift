@@ -100,11 +100,8 @@ extension LockLayer {
 
     /// Returns a member's presence, or nil if the key is not in the roster.
     public func presence(of id: MemberID) -> PresenceView? {
-        var editing: [ArticleID] = []
-        // order-free: sorted
-        for case .claim(let article) in (log.replica.namespaces[id]?.current?.entries ?? [:]).keys
-        where lockTable.lock(of: article)?.member == id {
-            editing.append(article)
+        let editing = lockTable.articles(claimedBy: id).filter {
+            lockTable.contests[$0]?.lock?.claim.member == id
         }
         return presence(of: id, editing: editing.sorted())
     }

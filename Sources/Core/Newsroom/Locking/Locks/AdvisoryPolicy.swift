@@ -1,14 +1,36 @@
 internal import Replication
 
 /// A claim that competes for an article, with its acknowledgement status.
-public struct Contender: Hashable, Sendable {
+///
+/// It is a class because a claim has several hundred bytes, and the tables that list it are copied
+/// whenever they grow, or change while another thread reads them.
+public final class Contender: Hashable, Sendable {
     /// The claim.
     public let claim: Claim
     /// Whether a majority has acknowledged the claim, as stated by its claimant (`advisory`) or
     /// proved by its certificate (`quorum`).
     public let isEstablished: Bool
     /// Whether a majority acknowledged `claim.past` (`quorum` policy).
-    public internal(set) var isPastEstablished = false
+    public let isPastEstablished: Bool
+
+    init(claim: Claim, isEstablished: Bool, isPastEstablished: Bool = false) {
+        self.claim = claim
+        self.isEstablished = isEstablished
+        self.isPastEstablished = isPastEstablished
+    }
+
+    /// Compares the values, not the objects.
+    public static func == (left: Contender, right: Contender) -> Bool {
+        left.isEstablished == right.isEstablished
+            && left.isPastEstablished == right.isPastEstablished && left.claim == right.claim
+    }
+
+    /// Hashes the values that `==` compares.
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(claim)
+        hasher.combine(isEstablished)
+        hasher.combine(isPastEstablished)
+    }
 }
 
 /// The action that a holder or claimant takes after the claims of its article change.

@@ -9,8 +9,8 @@ extension LockLayer {
                 .map { BatchItem(article: article, reply: $0) }
         }
         guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
-        let held = Set(ownClaims.filter(\.isHeld).map(\.article))
-        guard held.union(articles).count <= NewsroomLimits.ownClaims else {
+        let added = Set(articles).filter { !heldArticles.contains($0) }
+        guard heldArticles.count + added.count <= NewsroomLimits.ownClaims else {
             return out.answer(.full(limit: NewsroomLimits.ownClaims))
         }
         let request = out.request.take()

@@ -18,7 +18,7 @@ struct ClaimVerification: Hashable, Sendable {
 
     /// Records that the node lost contact. Colleagues who remain may take the articles that it
     /// holds.
-    mutating func leave(holding articles: [ArticleID]) {
+    mutating func leave(holding articles: Set<ArticleID>) {
         mayHaveMissedSaves = true
         guard departure.colleaguesPresent else { return }
         departure.colleaguesPresent = false
@@ -58,7 +58,7 @@ struct ClaimVerification: Hashable, Sendable {
 }
 
 extension LockLayer {
-    var heldArticles: [ArticleID] { ownClaims.filter(\.isHeld).map(\.article) }
+    var heldArticles: Set<ArticleID> { lockTable.articles(claimedBy: member) }
 
     /// This member's locks that the editor must claim again before they permit a save.
     var unconfirmedArticles: Set<ArticleID> {

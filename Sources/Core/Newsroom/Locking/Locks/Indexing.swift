@@ -22,7 +22,7 @@ extension LockLayer {
         // The presence entry has the member's forgotten stamp, which may affect any claim held
         // here.
         if member != self.member, changed.contains(.presence) {
-            out.touched.formUnion(ownClaims.filter(\.isHeld).map(\.article))
+            out.touched.formUnion(heldArticles)
         }
         // Sorted, because a pending claim of this member draws a random retry time.
         for article in claimed.sorted() {

@@ -109,12 +109,9 @@ extension LockLayer {
         _ out: inout Outbox
     ) {
         let isNew = lockTable.contests[article]?.contenders[member] == nil
-        let count = log.replica.namespaces[member]?.current?.count ?? 0
-        // `count` includes all kinds of entries, so held claims are counted only above the limit.
-        guard
-            !isNew || count <= NewsroomLimits.ownClaims
-                || ownClaims.filter(\.isHeld).count < NewsroomLimits.ownClaims
-        else { return out.answer(.full(limit: NewsroomLimits.ownClaims)) }
+        guard !isNew || heldArticles.count < NewsroomLimits.ownClaims else {
+            return out.answer(.full(limit: NewsroomLimits.ownClaims))
+        }
         let last = lockTable.contests[article]?.deciding?.claim
         var all = details
         (all.desk, all.title) = (details.desk ?? last?.desk, details.title ?? last?.title)

@@ -4,6 +4,8 @@ public import Replication
 public struct LockTable: Hashable, Sendable {
     /// The claims in the replica, by article.
     public private(set) var contests: [ArticleID: Contest] = [:]
+    /// The articles whose claim is not released, by claimant.
+    private var held: [MemberID: Set<ArticleID>] = [:]
     /// The claims that this member has promised, by article and term.
     public private(set) var promises: [ArticleID: [Term: StampID]] = [:]
     /// The number of promises per claimant.
@@ -44,9 +46,18 @@ public struct LockTable: Hashable, Sendable {
         contests[article]?.contenders[member]?.claim
     }
 
+    /// Returns the articles of a member's held claims, whether or not those claims decide.
+    func articles(claimedBy member: MemberID) -> Set<ArticleID> { held[member] ?? [] }
+
     mutating func set(
         _ member: MemberID, to contender: Contender?, for article: ArticleID, under rules: LockRules
     ) {
+        if contender?.claim.isHeld == true {
+            held[member, default: []].insert(article)
+        } else {
+            held[member]?.remove(article)
+            if held[member]?.isEmpty == true { held[member] = nil }
+        }
         contests[article, default: Contest()].set(member, to: contender, under: rules)
         if contests[article]?.contenders.isEmpty == true { contests[article] = nil }
         if contests[article]?.lock == nil { givenAcks[article] = nil }

@@ -55,9 +55,7 @@ extension LockLayer {
             let own = log.replica.namespaces[member]?.current
         else { return false }
         guard own.count < NewsroomLimits.nearlyFullNamespace else { return true }
-        // order-free: a count
-        let claims = own.entries.keys.count { if case .claim = $0 { true } else { false } }
-        return claims - lockTable.releases.count <= NewsroomLimits.claimsRewrittenFreely
+        return heldArticles.count <= NewsroomLimits.claimsRewrittenFreely
     }
 
     /// Whether this member has just rewritten its live entries, which may still be propagating.

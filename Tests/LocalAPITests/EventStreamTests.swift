@@ -136,6 +136,22 @@ import Testing
         }
     }
 
+    @Test func `gathered events of any size arrive in order, before their stream ends`()
+        async throws
+    {
+        let events = (0..<300).map { number in
+            let size = number % 50 == 7 ? 40_000 : number
+            return Event(.claimed, String(repeating: "x", count: size), of: "article-\(number)")
+        }
+        try await TestServer.run { server async throws in
+            var stream = try await server.client.events().makeAsyncIterator()
+            _ = try await stream.next()
+            events.forEach(server.hub.publish)
+            server.hub.finish()
+            for event in events { try #require(try await stream.next()?.article == event.article) }
+        }
+    }
+
     @Test func `the client throws after an overflow`() async throws {
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()

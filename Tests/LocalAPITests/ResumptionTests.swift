@@ -45,6 +45,16 @@ import Testing
         #expect(hub.subscribe(after: id) == nil)
     }
 
+    @Test func `a session's stream outlasts a reset, with the events that it has not read`() {
+        let hub = EventHub()
+        let session = hub.subscribe(startingWith: [], outlastsResets: true)
+        _ = session.told()
+        hub.publish(event(0))
+        hub.resetStreams()
+        hub.publish(event(1))
+        #expect([session.told()?.event, session.told()?.event] == [event(0), event(1)])
+    }
+
     @Test func `an id from another run, or an invalid id, leads to a new snapshot`() throws {
         let hub = EventHub()
         let other = EventHub().subscribe(startingWith: [])

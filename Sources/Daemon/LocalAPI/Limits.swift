@@ -21,6 +21,8 @@ enum Limits {
         minimum: 512, initial: 512, maximum: 16 * 1024)
     /// The bytes that are buffered for a full socket. All later events wait in the hub's log.
     static let unsentBytes = ChannelOptions.Types.WriteBufferWaterMark(low: 1_024, high: 2_048)
+    /// The most bytes of events that are gathered for one write: about thirty lock events.
+    static let gatheredBytes = 32 * 1_024
     /// The idle timeout between two requests on a connection.
     static let idle = TimeAmount.seconds(60)
     /// Maximum number of events by which a reader may lag before it is disconnected. All readers

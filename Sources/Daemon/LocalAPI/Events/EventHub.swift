@@ -44,6 +44,7 @@ public final class EventHub: Sendable {
         var place: Int?
         let wants: @Sendable (Event) -> Bool
         var wake: @Sendable () -> Void = {}
+        var outlastsResets = false
 
         mutating func markOverflowed() {
             if place.take() != nil { beginning.insert(OutgoingEvent(.overflow), at: 0) }
@@ -109,12 +110,18 @@ public final class EventHub: Sendable {
     /// received yet) and then every event published from now on. No event may be published between
     /// taking the snapshot and this call.
     ///
-    /// - Parameter wants: filters the published events.
+    /// - Parameters:
+    ///   - outlastsResets: true for a reader whose events are always published.
+    ///   - wants: filters the published events.
     public func subscribe(
-        startingWith first: [Event],
+        startingWith first: [Event], outlastsResets: Bool = false,
         where wants: @escaping @Sendable (Event) -> Bool = { _ in true }
     ) -> Cursor {
-        state.withLock { add(startingWith: first.map { OutgoingEvent($0) }, wants, to: &$0) }
+        state.withLock { state in
+            let cursor = add(startingWith: first.map { OutgoingEvent($0) }, wants, to: &state)
+            state.readers[cursor.key]?.outlastsResets = outlastsResets
+            return cursor
+        }
     }
 
     /// Returns a cursor that resumes after the event `id`; nil if the log lacks any of the events
@@ -143,12 +150,14 @@ public final class EventHub: Sendable {
         }
     }
 
-    /// Ends every stream with an overflow, so that readers start again from a snapshot. Call it
+    /// Ends the streams with an overflow, so that readers start again from a snapshot. Call it
     /// when some events were not published.
     public func resetStreams() {
         change { state in
-            (state.run, state.log) = (Self.newRun, [])
-            for key in state.readers.keys { state.readers[key]?.markOverflowed() }
+            state.run = Self.newRun
+            for (key, reader) in state.readers where !reader.outlastsResets {
+                state.readers[key]?.markOverflowed()
+            }
         }
     }
 

@@ -4,8 +4,9 @@ internal import NIOHTTP1
 
 /// Writes a feed to its reader, with backpressure.
 ///
-/// An event goes from the hub to the socket within the call that publishes it. The handler sends
-/// periodic heartbeats, and disconnects a stalled reader.
+/// An event goes from the hub to the socket within the call that publishes it. Those that follow in
+/// the same turn of the loop are gathered, because a write for each event and reader would hold the
+/// loop. The handler sends periodic heartbeats, and disconnects a stalled reader.
 final class StreamHandler: ChannelInboundHandler {
     typealias InboundIn = Any
     typealias OutboundOut = HTTPServerResponsePart
@@ -17,6 +18,8 @@ final class StreamHandler: ChannelInboundHandler {
     private var heartbeatTask: RepeatedTask?
     private var fastHeartbeatTask: RepeatedTask?
     private var answering: Task<Void, any Error>?
+    /// The events that wait for the end of the loop's turn; nil until the turn's first event.
+    private var gathered: ByteBuffer?
     private var isDraining = false
     private var hasEnded = false
     /// Whether the socket has accepted nothing since the last heartbeat, not even the heartbeat
@@ -108,13 +111,38 @@ final class StreamHandler: ChannelInboundHandler {
         defer { isDraining = false }
         while !hasEnded, context.channel.isWritable {
             switch cursor.next() {
-            case .send(let outgoing):
-                context.writeAndFlush(
-                    wrapOutboundOut(.body(.byteBuffer(outgoing.lines))), promise: nil)
+            case .send(let outgoing): writeOrGather(outgoing.lines, context)
             case .wait: return
             case .end: end(context)
             }
         }
+    }
+
+    private func writeOrGather(_ lines: ByteBuffer, _ context: ChannelHandlerContext) {
+        if let waiting = gathered?.readableBytes {
+            if waiting + lines.readableBytes <= Limits.gatheredBytes {
+                gathered?.writeImmutableBuffer(lines)
+                return
+            }
+            writeGathered(context)
+        } else {
+            gathered = ByteBuffer()
+            context.eventLoop.assumeIsolated().execute {
+                if let rest = self.gathered.take() { self.write(rest, context) }
+            }
+        }
+        write(lines, context)
+    }
+
+    private func writeGathered(_ context: ChannelHandlerContext) {
+        guard let lines = gathered else { return }
+        gathered = ByteBuffer()
+        write(lines, context)
+    }
+
+    private func write(_ lines: ByteBuffer, _ context: ChannelHandlerContext) {
+        guard !hasEnded, lines.readableBytes > 0 else { return }
+        context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(lines))), promise: nil)
     }
 
     /// Writes `lines`. The future completes when the socket has accepted them.
@@ -145,6 +173,7 @@ final class StreamHandler: ChannelInboundHandler {
     }
 
     private func end(_ context: ChannelHandlerContext) {
+        writeGathered(context)
         guard !hasEnded else { return }
         hasEnded = true
         context.writeAndFlush(wrapOutboundOut(.end(nil))).assumeIsolated().whenComplete { _ in

@@ -10,7 +10,8 @@ final class RecentEvents: Sendable {
     struct Steps: Encodable, Sendable {
         /// The presence and locks before the first event.
         var contents = Snapshot()
-        var events: [(event: Event, milliseconds: Int64)] = []
+        /// A slice, which drops its first element without moving the others.
+        var events: ArraySlice<(event: Event, milliseconds: Int64)> = []
 
         func encode(to encoder: any Encoder) throws {
             var contents = contents

@@ -126,8 +126,10 @@ extension LocalNewsroom {
         let losses = state.locking.unseenNotices.filter {
             state.locking.sessionTable.sessions(thatLost: $0.claim).contains(id)
         }
+        // A colleague's flood costs none of these events, and must not close the session.
         return hub.subscribe(
-            startingWith: [opened] + losses.compactMap { views.event(.lost($0)) }
+            startingWith: [opened] + losses.compactMap { views.event(.lost($0)) },
+            outlastsResets: true
         ) { event in
             switch event.name {
             case .lost, .yield: event.sessions?.contains(session) == true

@@ -58,6 +58,17 @@ import Testing
         #expect(conflict.texts.map(\.key) == ["h1", "a1"])
     }
 
+    @Test func `discarding one rival leaves the other, also if the file was saved again`() {
+        var conflict = conflict(
+            [text("a1", at: 1), text("g1", at: 2, from: "b")], [text("h1", at: 3, from: "b")])
+        let discard = Resolution(
+            article: "a.md", ended: ["g1"], continued: ["a2", "a1"], result: "a2", at: now,
+            merged: nil)
+        conflict.apply(discard, by: "a")
+        #expect(ConflictView(conflict, revision: "a2", saves: []).rivals.map(\.key) == ["h1"])
+        #expect(conflict.texts.last?.ancestors == ["a1"])
+    }
+
     @Test func `a conflict of three texts closes only after both rivals have been merged`() {
         var conflict = threeTexts
         let first = ConflictView(conflict, revision: "a1", saves: [])

@@ -141,6 +141,8 @@ extension OpenConflict {
     /// unrelated text in the conflict. For example, if Grace saves over Ada's text in a program
     /// without a marker, Ada's text is wrongly recorded as the base.
     func hasLed(_ text: ConflictText, to later: ConflictText) -> Bool {
+        // Data stored before 0.12.0 can list a text among its own ancestors.
+        guard text.key != later.key else { return false }
         let hasOtherStart = texts.contains {
             $0.author == later.author && $0.author != text.author && $0.key != later.key
                 && !$0.isOnlyTheFile && !later.ancestors.contains($0.key)

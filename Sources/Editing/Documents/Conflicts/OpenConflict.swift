@@ -233,7 +233,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
         if texts.contains(where: isContinued), let revision = resolution.result {
             var result = ConflictText(revision, author: author, at: resolution.at)
-            result.lineage = resolution.continued
+            result.lineage = resolution.continued.filter { $0 != revision }
             result.isBesideFile = texts.filter(isContinued).allSatisfy(\.isOnlyTheFile) ? true : nil
             texts.removeAll(where: isContinued)
             if let index = texts.firstIndex(where: { $0.key == revision }) {

@@ -1,6 +1,7 @@
 import APITestSupport
 import BylineClient
 import Foundation
+import NIOCore
 import Testing
 
 @testable import LocalAPI
@@ -41,6 +42,22 @@ import Testing
             _ = try await browser.ask("POST /v1/board/origins", token: token, body: removal)
             let late = try await browser.ask("GET /v1/locks", token: token, Self.page)
             #expect(late.status == 403)
+        }
+    }
+
+    @Test func `the open stream of a removed origin ends without a further event`() async throws {
+        try await TestServer.runBoard { server, browser in
+            let token = try await browser.token(server.client)
+            _ = try server.board.apply(OriginChange(origin: Self.cms, allowed: true))
+            let request = browser.request("GET /v1/events", token: token, Self.page)
+            try await RawConnection.open(browser.address) { inbound, outbound in
+                try await outbound.write(ByteBuffer(string: request))
+                var text = String(buffer: try #require(try await inbound.next()))
+                _ = try server.board.apply(OriginChange(origin: Self.cms, allowed: false))
+                server.hub.publish(.change(.released, of: "embargoed", lock: nil))
+                while let chunk = try await inbound.next() { text += String(buffer: chunk) }
+                #expect(text.hasPrefix("HTTP/1.1 200") && !text.contains("embargoed"))
+            }
         }
     }
 

@@ -40,6 +40,10 @@ extension PageGate {
         response.headers.add(name: "Access-Control-Allow-Origin", value: origin)
         response.headers.add(name: "Access-Control-Expose-Headers", value: "Date")
         response.headers.add(name: "Vary", value: "Origin")
+        if case .stream(var feed) = response.body {
+            feed.isPermitted = { self.allows(origin) }
+            response.body = .stream(feed)
+        }
     }
 
     /// Returns the response to a CORS preflight request (Fetch Standard, section 4.8).

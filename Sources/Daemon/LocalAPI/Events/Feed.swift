@@ -16,6 +16,8 @@ public struct Feed: Sendable {
     let source: Source
     /// Whether the reader gets a heartbeat every second.
     var hasFastHeartbeat = false
+    /// Asked before each event and heartbeat. The stream ends once it returns false.
+    var isPermitted: @Sendable () -> Bool = { true }
     /// Notifies the daemon that the reader has disconnected. Called exactly once.
     var close: @Sendable () -> Void
 

@@ -15,6 +15,7 @@ final class StreamHandler: ChannelInboundHandler {
     private let api: ServedAPI
     private let isDismissed: Bool
     private let hasFastHeartbeat: Bool
+    private let isPermitted: @Sendable () -> Bool
     private var heartbeatTask: RepeatedTask?
     private var fastHeartbeatTask: RepeatedTask?
     private var answering: Task<Void, any Error>?
@@ -30,6 +31,7 @@ final class StreamHandler: ChannelInboundHandler {
     init(_ feed: Feed, of api: ServedAPI, isDismissed: Bool) {
         source = feed.source
         hasFastHeartbeat = feed.hasFastHeartbeat
+        isPermitted = feed.isPermitted
         self.api = api
         self.isDismissed = isDismissed
     }
@@ -107,6 +109,7 @@ final class StreamHandler: ChannelInboundHandler {
 
     private func drain(_ context: ChannelHandlerContext) {
         guard case .events(let cursor) = source, !isDraining else { return }
+        guard isPermitted() else { return dismiss(context) }
         isDraining = true
         defer { isDraining = false }
         while !hasEnded, context.channel.isWritable {
@@ -149,6 +152,7 @@ final class StreamHandler: ChannelInboundHandler {
     private func send(
         _ lines: ByteBuffer, _ context: ChannelHandlerContext
     ) -> EventLoopFuture<Void> {
+        if !isPermitted() { dismiss(context) }
         guard !hasEnded else { return api.eventLoop.makeFailedFuture(ChannelError.outputClosed) }
         return context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(lines))))
     }

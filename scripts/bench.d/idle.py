@@ -14,6 +14,8 @@ newsroom: Any = importlib.import_module("newsroom")
 SETTLE_S = 20
 MEASURE_S = 20
 CRASHES = 3
+# Two crashes within 10 s count as one firewall, and take the usual 5 s.
+CRASH_PAUSE_S = 11
 
 
 def wake_ups(daemons: list[Any]) -> int:
@@ -49,6 +51,7 @@ def crash(victim: Any, others: list[Any]) -> float:
         return any(one["editor"] == f"Editor {victim.number}" and one["state"] == "gone"
                    for one in daemon.ask("/v1/presence"))
 
+    time.sleep(CRASH_PAUSE_S)
     start = time.monotonic()
     victim.process.kill()
     while others := [daemon for daemon in others if not shows_gone(daemon)]:

@@ -67,6 +67,21 @@ import Testing
         #expect(expiries(cluster[1]) == [article])
     }
 
+    @Test func `a member with very many waits gets a released article, and the orphans`() throws {
+        let cluster = held()
+        let others = try (0...NewsroomLimits.waitsReviewedAlways).map { try ArticleID("a-\($0)") }
+        for other in others { cluster[0].claim(other) }
+        cluster.run(.seconds(1))
+        for wanted in others + [article] { cluster[1].wait(for: wanted) }
+        cluster.run(.seconds(1))
+        cluster[0].release(article)
+        cluster.run(.milliseconds(100))
+        #expect(cluster[1].lock(article)?.claim.member == cluster[1].member)
+        cluster.stop(0)
+        cluster.run(.seconds(25))
+        #expect(others.allSatisfy { cluster[1].lock($0)?.claim.member == cluster[1].member })
+    }
+
     @Test func `an ask that has not expired survives a restart`() {
         let cluster = held()
         cluster[1].ask(for: article, within: .seconds(120))

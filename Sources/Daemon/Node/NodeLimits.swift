@@ -10,8 +10,9 @@ enum NodeLimits {
     static let diskStall = Span.seconds(8)
     /// A larger frame is verified on another thread. This many bytes hold about 30 signatures.
     static let frameBytesOnLoop = 8 * 1_024
-    /// The entries of such a frame are merged in parts of this size: about 200 claims.
-    static let frameBytesAtOnce = 48 * 1_024
-    /// The pause between two parts, in which the loop reads its sockets.
-    static let partPause = Duration.milliseconds(1)
+    /// The entries of such a frame are merged in parts of this size: about 100 claims.
+    static let frameBytesAtOnce = 24 * 1_024
+    /// The pause between two parts, in which the loop reads its sockets. It must outlast the tasks
+    /// that a part leaves behind, or the loop runs the next part without reading.
+    static let partPause = Duration.milliseconds(5)
 }

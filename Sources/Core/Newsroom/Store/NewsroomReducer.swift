@@ -47,7 +47,7 @@ extension NewsroomState {
             locking.publishStatus(&out)
         }
         // Before announcing, so an article that this member takes in its turn never appears free.
-        locking.processLines(&out)
+        locking.processLines(after: timed.action, &out)
         locking.announce(&out)
         log.deliverActions(&out)
         // Last, so that all acks of the action go in one message.

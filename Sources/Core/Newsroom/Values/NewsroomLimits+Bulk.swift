@@ -4,6 +4,8 @@ internal import Replication
 extension NewsroomLimits {
     /// Claims of an ending session that one action releases.
     package static let releasesAtOnce = 64
+    /// With more waits, an action other than a tick reviews only those whose article it changed.
+    package static let waitsReviewedAlways = 32
     /// With more held claims, tombstones are collected only when the room is needed.
     package static let claimsRewrittenFreely = 256
     /// The entries of a member from which it is. The rest is for the writes until the collection.

@@ -15,37 +15,12 @@ enum SimilarIDs {
     /// Whether the ids differ only in letter case, word separators, `./`, extra slashes, or a file
     /// extension.
     static func match(_ one: String, _ other: String) -> Bool {
-        guard startAlike(one, other) else { return false }
         let (one, other) = (skeleton(one), skeleton(other))
         if one == other { return true }
         let (first, second) = (split(one), split(other))
         guard first.stem == second.stem else { return first.stem == other || second.stem == one }
         guard let left = first.ending, let right = second.ending else { return true }
         return textExtensions.contains(left) && textExtensions.contains(right)
-    }
-
-    /// A quick test without allocation, because every claim is compared with every lock: the ASCII
-    /// letters and digits before the first extension must agree.
-    private static func startAlike(_ one: String, _ other: String) -> Bool {
-        var (left, right) = (one.utf8.makeIterator(), other.utf8.makeIterator())
-        while true {
-            let letter = nextLetter(&left)
-            guard letter == nextLetter(&right) else { return false }
-            if letter == nil { return true }
-        }
-    }
-
-    private static func nextLetter(_ bytes: inout String.UTF8View.Iterator) -> UInt8? {
-        var isAfterDot = false
-        while let byte = bytes.next() {
-            let lower = byte | 0x20
-            if (byte >= 0x30 && byte <= 0x39) || (lower >= 0x61 && lower <= 0x7A) {
-                return isAfterDot ? nil : lower
-            }
-            if byte == UInt8(ascii: ".") { isAfterDot = true }
-            if byte == UInt8(ascii: "/") { isAfterDot = false }
-        }
-        return nil
     }
 
     /// The id in lower case, without `.` and empty path components, and without separators except
@@ -78,12 +53,11 @@ extension Views {
     func similarLocksWarning(for article: ArticleID) -> String? {
         let id = article.description
         var similar: [Claim] = []
-        // The ids are compared first, because copying every contest would take longer than that.
-        for other in state.locking.lockTable.contests.keys  // order-free: sorted below
-        where SimilarIDs.match(id, other.description) && other != article {
+        // order-free: sorted below
+        for other in state.locking.lockTable.lookalikes[article] where other != article {
             guard let contest = state.locking.lockTable.contests[other],
                 let claim = contest.lock?.claim ?? contest.pending.first,
-                claim.member != state.member
+                claim.member != state.member, SimilarIDs.match(id, other.description)
             else { continue }
             similar.append(claim)
         }

@@ -4,6 +4,8 @@ public import Replication
 public struct LockTable: Hashable, Sendable {
     /// The claims in the replica, by article.
     public private(set) var contests: [ArticleID: Contest] = [:]
+    /// The articles of ``contests``.
+    package private(set) var lookalikes = LookalikeIndex()
     /// The articles whose claim is not released, by claimant.
     private var held: [MemberID: Set<ArticleID>] = [:]
     /// The claims that this member has promised, by article and term.
@@ -58,8 +60,12 @@ public struct LockTable: Hashable, Sendable {
             held[member]?.remove(article)
             if held[member]?.isEmpty == true { held[member] = nil }
         }
+        if contests[article] == nil { lookalikes.insert(article) }
         contests[article, default: Contest()].set(member, to: contender, under: rules)
-        if contests[article]?.contenders.isEmpty == true { contests[article] = nil }
+        if contests[article]?.contenders.isEmpty == true {
+            contests[article] = nil
+            lookalikes.remove(article)
+        }
         if contests[article]?.lock == nil { givenAcks[article] = nil }
     }
 

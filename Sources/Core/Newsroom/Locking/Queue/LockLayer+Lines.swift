@@ -144,7 +144,7 @@ extension LockLayer {
 
     /// Processes asks and answers, and claims the articles that were given to this member or for
     /// which its turn has come.
-    package mutating func processLines(_ out: inout Outbox) {
+    package mutating func processLines(after action: Action, _ out: inout Outbox) {
         let isActive = membership.isActive
         if isActive && !peers.cloneWatch.isYielding {
             for article in out.touchedInOrder {
@@ -162,12 +162,21 @@ extension LockLayer {
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
         // order-free: sorted
         let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)
-        for article in Set(waitQueue.waits.keys).union(given).sorted() {
+        for article in waits(toReviewAfter: action, out).union(given).sorted() {
             applyAnswer(about: article, &out)
             expireWait(for: article, &out)
             takeTurn(article, &out)
             followVacancy(of: article)
         }
+    }
+
+    /// A member with very many waits reviews them all only at a tick. Otherwise each datagram would
+    /// cost milliseconds.
+    private func waits(toReviewAfter action: Action, _ out: Outbox) -> Set<ArticleID> {
+        if waitQueue.waits.count <= NewsroomLimits.waitsReviewedAlways || action == .tick {
+            return Set(waitQueue.waits.keys)  // order-free: a set
+        }
+        return out.touched.filter { waitQueue.waits[$0] != nil }
     }
 
     private func isGiven(_ vacancy: Vacancy) -> Bool {

@@ -75,7 +75,7 @@ class Editor:
         """Starts the daemon and a watcher of its events."""
         local = ["--interface", "lo", "--discovery", "off", "--port", "0", "--board-port", "0"]
         daemon = self.launch("daemon.log", "bylined", *local, "--no-notify", *options)
-        eventually("the daemon to answer", lambda: self.json("status"))
+        eventually("the daemon to answer", lambda: self.run("status").returncode == 0)
         self.launch("events.jsonl", "byline", "watch", "--json")
         self.event("snapshot")
         return daemon

@@ -69,6 +69,25 @@ import Testing
         #expect(conflict.texts.last?.ancestors == ["a1"])
     }
 
+    @Test func `a script's text stays listed if the holder saves before it runs again`() {
+        let save = text("a2", at: 3, from: "a1")
+        var conflict = conflict([text("a1", at: 1), text("g1", at: 2)], [save, text("g2", at: 4)])
+        #expect(conflict.texts.map(\.key) == ["a2", "g1", "g2"])
+        conflict.add([save, text("g3", at: 5)])
+        #expect(conflict.texts.map(\.key) == ["a2", "g1", "g3"])
+    }
+
+    @Test func `both rivals of a file whose text is not listed are shown in turn`() {
+        var conflict = conflict([text("a1", at: 1), text("g1", at: 2)])
+        for rivals in [["a1", "g1"], ["g1"]] {
+            let view = ConflictView(conflict, revision: "h1", saves: [])
+            #expect(view.rivals.map(\.key) == rivals)
+            guard let rival = view.rivals.first else { return }
+            conflict.apply(view.resolution(of: rival, at: now), by: "h")
+        }
+        #expect(!conflict.isOpen)
+    }
+
     @Test func `a conflict of three texts closes only after both rivals have been merged`() {
         var conflict = threeTexts
         let first = ConflictView(conflict, revision: "a1", saves: [])

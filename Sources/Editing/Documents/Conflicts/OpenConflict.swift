@@ -77,7 +77,15 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         let replaceable = earlier.map(\.key).filter { key in
             displaced.isEmpty || !new.contains { $0.key == key }
         }
-        for text in new { add(text, replacing: replaceable) }
+        let hasNewSave = new.contains { text in
+            !text.ancestors.isEmpty && !earlier.contains { $0.key == text.key }
+        }
+        for text in new {
+            // For example, Grace's script changes the file, Ada saves over that, and the script
+            // runs again. Its second text was made from Ada's, and lacks its first.
+            let mayStartAgain = hasNewSave && displaced.isEmpty && text.ancestors.isEmpty
+            add(text, replacing: mayStartAgain ? [] : replaceable)
+        }
         guard !displaced.isEmpty else { return }
         // The sync tool has moved the article's former text into a conflict file, so its old entry
         // in the list is obsolete.
@@ -137,7 +145,11 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         text.ancestry = nil
         text.author = text.author ?? author(of: text.key)
         for old in texts { text.inherit(from: old) }
-        let sibling = texts.firstIndex { replaceable.contains($0.key) && areOneLine($0, text) }
+        let siblings = texts.indices.filter {
+            replaceable.contains(texts[$0].key) && areOneLine(texts[$0], text)
+        }
+        // A text of unknown origin can only be assumed to continue its author's latest.
+        let sibling = text.ancestors.isEmpty ? siblings.last : siblings.first
         guard let sibling else { return texts.append(text) }
         let old = texts[sibling]
         if isEarlier(text, than: old) {

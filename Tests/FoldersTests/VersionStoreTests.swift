@@ -48,6 +48,16 @@ import Testing
         #expect(Set(objects) == Set((contents.suffix(2) + [inUse]).map(\.digest)))
     }
 
+    @Test func `pruning spares what another process has just copied, but not for ever`() throws {
+        let copies = try ["kept", "left"].map {
+            try store.capture(try scratch.write("a.md", $0), size: 4)
+        }
+        store.prune(sparing: [])
+        try store.keep(copies[0], of: "a", because: .replaced)
+        store.prune(sparing: [], at: Timestamp(milliseconds: Timestamp.now.milliseconds + 120_000))
+        #expect(objects == [copies[0].digest])
+    }
+
     @Test func `the texts of an open conflict outlast the age limit`() throws {
         let texts = try ["ours", "theirs", "unrelated"].map { try save($0, daysAgo: 15).revision }
         let conflicts = ConflictStore(in: scratch.root + "/state")

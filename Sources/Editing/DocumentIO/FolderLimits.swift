@@ -10,6 +10,8 @@ package enum FolderLimits {
     package static let markerBytes = 4_096
     /// The maximum bytes read from a settings file or an ignore list.
     package static let settingsBytes = 1_024 * 1_024
+    /// How long a copied file is spared by pruning, so that its process can make it a version.
+    static let captureGrace = Duration.seconds(60)
     /// The newest files of a folder that the board lists.
     package static let listedFiles = 200
     /// Conflict files of one folder that are followed.

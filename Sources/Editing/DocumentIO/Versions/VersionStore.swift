@@ -167,6 +167,8 @@ public struct VersionStore: Sendable {
             guard link(temporary, object) == 0 || errno == EEXIST else {
                 throw FolderError(cannot: "create \(object)")
             }
+            // An object that was already there must now count as new to `prune`.
+            utimes(object, nil)
             return FileContent(digest: digest ?? "")
         } catch {
             if digest == nil { digest = try Self.hash(path, isIdle: isIdle, copyingTo: nil).digest }
@@ -211,6 +213,7 @@ public struct VersionStore: Sendable {
     package func prune(sparing inUse: Set<String>, at now: Timestamp = .now) {
         let directories = Files.names(in: articles).map { Path.join(articles, $0) }
         var (room, kept) = (Double(limits.totalMiB) * 1_048_576, Set<String>())
+        var expired = Set<String>()
         let needed = Set(conflicts.all.flatMap(\.conflict.neededRevisions))
         for version in directories.flatMap(versions(in:)).sorted(by: { $0.at > $1.at }) {
             if !kept.contains(version.digest) { room -= Double(version.bytes) }
@@ -219,12 +222,21 @@ public struct VersionStore: Sendable {
                 kept.insert(version.digest)
             } else {
                 unlink(version.path)
+                // This fails unless the version was its article's last.
+                rmdir(Path.split(version.path).directory)
+                expired.insert(version.digest)
             }
         }
         for name in Files.names(in: objects) where !kept.contains(name) && !inUse.contains(name) {
-            unlink(Path.join(objects, name))
+            let object = Path.join(objects, name)
+            if expired.contains(name) || !isBeingKept(object, at: now) { unlink(object) }
         }
-        for directory in directories { rmdir(directory) }
+    }
+
+    /// Whether another process, such as `byline merge`, may be about to make an object a version.
+    private func isBeingKept(_ object: String, at now: Timestamp) -> Bool {
+        guard let written = FileStamp(object)?.modified else { return false }
+        return now.since1970 - written < FolderLimits.captureGrace
     }
 
     private func directory(of article: String) -> String {

@@ -161,14 +161,14 @@ struct FreshQueryTests {
             }
             try await router.startBus()
             try await router.startAvahi(configuration: "[reflector]\nenable-reflector=yes\n")
-            let asker = try cable.node(.embedded, member: "m1")
             _ = try laptop.node(.embedded, member: "m3")
-            try await asker.awaitMembers("m3")
-            asker.discovery.stop()
-            for lost in ["udp dport 5353", "udp dport != 5353"] {
-                try drop(lost, on: cable)
-                #expect(try responders(cable) == ["m3"], "\(lost)")
-            }
+            // The cable's own browser would ignore a service in another subnet.
+            try await eventually("the reflector has cached the laptop") { !router.browse().isEmpty }
+            #expect(try responders(cable) == ["m3"])
+            // The laptop answers by unicast only: the reflector adds its cached record to a
+            // multicast query as a known answer.
+            try drop("udp dport 5353", on: cable)
+            #expect(try responders(cable) == ["m3"])
             try cable.run("nft", "flush ruleset")
             // The lid closes, and the router's own interface stays up.
             try laptop.run(

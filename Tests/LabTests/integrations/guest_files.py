@@ -173,6 +173,8 @@ def releasing_a_current_file(mia, ada, grace):
     write_from_afar(ada.folder / "current.md", b"Mia's text.\n")
     release(mia, article("current.md"), "saved")
     opens_without_warning(ada, "current.md")
+    # The rows move when Vim's lock ends, so that the next step's tap could miss.
+    mia.sees(f"{row(article('current.md'))}[data-group=free]")
 
 
 SAVES = [

@@ -330,7 +330,9 @@ def unknown_api(*machines):
         wait("its server ends", lambda: not ada.server())
         finish_sentence(ada)
         assert ada.read(ada.file) == DRAFT + HALF + REST
-        machines[1].sees("Ada", "saved", article=ada.article)
+        wait("the watcher records the save", lambda: machines[1].lock(ada.article)["lastRevision"])
+        machines[1].sees("Ada", "possiblyUnsaved", article=ada.article)
+        steadily("nobody is alarmed", lambda: not machines[1].byline("folder", "list")["alerts"], 3)
         assert machines[1].run("claim", ada.article).returncode == 3
 
         ada.open("next.odt")

@@ -37,6 +37,10 @@ extension Document {
     private func awaitsExplanation(of change: PendingChange, _ facts: WriteFacts) -> Bool {
         let isKnownLocalWrite = facts.origin == .local && !facts.hasReporter
         if facts.verdict == .expected || isKnownLocalWrite { return false }
+        // The watcher follows LibreOffice only while its extension is off, so no report will come.
+        // Colleagues would take the delayed save for an overwrite.
+        let isOnlyOffice = watch.own.programs.allSatisfy { $0.program == .libreOffice }
+        if facts.holder == .me, facts.isSaveByOwnProgram, isOnlyOffice { return false }
         let waited = age(of: startOfWait(for: change))
         if facts.holder == .colleague || facts.hasReporter { return waited < revisionDelay }
         // Wait briefly, because the editor's program updates its marker a moment after the file.

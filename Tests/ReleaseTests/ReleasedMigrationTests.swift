@@ -25,7 +25,7 @@ import Testing
         let homes = try release.unpack("quorum")
         defer { try? FileManager.default.removeItem(at: homes) }
         let released = try DatabaseQueue(path: "\(homes.path)/home1/\(database)")
-        let rebuilt = try DatabaseQueue()
+        let rebuilt = try DatabaseQueue(configuration: SQLiteLibrary.configuration)
         try DatabaseMigrator(frozen(release, database)).migrate(rebuilt)
         for query in [
             "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY name",

@@ -40,7 +40,8 @@ import Wire
         _ home: TestHome, _ notices: [(Notice, isDelivered: Bool)], _ held: Claim
     ) throws {
         try Files.makePrivate(home.database)
-        let queue = try DatabaseQueue(path: home.database)
+        let queue = try DatabaseQueue(
+            path: home.database, configuration: SQLiteLibrary.configuration)
         try Schema.migrator.migrate(queue, upTo: Self.former)
         try queue.write { db in
             try db.execute(sql: "PRAGMA application_id = \(Schema.applicationID)")

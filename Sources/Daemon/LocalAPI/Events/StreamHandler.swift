@@ -109,12 +109,13 @@ final class StreamHandler: ChannelInboundHandler {
 
     private func drain(_ context: ChannelHandlerContext) {
         guard case .events(let cursor) = source, !isDraining else { return }
-        guard isPermitted() else { return dismiss(context) }
         isDraining = true
         defer { isDraining = false }
         while !hasEnded, context.channel.isWritable {
             switch cursor.next() {
-            case .send(let outgoing): writeOrGather(outgoing.lines, context)
+            case .send(let outgoing):
+                guard isPermitted() else { return dismiss(context) }
+                writeOrGather(outgoing.lines, context)
             case .wait: return
             case .end: end(context)
             }

@@ -82,6 +82,30 @@ import Wire
         cluster.settle()
     }
 
+    @Test(arguments: [LockPolicy.advisory, .quorum])
+    func `a later claim does not announce an earlier gift again`(policy: LockPolicy) {
+        let cluster = cluster(3, policy, waiting: [])
+        let (ada, grace, linus) = (cluster[0], cluster[1], cluster[2])
+        let steps: [() -> Reply?] = [
+            { ada.give(article, to: grace) },
+            { grace.release(article) },
+            { grace.claim(article) },
+            { linus.take(article) },
+            { grace.take(article) },
+            { grace.give(article, to: linus) },
+            { linus.give(article, to: grace) },
+        ]
+        for step in steps {
+            _ = step()
+            cluster.run(.seconds(1))
+        }
+        let givers = grace.announcements.compactMap { announcement -> MemberID? in
+            if case .given(_, let giver) = announcement { giver } else { nil }
+        }
+        #expect(givers == [ada.member, linus.member])
+        #expect(grace.holds(article))
+    }
+
     @Test func `a member that is gone is skipped in line, and regains its place on return`() {
         let cluster = cluster(4, waiting: [1, 2])
         cluster.crash(1)

@@ -62,15 +62,22 @@ extension LockLayer {
 
     /// Announces an article that this member was given or claimed in its turn.
     private mutating func announceGift(_ mine: Claim, _ out: inout Outbox) {
-        // order-free: a claim names one release to its member
-        let giver = lockTable.contests[mine.article]?.contenders.values.first {
-            mine.supersedes.contains($0.claim.id) && $0.claim.offer?.member == member
-        }?.claim.member
+        let giver = giver(of: mine)
         // The last run already announced this gift.
         if let giver, log.isLastKnown(giver) { return }
         // The claim that fulfils a wait request marks it as spent.
         let isTurn = waitQueue.obsoleteEntries[.wish(mine.article)] == moment
         if giver != nil || isTurn { out.add(.notify(.given(mine, by: giver))) }
+    }
+
+    /// Returns the previous holder, if its release offered the article to this member. A claim
+    /// names its predecessor first. Under `quorum`, the names of earlier tenures follow.
+    private func giver(of mine: Claim) -> MemberID? {
+        guard let predecessor = mine.supersedes.first,
+            let release = lockTable.claim(of: mine.article, by: predecessor.member),
+            release.id == predecessor, release.offer?.member == member
+        else { return nil }
+        return release.member
     }
 
     private mutating func announceChange(

@@ -15,9 +15,13 @@ import Testing
 
     @Test(arguments: [LockPolicy.advisory, .quorum], [3, 4] as [UInt64])
     func `the same seed gives the same trace twice`(policy: LockPolicy, seed: UInt64) {
-        let first = Run.play(options(seed, policy))
-        let second = Run.play(options(seed, policy))
+        var firstLines: [String] = []
+        var secondLines: [String] = []
+        let first = Run.play(options(seed, policy)) { firstLines.append($0) }
+        let second = Run.play(options(seed, policy)) { secondLines.append($0) }
         #expect(first.traceHash == second.traceHash)
+        // The hash leaves out the details of announcements.
+        #expect(zip(firstLines, secondLines).first(where: !=) == nil)
         #expect(first.actions == second.actions && first.actions > 100)
     }
 

@@ -61,11 +61,40 @@ extension StepRunner {
         }
         guard !clones.isEmpty else { return }
         // With three copies, the second takes over the identity 20 s after the first has gone.
-        simulation.run(.seconds(25))
+        let meetingTime = Delay.seconds(25)
+        simulation.run(meetingTime)
+        if !simulation.rates.isMulticastOn, hasCopiedNewsroom {
+            // Only multicast can join the two. See Simulation.md for this limit.
+            simulation.rates.isMulticastOn = true
+            simulation.run(meetingTime)
+        }
         simulation.observe(.clonesMet)
         simulation.run(.seconds(15))
         clones.forEach(simulation.crash)
         // The remaining machine resumes 20 s later.
         simulation.run(.seconds(20))
+    }
+
+    /// Whether two groups of machines have no link between them, and each has every member's key.
+    /// Neither group misses anybody, so neither dials the other.
+    private var hasCopiedNewsroom: Bool {
+        let hosts = simulation.newsroomHosts
+        guard let first = hosts.first else { return false }
+        let group = linkedGroup(of: first)
+        let inside = hosts.filter { group.contains($0.index) }
+        let outside = hosts.filter { !group.contains($0.index) }
+        return Set(inside.map(\.member)) == Set(outside.map(\.member))
+    }
+
+    /// Returns the indices of the hosts that `first` reaches over links, including its own.
+    private func linkedGroup(of first: Host) -> Set<Int> {
+        var group: Set<Int> = []
+        var unvisited = [first]
+        while let host = unvisited.popLast() {
+            guard group.insert(host.index).inserted, let process = host.process else { continue }
+            // order-free: builds a set
+            unvisited += process.ends.values.map { $0.connection[$0.side.other].host }
+        }
+        return group
     }
 }

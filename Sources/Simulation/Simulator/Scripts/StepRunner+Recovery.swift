@@ -63,7 +63,8 @@ extension StepRunner {
         // With three copies, the second takes over the identity 20 s after the first has gone.
         let meetingTime = Delay.seconds(25)
         simulation.run(meetingTime)
-        if !simulation.rates.isMulticastOn, hasCopiedNewsroom {
+        let hasMulticast = simulation.rates.isMulticastOn
+        if !hasMulticast, hasCopiedNewsroom {
             // Only multicast can join the two. See Simulation.md for this limit.
             simulation.rates.isMulticastOn = true
             simulation.run(meetingTime)
@@ -71,6 +72,7 @@ extension StepRunner {
         simulation.observe(.clonesMet)
         simulation.run(.seconds(15))
         clones.forEach(simulation.crash)
+        simulation.rates.isMulticastOn = hasMulticast
         // The remaining machine resumes 20 s later.
         simulation.run(.seconds(20))
     }

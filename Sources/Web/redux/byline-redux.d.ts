@@ -11,9 +11,11 @@ export interface StandardAction<Payload = unknown> extends Action {
 export type PayloadAction<Payload> = { [Key in keyof StandardAction]: StandardAction[Key] } & { payload: Payload };
 /**
  * An action that the middleware answers with a promise. Redux types the result of `dispatch` as the action
- * itself, so this type has the promise's `then`. Only the result has it at run time.
+ * itself, so this type has the promise's `then`. Only the result has it at run time. `Returned` is inferred
+ * where an async function returns the action, which TypeScript would otherwise take for its answer.
  */
-export type RequestAction<Payload> = PayloadAction<Payload> & { then: Promise<ExplainedAnswer>["then"] };
+export type RequestAction<Payload, Returned = unknown> =
+  PayloadAction<Payload> & { then: Promise<ExplainedAnswer & Returned>["then"] };
 export type Reducer<State> = (state: State | undefined, action: any) => State;
 
 /** As RTK's entity adapters have them. */
@@ -179,8 +181,11 @@ export const matchers: {
   isEmitted(action: unknown): action is EmittedAction;
   isOwn(action: unknown): action is EmittedAction;
   isFromWindow(action: unknown): action is EmittedAction;
-  /** Whether Byline dispatches or carries the action, so that tabs must not mirror it. */
-  isByline(action: unknown): boolean;
+  /**
+   * `(action: unknown) => boolean`: whether Byline dispatches or carries the action, so that tabs must not mirror it.
+   * It is always there. Only an optional `any` can be both called by an app and left out by a mock.
+   */
+  isByline?: any;
   isAbout(article: string): (action: unknown) => action is PayloadAction<NewsroomEvent>;
 };
 
@@ -228,12 +233,17 @@ export interface EditingDetails {
   /** Takes back an article that was lost in the last ten minutes. */
   undo?: boolean;
 }
+/** Declared twice, because TypeScript ignores the type parameters of overloads when it checks a mock. */
+export interface RequestCreator<Details> {
+  <Returned extends Partial<Action> = {}>(article: string, details?: Details):
+    RequestAction<{ article: string } & Details, Returned>;
+  <Returned extends Partial<Action> = {}>(article: string, details?: Details):
+    RequestAction<{ article: string } & Details, Returned>;
+}
 /** Dispatching it gives a `Promise<Answer>`, which never fails. */
-export function startEditingArticle(article: string, details?: EditingDetails):
-  RequestAction<{ article: string } & EditingDetails>;
+export const startEditingArticle: RequestCreator<EditingDetails>;
 /** Dispatching it gives a `Promise<Answer>`, which never fails. `revision` is what the tab saved last. */
-export function stopEditingArticle(article: string, details?: { revision?: Revision; owner?: string }):
-  RequestAction<{ article: string; revision?: Revision; owner?: string }>;
+export const stopEditingArticle: RequestCreator<{ revision?: Revision; owner?: string }>;
 
 export interface Permit {
   token: number;
@@ -314,9 +324,11 @@ export interface Byline<Root = any> {
    */
   now(): number;
 }
-/** What `createByline` returns. Apps implement `Byline` in their mocks, so new members belong here. */
+/** What `createByline` returns. Apps mock it, so a new member must be optional. */
 export interface BylineClient<Root = any> extends Byline<Root> {
-  save(article: string, callback: SaveCallback): Promise<ExplainedAnswer>;
+  // Declared twice like `RequestCreator`, so that callers get `text`, and a mock need not give it.
+  save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
+  save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
   /** The token of a lock that this tab holds, at once and without asking the daemon; else null. */
   permit(article: string | number): Permit | null;
   /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
@@ -330,6 +342,15 @@ export interface LockElement extends HTMLElement {
    * no longer shows the article. Without it, the element offers to reload the page.
    */
   load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
+}
+/** The attributes of `<byline-holder>`. */
+export interface HolderAttributes { article?: string | number | null; class?: string }
+/** The attributes of `<byline-lock>`. */
+export interface LockAttributes extends HolderAttributes { headline?: string; revision?: Revision | null }
+/** The elements for `JSX.IntrinsicElements`. `Common` is what your framework allows on every element. */
+export interface BylineElements<Common = { children?: unknown }> {
+  "byline-lock": Common & LockAttributes;
+  "byline-holder": Common & HolderAttributes;
 }
 declare global {
   // For projects without the library "dom".

@@ -1,9 +1,10 @@
 // Compiles every JavaScript example of the manual as strict TypeScript, against the package as it is installed.
+// So it does with the program of each release in types/. Never change one of those after its release.
 // It needs the compiler of scripts/lint, so scripts/test runs it after that.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename } from "node:path";
 import { after, test } from "node:test";
@@ -17,7 +18,9 @@ const library = `${root}/Sources/Web/redux`;
 for (const file of ["package.json", ...JSON.parse(readFileSync(`${library}/package.json`)).files]) {
   cpSync(`${library}/${file}`, `${project}/node_modules/byline-redux/${file}`, { recursive: true });
 }
-for (const file of ["manual.d.ts", "released-types.ts"]) cpSync(new URL(file, import.meta.url), `${project}/${file}`);
+for (const file of ["manual.d.ts", "elements.tsx", "types"]) {
+  cpSync(new URL(file, import.meta.url), `${project}/${file}`, { recursive: true });
+}
 
 const pages = `${execFileSync("find", [`${root}/Sources/Documentation`, `${root}/README.md`, "-name", "*.md"])}`;
 // Blank lines before an example give an error the line number of its page.
@@ -49,6 +52,17 @@ for (const resolution of ["bundler", "node10"]) {
   });
 }
 
-test("code for the released types compiles, also without the DOM's types", () => {
-  compile("--moduleResolution bundler --lib es2022,webworker", "released-types.ts");
+test("each release's program compiles, also without the DOM's types", () => {
+  const needsProgram = (name) => /^\d+\./.test(name) && name.localeCompare("0.11.0", "en", { numeric: true }) >= 0;
+  const required = readdirSync(`${root}/Tests/Releases`).filter(needsProgram).map((release) => `${release}.ts`);
+  const programs = [...required, ...readdirSync(`${project}/types`)].map((file) => `types/${file}`);
+  compile("--moduleResolution bundler --lib es2022,webworker", ...programs);
+});
+
+const reactTypes = "/usr/share/nodejs/@types/react/index.d.ts";
+const needsReact = { skip: !existsSync(reactTypes) && "needs Debian's node-react" };
+
+test("the manual's declaration gives the elements their types in React", needsReact, () => {
+  const declaration = examples.find((file) => readFileSync(`${project}/${file}`, "utf8").includes("BylineElements"));
+  compile("--moduleResolution bundler --jsx preserve --skipLibCheck", reactTypes, declaration, "elements.tsx");
 });

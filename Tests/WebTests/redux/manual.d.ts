@@ -44,12 +44,15 @@ declare global {
   function useEffect(effect: () => () => void, dependencies: unknown[]): void;
   function useId(): string;
   function ArticleForm(properties: { article: Article }): any;
+  namespace React {
+    type HTMLProps<Element> = { children?: unknown; key?: string | number; ref?: { current: Element | null } };
+  }
   namespace JSX {
     interface IntrinsicElements { [tag: string]: object }
   }
 
   const byline: module.BylineClient, store: Store, url: string, token: string, storage: unknown;
-  const rootReducer: Reducer, flags: Reducer, actionTypes: Record<string, string>, storeText: module.SaveCallback;
+  const rootReducer: Reducer, flags: Reducer, storeText: module.SaveCallback;
   const editor: { text: string }, textarea: HTMLTextAreaElement;
   const cms: Reducer & {
     load(id: string): Promise<Article>;

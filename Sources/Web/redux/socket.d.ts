@@ -16,6 +16,8 @@ export interface SocketOptions extends Omit<Options, "locking" | "optimistic" | 
   refused?: string;
   /** Events that are not sent, such as heartbeats. */
   ignore?: string[];
+  /** The one event that carries Redux actions: "action" for redux-socket.io. The names above are then their types. */
+  actionEvent?: string;
   article(data: any): string | number;
   /** What sockets get of a start. By default they get all of its data. */
   share?(data: any): unknown;
@@ -26,7 +28,19 @@ export interface SocketOptions extends Omit<Options, "locking" | "optimistic" | 
   payload?(lock: Lock): unknown;
 }
 
-export interface Socket {
+/**
+ * More members that work as socket.io's do. They are always there. Only an optional `any` can be both called by an
+ * app and left out by a mock.
+ */
+type MoreMembers = Partial<Record<
+  "open" | "close" | "send" | "volatile" | "compress" | "binary" | "auth" | "active" | "recovered" | "nsp"
+  | "addEventListener" | "removeListener" | "removeEventListener" | "removeAllListeners" | "listeners" | "hasListeners"
+  | "onAny" | "prependAny" | "offAny" | "listenersAny"
+  | "onAnyOutgoing" | "prependAnyOutgoing" | "offAnyOutgoing" | "listenersAnyOutgoing", any>>;
+
+export interface Socket extends MoreMembers {
+  /** Undefined while it is not connected. */
+  readonly id?: string;
   readonly connected: boolean;
   readonly disconnected: boolean;
   /** Throws for binary data and for an acknowledgement's callback. */
@@ -37,8 +51,10 @@ export interface Socket {
   connect(): Socket;
   disconnect(): Socket;
 }
+/** For `instanceof`. */
+export const Socket: new () => Socket;
 
-/** Returns the page's one socket. Throws if the address names a namespace. */
+/** Returns the page's socket, or a new one if that was disconnected. Throws if the address names a namespace. */
 export function io(address?: string | object, options?: object): Socket;
 export namespace io {
   function connect(address?: string | object, options?: object): Socket;

@@ -34,6 +34,9 @@ extension LabSuite {
 
         @Test("the Redux client handles saves, restarts and app actions with real daemons")
         func daemon() async throws { try await runNodeTests("daemon.test.mjs") }
+
+        @Test("the socket loses no event in silence, and a corrected clock ends no tenure")
+        func socket() async throws { try await runNodeTests("socket.test.mjs") }
     }
 
     /// `byline-redux.js` in the tabs of real browsers.

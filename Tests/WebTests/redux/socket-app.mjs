@@ -63,3 +63,30 @@ let pages = 0;
 
 /** Each page has a copy of the module, with its own socket. */
 export const newPage = async () => (await import(`../../../Sources/Web/redux/socket.js?page=${++pages}`)).default;
+
+/** The rules of FromSocketIO.md for redux-socket.io, with a list. */
+export const actionRules = {
+  actionEvent: "action",
+  start: "server/START", stop: "server/STOP", list: "server/LIST", refused: "LOCKED", ignore: ["server/LOGIN"],
+  article: ({ payload }) => payload.article,
+  share: ({ payload: { article, user } }) => ({ payload: { article, user: { id: user.id, name: user.name } } }),
+};
+
+/** A store that uses its socket as redux-socket.io does. Its state lists the actions that it has reduced. */
+export function openActionStore(socket, ...middlewares) {
+  const send = () => (next) => (action) => {
+    if (action.type.startsWith("server/")) socket.emit("action", action);
+    return next(action);
+  };
+  const list = (state, action) => (state ? [...state, action] : []);
+  const store = redux.createStore(list, redux.applyMiddleware(...middlewares, send));
+  socket.on("action", store.dispatch);
+  return store;
+}
+
+/** The first value of each event of this name from now on. */
+export function record(socket, event) {
+  const heard = [];
+  socket.on(event, (value) => heard.push(value));
+  return heard;
+}

@@ -2,15 +2,16 @@
 
 import { events } from "./actions.js";
 import { Waiters, randomID } from "./async.js";
+import { warnDeveloper } from "./details.js";
 import { Refused, causeOf } from "./errors.js";
-import { packAction, unmarked, unpackAction } from "./sharing.js";
+import { credentialWarning, packAction, unmarked, unpackAction } from "./sharing.js";
 
 /** @import { EmittedAction, Options } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
 /** @import { StoreBridge } from "./store.js" */
 
-/** @typedef {{action: any, isApplied: boolean, caller: Waiters<unknown>}} Outgoing */
+/** @typedef {{action: any, body: any, isApplied: boolean, caller: Waiters<unknown>}} Outgoing */
 
 export class Emitter {
   /** @type {Outgoing[]} */
@@ -38,6 +39,11 @@ export class Emitter {
    * @type {string | undefined}
    */
   #origin;
+  /**
+   * Each is given once, because an app may emit at every keystroke.
+   * @type {Set<string>}
+   */
+  #warnings = new Set();
   #parts;
 
   /**
@@ -58,8 +64,7 @@ export class Emitter {
     /** @type {Waiters<unknown>} */
     const caller = new Waiters();
     // Queued first, because applying it may make the app emit another action.
-    this.#outbox.push({ action, isApplied, caller });
-    this.flush();
+    this.#enqueue(action, isApplied, caller);
     if (isApplied) {
       const { member = "", editor = "", device = "", kind = "person" } = store.state.self ?? {};
       const byline = { by: { member, editor, device, kind, self: true }, at: http.clock.timestamp(), local: true };
@@ -73,6 +78,28 @@ export class Emitter {
       store.update(delayed);
       return delayed;
     });
+  }
+
+  /**
+   * Copies the action now, because the app may change its objects before they are sent.
+   * @type {(action: any, isApplied: boolean, caller: Waiters<unknown>) => void}
+   */
+  #enqueue(action, isApplied, caller) {
+    let body;
+    try {
+      body = packAction(action);
+    } catch (error) {
+      const text = `the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`;
+      // The caller does not wait yet.
+      return queueMicrotask(() => this.#fail(action, caller, text));
+    }
+    const warning = credentialWarning(action.type, body, "leave it out");
+    if (warning && !this.#warnings.has(warning)) {
+      this.#warnings.add(warning);
+      warnDeveloper(warning);
+    }
+    this.#outbox.push({ action, body, isApplied, caller });
+    this.flush();
   }
 
   /** Sends what waits, for as long as the daemon is there. */
@@ -106,15 +133,7 @@ export class Emitter {
   }
 
   /** @param {Outgoing} outgoing */
-  async #send({ action, isApplied, caller }) {
-    let body;
-    try {
-      body = packAction(action);
-    } catch (error) {
-      // The caller does not wait yet.
-      await null;
-      return this.#fail(action, caller, `the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`);
-    }
+  async #send({ action, body, isApplied, caller }) {
     if (isApplied) body.meta = { ...body.meta, bylineOrigin: this.#origin ??= randomID() };
     try {
       const { id } = await this.#parts.http.request("POST", "/v1/actions", body);

@@ -45,6 +45,15 @@ const unlessThrowing = (body, onError) => {
   }
 };
 
+/**
+ * Within one tenure, a corrected clock changes `since`, and a higher token changes `claim`.
+ * @type {(one: Lock, other: Lock) => boolean}
+ */
+function isSameStart(one, other) {
+  const isSameTenure = one.claim === other.claim || one.since === other.since;
+  return isSameTenure && JSON.stringify(one.context) === JSON.stringify(other.context);
+}
+
 export class LockingActions {
   #options;
   #editor;
@@ -135,7 +144,7 @@ export class LockingActions {
     this.#mustReplay = false;
     for (const [article, { lock, fields }] of this.#started) {
       const now = findEntity(locks, article);
-      if (now && isActive(now) && now.holder.member === lock.holder.member && now.since === lock.since) continue;
+      if (now && isActive(now) && now.holder.member === lock.holder.member) continue;
       this.#started.delete(article);
       if (lock.holder.self) this.#ended.delete(article);
       else this.#ended.set(article, lock);
@@ -145,7 +154,7 @@ export class LockingActions {
     for (const lock of Object.values(locks.entities).filter(isActive)) {
       const known = this.#started.get(lock.article);
       if (known?.lock === lock && !mustReplay) continue;
-      const isSame = known && JSON.stringify(known.lock.context) === JSON.stringify(lock.context);
+      const isSame = known && isSameStart(known.lock, lock);
       const fields = isSame ? known.fields : this.#fieldsFor(lock);
       this.#started.set(lock.article, { lock, fields });
       if (!isSame || mustReplay) this.#dispatch(start, fields, lock);

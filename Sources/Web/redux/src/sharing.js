@@ -58,19 +58,26 @@ function findCredential(value, seen = new Set()) {
 }
 
 /**
+ * The warning for an action that colleagues are about to get, if it seems to carry a credential.
+ * @type {(name: string, action: unknown, advice: string) => string | undefined}
+ */
+export function credentialWarning(name, action, advice) {
+  const path = findCredential(action);
+  return path && `${name}'s ${path} looks like a credential, and every colleague can read and keep it; ${advice}`;
+}
+
+/**
  * What colleagues get of a start. For a flat action, `share` returns the fields instead of a payload.
  * @param {any} action
  * @param {Locking["share"]} share
  * @param {(warning: string) => void} warn
  */
 function sharedPart(action, share, warn) {
-  if (share) return "payload" in action ? { payload: share(action) } : objectOrEmpty(share(action));
-  const credential = findCredential(action);
-  if (credential) {
-    warn(`the start action's ${credential} looks like a credential, and every colleague can read and keep it; `
-      + "choose what they get with the option share");
-  }
-  return action;
+  let shared = action;
+  if (share) shared = "payload" in action ? { payload: share(action) } : objectOrEmpty(share(action));
+  const warning = credentialWarning("the start action", shared, "choose what they get with the option share");
+  if (warning) warn(warning);
+  return shared;
 }
 
 /**

@@ -150,7 +150,48 @@ class KeyTests(MeaningTestCase):
         self.assert_refused_in(TABLES, *versions, reason="renames|overlap")
 
 
+class SharedCutTests(MeaningTestCase):
+    def test_a_word_that_both_cut_may_be_used_in_another_paragraph(self):
+        cut = ["The city bought the buses.", LI, POLICE, "A vote is due."]
+        for word in ("new", "long delayed"):
+            base = [f"The city bought the {word} buses.", *cut[1:]]
+            for ending in ([f"A {word} vote is due."], [cut[3], f"Berg wants a {word} inquiry."]):
+                hers = [*cut[:3], *ending]
+                self.assert_merges_in(PROSE, base, cut, hers, hers)
+                his = [cut[0], "Mayor Li denied it.", *cut[2:]]
+                self.assert_merges_in(PROSE, base, hers, his, [*his[:3], *ending])
+
+    def test_what_one_cut_and_the_other_may_have_moved_is_refused(self):
+        for base, cut, moved in (
+            ("He only said that she lied.", "He said that she lied.", "He said that she only lied."),
+            ("We met Eva Berg.|Dahl left.", "We met Berg.|Dahl left.", "We met Berg.|Eva Dahl left."),
+            ("He has 40 cars.|We saw vans.", "He has cars.|We saw vans.", "He has cars.|We saw 40 vans."),
+            (f"{LI}|draft|{BERG}|{END}", f"{LI}|{BERG}|{END}", f"{LI}|{BERG}|draft|{END}"),
+            (f"He ran as if drunk.|{LI}|She sang.", f"He ran.|{LI}|She sang.",
+             f"He ran.|{LI}|She sang as if drunk."),
+        ):
+            versions = (text.split("|") for text in (base, cut, moved))
+            self.assert_refused_in(PROSE, *versions, reason="entangled|overlap")
+
+
 class RowTests(MeaningTestCase):
+    def test_figures_after_a_blank_line_are_no_headings(self):
+        formats = {
+            name: lambda rows, write=write: write(["ward|votes", "North|900"]) + "\n" + write(rows)
+            for name, write in TABLES.items() if name not in ("ODT", "Markdown")}
+        base, hers = ["East|700", "West|600"], ["East|750", "West|600"]
+        for rest in (["West|650"], ["West|600", "South|40"]):
+            self.assert_merges_in(formats, base, hers, [base[0], *rest], [hers[0], *rest])
+
+    def test_a_second_table_keeps_its_own_headings(self):
+        for old, new in (
+            ("party,won,lost", "party,held,lost"), ("party,2020,2024", "party,2016,2024"),
+            ("round,1,2", "round,2,1"), ("ward,1,2", "ward,3,2"), ("party,Q1,Q2", "party,Q3,Q2"),
+        ):
+            with self.subTest(old):
+                base = f"ward,votes,seats\nNorth,900,1\n\n{old}\nLeft,5,6\nRight,7,8\n"
+                self.assert_refused(base, base.replace(old, new), base.replace("7", "9"), "columns")
+
     def test_a_blank_line_ends_no_table(self):
         base, swapped = ["ward|votes|seats", "North|900|1"], ["ward|seats|votes", "North|1|900"]
         for name in TABLES.keys() - {"ODT", "Markdown"}:

@@ -16,7 +16,7 @@ from byline_comparison.merge.odt.parts import leaves, merge_parts
 from byline_comparison.merge.odt.tokens import End, tokens, with_shared_corrections
 from byline_comparison.merge.rules.checks import check_rules
 from byline_comparison.merge.rules.prose import check_prose
-from byline_comparison.merge.verify import UNVERIFIED, verify, verify_counts
+from byline_comparison.merge.verify import UNVERIFIED, may_move_words, verify, verify_counts
 from byline_comparison.office.resave import resave
 
 THUMBNAILS = "Thumbnails"
@@ -79,7 +79,7 @@ def verify_words(documents: list[Document]) -> None:
     """
     for part in set(PARTS) - {"Headers", "Footers"}:
         found = (words(unicodedata.normalize("NFC", "\n".join(document[part]))) for document in documents)
-        verify_counts(*(list(filter(str.isalpha, version)) for version in found))
+        verify_counts(*(list(filter(str.isalpha, version)) for version in found), may_move=may_move_words)
 
 
 def read_text(text: Text) -> Package:

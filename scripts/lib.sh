@@ -78,6 +78,10 @@ need_conda_packages() {
     echo "$*" >"$directory/packages"
 }
 
+# swiftpm build|test OPTION...: every script builds through this. They rely on the files that the native build
+# system writes, and a newer Swift has another default.
+swiftpm() { swift "$1" --build-system native "${@:2}"; }
+
 # SwiftPM leaves C's assertions in release builds: with BoringSSL's, to verify a signature takes 1.07
 # million instructions instead of 0.65.
 release=(-c release -Xcc -DNDEBUG)
@@ -95,7 +99,7 @@ build_tested() {
     mkdir -p "$toolchain/bin" && cp -u "$root/scripts/"{swiftc,clang} "$toolchain/bin" || return
     ln -sfn "$libraries" "$toolchain/lib" || return
     BYLINE_SLOW_TESTS=1 GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
-        swift build "${release[@]}" -debug-info-format none \
+        swiftpm build "${release[@]}" -debug-info-format none \
         --explicit-target-dependency-import-check error "$@"
 }
 
@@ -106,8 +110,8 @@ built_simulate() {
     local options=("${release[@]}" --scratch-path "$root/.build/simulator" -Xswiftc -cross-module-optimization
         -Xswiftc -enforce-exclusivity=unchecked -Xswiftc -Xfrontend -Xswiftc -assume-single-threaded
         --static-swift-stdlib --experimental-lto-mode full -Xswiftc -use-ld=lld)
-    swift build --quiet "${options[@]}" --product simulate >&2 || return
-    printf '%s/simulate\n' "$(swift build "${options[@]}" --show-bin-path)"
+    swiftpm build --quiet "${options[@]}" --product simulate >&2 || return
+    printf '%s/simulate\n' "$(swiftpm build "${options[@]}" --show-bin-path)"
 }
 
 # built_programs: builds the programs that ship, and prints their directory. This is an ordinary release
@@ -116,7 +120,7 @@ built_programs() {
     local product options=("${release[@]}" --static-swift-stdlib --package-path "$root"
         --scratch-path "$root/.build/programs")
     for product in bylined byline; do
-        swift build --quiet "${options[@]}" --product "$product" >&2 || return
+        swiftpm build --quiet "${options[@]}" --product "$product" >&2 || return
     done
-    swift build "${options[@]}" --show-bin-path
+    swiftpm build "${options[@]}" --show-bin-path
 }

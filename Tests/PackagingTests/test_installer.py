@@ -147,6 +147,15 @@ class Portability(Scratch):
 
 
 class Bootstrap(Scratch):
+    def test_it_accepts_an_untried_swift_and_says_so(self):
+        path = path_without(self.scratch / "path", "dpkg", "apt", "swift")
+        swift = self.scratch / "path/swift"
+        swift.touch(0o755)
+        for version, is_untried in (("6.2.1", True), ("6.3", False), ("6.3.2", False), ("6.4", True)):
+            swift.write_text(f"#!/bin/sh\necho 'Swift version {version} (swift-{version}-RELEASE)'\n")
+            result = run(ROOT / "scripts/bootstrap", PATH=path)
+            self.assertEqual((result.returncode, "not tried" in result.stderr), (0, is_untried), result)
+
     def test_without_dpkg_it_lists_what_is_missing(self):
         path = path_without(self.scratch / "path", "dpkg", "apt", "jq", "vim")
         result = run(ROOT / "scripts/bootstrap", PATH=path)

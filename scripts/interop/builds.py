@@ -10,6 +10,7 @@ from .lab import ROOT, Failure
 
 PROGRAMS = ("byline", "bylined")
 CACHE = ROOT / ".build" / "commits"
+SWIFTPM = ["bash", "-c", 'source "$0" && swiftpm "$@"', str(ROOT / "scripts" / "lib.sh")]
 
 
 def resolve(name: str) -> str:
@@ -50,7 +51,7 @@ def of_commit(commit: str) -> Path:
     checkout = CACHE / "checkout"
     export(commit, checkout)
     for program in PROGRAMS:
-        build(f"{program} of {commit[:7]}", ["swift", "build", "--quiet", "--product", program], checkout)
+        build(f"{program} of {commit[:7]}", [*SWIFTPM, "build", "--quiet", "--product", program], checkout)
     unfinished = CACHE / "unfinished"
     unfinished.mkdir(exist_ok=True)
     for program in PROGRAMS:

@@ -1,9 +1,23 @@
 # shellcheck shell=bash
 # Runs the parts of scripts/test, and reports their results. Parts are jobs, so they record these in files.
 
+# Prints the commit, or nothing if the checkout differs from it.
+clean_commit() {
+    local changes
+    changes=$(git --no-optional-locks status --porcelain --untracked-files=normal 2>/dev/null) || return 0
+    [[ $changes ]] || git rev-parse --quiet --verify HEAD || true
+}
+
+# begin_parts TIER RESUMES: RESUMES is empty to run every part.
 begin_parts() {
+    resumes=$2
+    commit=$(clean_commit)
+    [[ $commit || ! $resumes ]] \
+        || die '--resume needs a git checkout without uncommitted changes: commit them, or omit --resume' 64
+    # A part of the same name runs other tests in another tier, and fewer without root.
+    passes=${root:?}/.build/passed/${commit:-uncommitted}/$1-$EUID
     logs=$(mktemp -d)
-    failures=${root:?}/.build/failures/$(date +%Y%m%d-%H%M%S)
+    failures=$root/.build/failures/$(date +%Y%m%d-%H%M%S)
     started_jobs=()
     touch "$logs"/{passed,failed,skipped,causes}
     trap clean_up EXIT
@@ -35,16 +49,36 @@ record_skips() {
         -e 's/^lint: skipped ([^:]*): (.*)/\2\t\1/p' "$1" >>"$logs/skipped"
 }
 
-# part NAME COMMAND...: runs a part; its failure is the run's.
+# record_pass LOG: keeps a part's output for --resume, unless the checkout has changed during the run.
+record_pass() {
+    [[ $commit && $(clean_commit) == "$commit" ]] || return 0
+    install -D -m 644 -t "$passes" "$1"
+}
+
+# part NAME COMMAND...: runs a part, unless this run resumes one in which it has passed.
 part() {
+    local earlier=$passes/${1//\//.}
+    if [[ $resumes && -f $earlier ]]; then
+        echo "$1" >>"$logs/passed"
+        say "$1: passed earlier: $(tail -n 1 "$earlier")"
+        record_skips "$earlier"
+    else
+        run_part "$@"
+    fi
+}
+
+# run_part NAME COMMAND...: runs a part; its failure is the run's. Use it directly if later parts need its files.
+run_part() {
     local name=$1 log=$logs/${1//\//.} kept=$failures/${1//[^[:alnum:]]/-} start=$SECONDS
     shift
     if (BYLINE_FAILURES=$kept "$@") >"$log" 2>&1 </dev/null; then
         echo "$name" >>"$logs/passed"
+        record_pass "$log"
         rm -rf "$kept"
         say "$name: $((SECONDS - start)) s: $(last_line_of "$name")"
     else
         echo "$name" >>"$logs/failed"
+        rm -f "$passes/${log##*/}"
         mkdir -p "$kept" && cp "$log" "$kept/output"
         # Swift Testing marks so what has begun, passed or been skipped.
         { grep -vE '^(◇|✔|➜)' "$log" || true; } | sed "s|^|$name: |" >&2

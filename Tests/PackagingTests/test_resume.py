@@ -1,0 +1,72 @@
+"""`scripts/test --resume`, with small parts in a repository of their own."""
+
+import shutil
+import subprocess
+
+from test_installer import ROOT, Scratch, run
+
+RUNNER = """
+set -euo pipefail
+source "$0/scripts/lib.sh"
+source "$0/scripts/test.d/parts.sh"
+cd "$root"
+LAB_NAME=resume$$
+begin_parts "$1" "$2"
+step() { echo "$1" >>.build/ran && echo 'lint: skipped tsc: no node' && [[ $1 != "$FAILING" ]]; }
+run_part build step build
+start_part 'Lab/first one' step first
+wait
+eval "$MEANWHILE"
+part second step second
+summarize ''
+"""
+EVERYTHING = ["build", "first", "second"]
+
+
+class Resume(Scratch):
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(ROOT / "scripts/test.d", self.scratch / "scripts/test.d")
+        shutil.copy(ROOT / "scripts/lib.sh", self.scratch / "scripts")
+        (self.scratch / ".build").mkdir()
+        (self.scratch / ".gitignore").write_text(".build\n")
+        self.git("init")
+        self.git("add", ".")
+        self.git("commit", "-m", "First")
+
+    def git(self, *arguments):
+        settings = "-c user.name=Ada -c user.email=ada@example.org -c commit.gpgsign=false".split()
+        subprocess.run(["git", *settings, *arguments], cwd=self.scratch, check=True, capture_output=True)
+
+    def parts_run(self, tier="all", resumes="1", failing="", meanwhile=""):
+        ran = self.scratch / ".build/ran"
+        ran.write_text("")
+        command = ("bash", "-c", RUNNER, self.scratch, tier, resumes)
+        self.result = run(*command, FAILING=failing, MEANWHILE=meanwhile)
+        return ran.read_text().split()
+
+    def test_it_continues_an_interrupted_run_and_still_lists_its_skips(self):
+        self.assertEqual(self.parts_run(resumes="", meanwhile="kill $$"), ["build", "first"])
+        self.assertEqual(self.parts_run(), ["build", "second"])
+        self.assertEqual((self.result.returncode, self.result.stdout), (0, "3 passed, 0 failed\n"))
+        self.assertIn("skipped (no node): tsc; tsc; tsc", self.result.stderr)
+
+    def test_a_failure_cancels_an_earlier_pass(self):
+        self.parts_run()
+        self.assertEqual(self.parts_run(resumes="", failing="first"), EVERYTHING)
+        self.assertEqual(self.result.returncode, 1)
+        self.assertEqual(self.parts_run(), ["build", "first"])
+
+    def test_a_pass_counts_for_no_other_tier_or_commit(self):
+        self.parts_run(tier="default")
+        self.assertEqual(self.parts_run(), EVERYTHING)
+        self.git("commit", "--allow-empty", "-m", "Second")
+        self.assertEqual(self.parts_run(), EVERYTHING)
+
+    def test_uncommitted_changes_are_neither_recorded_nor_resumed(self):
+        self.parts_run(meanwhile="touch new")
+        self.assertEqual(self.parts_run(), [])
+        self.assert_fails(self.result, 64, "uncommitted changes")
+        self.assertEqual(self.parts_run(resumes=""), EVERYTHING)
+        (self.scratch / "new").unlink()
+        self.assertEqual(self.parts_run(), ["build", "second"])

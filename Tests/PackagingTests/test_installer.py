@@ -5,14 +5,15 @@ import pathlib
 import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
 def run(*command, **variables):
-    return subprocess.run(
-        command, env=os.environ | variables, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+    environment = os.environ | {"XDG_DATA_HOME": ""} | variables
+    return subprocess.run(command, env=environment, capture_output=True, text=True, stdin=subprocess.DEVNULL)
 
 
 def files_in(directory):
@@ -88,6 +89,55 @@ class Installer(Scratch):
         restorecon.chmod(0o755)
         self.install("--user", HOME=str(self.scratch), PATH=f"{self.scratch}:{os.environ['PATH']}")
         self.assertIn(f"{self.scratch}/.local/bin/bylined\n", (self.scratch / "restorecon.log").read_text())
+
+    def test_a_user_s_files_follow_xdg_data_home_and_her_units_a_renamed_account(self):
+        home, first, second = str(self.scratch), self.scratch / "my data", self.scratch / "other"
+        self.install("--user", HOME=home, XDG_DATA_HOME=str(first))
+        for data in (first, self.scratch / ".local/share"):
+            unit = (data / "systemd/user/default.target.wants/bylined.service").read_text()
+            self.assertIn('ExecStart="%h/.local/bin/bylined"\n', unit)
+            self.assertIn(f"{home}/.local/bin/byline", (data / "applications/byline.desktop").read_text())
+        installed = files_in(first)
+        self.install("--user", HOME=home, XDG_DATA_HOME=str(second))
+        self.assertEqual((files_in(first), files_in(second)), (set(), installed))
+        self.install("--user", "--uninstall", HOME=home)
+        self.assertEqual(files_in(self.scratch), set())
+
+    def test_without_systemd_a_user_s_daemon_is_named_by_an_upgrade_and_stopped_by_a_removal(self):
+        programs = self.scratch / ".local/bin"
+        options = {"cwd": self.scratch, "text": True}
+        options["env"] = {"HOME": str(self.scratch), "PATH": "/usr/bin:/bin"}
+        if os.geteuid() == 0:
+            # Root could read the daemon's link `exe`.
+            options["user"] = 64123
+            os.chown(self.scratch, options["user"], -1)
+            self.tree.chmod(0o755)
+
+        def as_user(*command):
+            return subprocess.run(command, capture_output=True, **options)
+
+        def start(command, home):
+            home = ("--home", self.scratch / home)
+            self.assertEqual(as_user(programs / "byline", "init", "News", "--name", "Ada", *home).returncode, 0)
+            settings = "--interface lo --discovery off --port 0 --no-board --no-notify".split()
+            daemon = subprocess.Popen([command, *settings, *home], stderr=subprocess.DEVNULL, **options)
+            self.addCleanup(daemon.wait)
+            self.addCleanup(daemon.kill)
+            while as_user(programs / "byline", "locks", *home).returncode:
+                self.assertIsNone(daemon.poll())
+                time.sleep(0.1)
+            return daemon
+
+        install = (self.tree / "install", "--user")
+        self.assertEqual(as_user(*install).returncode, 0)
+        ours, unknown = start(programs / "bylined", "a"), start(".local/bin/bylined", "b")
+        foreign = start(self.tree / "files/bin/bylined", "c")
+        upgrade = as_user(*install).stderr
+        self.assertIn(f"id {ours.pid} still runs the old version", upgrade)
+        self.assertIn(f"id {unknown.pid} may still run", upgrade)
+        self.assertNotIn(f"id {foreign.pid} ", upgrade)
+        self.assertIn(f"id {unknown.pid} still runs", as_user(*install, "--uninstall").stderr)
+        self.assertEqual((ours.wait(timeout=120), unknown.poll(), foreign.poll()), (0, None, None))
 
     def test_wrong_options_change_nothing(self):
         (self.scratch / "file").touch()

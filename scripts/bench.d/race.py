@@ -42,8 +42,10 @@ class Race:
         return line
 
     def read(self, seconds):
-        """The lines on which something came."""
-        for number, _ in self.poll.poll(seconds):
+        """The lines on which something came, each with the time at which the poll returned."""
+        ready = self.poll.poll(seconds)
+        now = time.monotonic()
+        for number, _ in ready:
             line = self.lines[number]
             try:
                 data = line.connection.recv(1 << 18)
@@ -52,7 +54,7 @@ class Race:
             if not data:
                 sys.exit(f"bench: {self.contestant.name} hung up")
             line.heard += data
-            yield line
+            yield line, now
 
     def claim(self):
         """Seconds until the claim is answered, and until the last of the others knows."""
@@ -68,8 +70,7 @@ class Race:
         begin = time.monotonic()
         claimant.connection.sendall(self.contestant.request(name))
         while waiting or answered is None:
-            for line in self.read(LIMIT_S):
-                now = time.monotonic()
+            for line, now in self.read(LIMIT_S):
                 if line is claimant and answered is None and self.contestant.answer in line.heard:
                     answered = now - begin
                 if line in waiting and self.contestant.tells(line.heard, name):

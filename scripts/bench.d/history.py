@@ -1,0 +1,151 @@
+"""What the history costs a daemon with an old journal, and whether the answers are complete."""
+
+import argparse
+import datetime
+import functools
+import importlib
+import os
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+import journal
+
+# This module has no type annotations.
+newsroom: Any = importlib.import_module("newsroom")
+
+# The journal keeps 250,000 changes, and 25,000 of one member. A tenure has three.
+SIZES = (20_000, 83_000)
+EDITORS = 10
+# An answer without a page has at most this many tenures.
+ANSWER_LIMIT = 1000
+# What Sources/Web/board/loading.js asks for.
+BOARD_QUERY: dict[str, str] = {}
+REST_S = 3
+# A daemon that uses a smaller share of a core is at rest.
+REST_SHARE = 0.02
+
+
+class Step(NamedTuple):
+    name: str
+    # Reads from a daemon, and returns the number of tenures.
+    read: Callable[[Any], int]
+    expected: int
+
+
+def query(parameters: dict[str, str], daemon: Any) -> int:
+    """A refusal has no tenures."""
+    return len(daemon.ask(f"/v1/history?{urlencode(parameters)}".rstrip("?")).get("tenures", []))
+
+
+def export(daemon: Any) -> int:
+    return len(newsroom.on(daemon.number, "byline", "history", "--csv").splitlines()) - 1
+
+
+def timestamp(milliseconds: int) -> str:
+    return datetime.datetime.fromtimestamp(milliseconds / 1000, datetime.timezone.utc).isoformat()
+
+
+def steps(tenures: list[journal.Tenure]) -> list[Step]:
+    def step(name: str, matches: Callable[[journal.Tenure], bool], **parameters: str) -> Step:
+        return Step(name, functools.partial(query, parameters), min(ANSWER_LIMIT, sum(map(matches, tenures))))
+
+    first, last = tenures[0], tenures[-1]
+    at, since = first.since_ms + journal.DAY_MS, last.since_ms - journal.DAY_MS
+    return [
+        step("the board's opening", lambda _: True, **BOARD_QUERY),
+        step("an article", lambda one: one.article == first.article, article=first.article),
+        step("an editor", lambda one: one.member == first.member, editor=first.member.hex()),
+        step("a busy desk", lambda one: one.desk == last.desk, desk=last.desk),
+        step("an old desk", lambda one: one.desk == first.desk, desk=first.desk),
+        step("--at an old time", lambda one: 0 <= at - one.since_ms < journal.TENURE_MS, at=timestamp(at)),
+        step("--since 1d", lambda one: one.since_ms + journal.TENURE_MS >= since, since=timestamp(since)),
+        Step("an export as CSV", export, len(tenures)),
+    ]
+
+
+def stop(daemon: Any) -> None:
+    daemon.process.terminate()
+    daemon.process.wait()
+
+
+def processor_seconds(daemon: Any) -> float:
+    """Includes the threads that have ended, through the clock of clock_getcpuclockid(3)."""
+    return time.clock_gettime(~daemon.process.pid << 3 | 2)
+
+
+def wait_for_rest(daemon: Any) -> None:
+    def is_at_rest() -> bool:
+        before = processor_seconds(daemon)
+        time.sleep(REST_S)
+        return processor_seconds(daemon) - before < REST_S * REST_SHARE
+
+    newsroom.wait("the daemon answers", daemon.present)
+    newsroom.wait("the daemon is at rest", is_at_rest, limit=900)
+
+
+def memory_mib(daemon: Any, field: str = "VmRSS") -> float:
+    lines = Path(f"/proc/{daemon.process.pid}/status").read_text().splitlines()
+    return next(int(line.split()[1]) / 1024 for line in lines if line.startswith(field))
+
+
+def measure(step: Step, daemon: Any) -> None:
+    # This resets the peak, VmHWM.
+    Path(f"/proc/{daemon.process.pid}/clear_refs").write_text("5")
+    memory, processor, start = memory_mib(daemon), processor_seconds(daemon), time.monotonic()
+    found = step.read(daemon)
+    seconds, spent = time.monotonic() - start, processor_seconds(daemon) - processor
+    fault = "" if found == step.expected else f", WRONG: expected {step.expected:,}"
+    print(f"  {step.name:21}{1000 * seconds:7.0f} ms, {1000 * spent:6.0f} ms of processor time, "
+          f"{memory_mib(daemon, 'VmHWM') - memory:+6.1f} MiB, {found:,} tenures{fault}", flush=True)
+
+
+def prepare(count: int) -> list[journal.Tenure]:
+    """Creates a newsroom whose other editors are away, and fills its founder's journal."""
+    (daemon,) = newsroom.found(1)
+    home = Path(daemon.socket).parent
+    for number in range(2, EDITORS + 1):
+        newsroom.on(2, "byline", "join", "-", "--name", f"Editor {number}", "--peer", "10.77.0.1:7947",
+                    "--home", f"{home}-{number}", said=daemon.ask("/v1/invites", {})["code"])
+    identifier = bytes.fromhex(daemon.ask("/v1/status")["newsroom"])
+    members = [bytes.fromhex(one["member"]) for one in daemon.ask("/v1/presence")]
+    wait_for_rest(daemon)
+    print(f"{count:,} tenures; with an empty journal, the daemon has {memory_mib(daemon):.0f} MiB", flush=True)
+    stop(daemon)
+    tenures = journal.plan(count, members, int(1000 * time.time()))
+    journal.fill(home, identifier, tenures)
+    return tenures
+
+
+def bench_size(count: int) -> None:
+    reads = steps(prepare(count))
+    daemon = newsroom.Daemon(1)
+    seconds = newsroom.wait("the daemon answers", daemon.present)
+    wait_for_rest(daemon)
+    print(f"  the first start answers after {seconds:.1f} s, and rests after {processor_seconds(daemon):.1f} s "
+          f"of processor time, with {memory_mib(daemon):.0f} MiB", flush=True)
+    for step in reads:
+        # Memory that an earlier step has left to the allocator would hide this one's.
+        stop(daemon)
+        daemon = newsroom.Daemon(1)
+        wait_for_rest(daemon)
+        rested = memory_mib(daemon)
+        measure(step, daemon)
+    time.sleep(60)
+    later = memory_mib(daemon)
+    print(f"  a minute after the export: {later:.0f} MiB, {later - rested:+.1f} MiB", flush=True)
+    stop(daemon)
+
+
+def bench(chosen: argparse.Namespace) -> None:
+    if chosen.tenures is not None and not 1 <= chosen.tenures <= max(SIZES):
+        raise SystemExit(f"bench: --tenures must be from 1 to {max(SIZES)}, which fill the journal")
+    print(f"{EDITORS} editors, on a machine of {os.cpu_count()} CPUs; each step reads from a restarted daemon")
+    for count in [chosen.tenures] if chosen.tenures else SIZES:
+        try:
+            newsroom.lab("up", "2")
+            bench_size(count)
+        finally:
+            newsroom.lab("down")

@@ -118,8 +118,8 @@ class Installer(Scratch):
 
         def start(command, home):
             home = ("--home", self.scratch / home)
-            self.assertEqual(as_user(programs / "byline", "init", "News", "--name", "Ada", *home).returncode, 0)
-            settings = "--interface lo --discovery off --port 0 --no-board --no-notify".split()
+            as_user(programs / "byline", "init", "News", "--name", "Ada", *home).check_returncode()
+            settings = ["--interface=lo", "--discovery=off", "--port=0", "--no-board", "--no-notify"]
             daemon = subprocess.Popen([command, *settings, *home], stderr=subprocess.DEVNULL, **options)
             self.addCleanup(daemon.wait)
             self.addCleanup(daemon.kill)

@@ -35,7 +35,7 @@ class Resume(Scratch):
         self.git("commit", "-m", "First")
 
     def git(self, *arguments):
-        settings = "-c user.name=Ada -c user.email=ada@example.org -c commit.gpgsign=false".split()
+        settings = ["-c", "user.name=Ada", "-c", "user.email=ada@example.org", "-c", "commit.gpgsign=false"]
         subprocess.run(["git", *settings, *arguments], cwd=self.scratch, check=True, capture_output=True)
 
     def parts_run(self, tier="all", resumes="1", failing="", meanwhile=""):

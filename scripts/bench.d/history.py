@@ -21,7 +21,7 @@ SIZES = (20_000, 83_000)
 EDITORS = 10
 # An answer without a page has at most this many tenures.
 ANSWER_LIMIT = 1000
-# What Sources/Web/board/loading.js asks for.
+# What Sources/Web/board/loading.js asks for. Keep the two alike.
 BOARD_QUERY: dict[str, str] = {}
 REST_S = 3
 # A daemon that uses a smaller share of a core is at rest.
@@ -50,10 +50,11 @@ def timestamp(milliseconds: int) -> str:
 
 def steps(tenures: list[journal.Tenure]) -> list[Step]:
     def step(name: str, matches: Callable[[journal.Tenure], bool], **parameters: str) -> Step:
-        return Step(name, functools.partial(query, parameters), min(ANSWER_LIMIT, sum(map(matches, tenures))))
+        limit = int(parameters.get("limit", ANSWER_LIMIT))
+        return Step(name, functools.partial(query, parameters), min(limit, sum(map(matches, tenures))))
 
     first, last = tenures[0], tenures[-1]
-    at, since = first.since_ms + journal.DAY_MS, last.since_ms - journal.DAY_MS
+    at, since = tenures[len(tenures) // 50].since_ms + 1000, last.since_ms - journal.DAY_MS
     return [
         step("the board's opening", lambda _: True, **BOARD_QUERY),
         step("an article", lambda one: one.article == first.article, article=first.article),
@@ -112,7 +113,7 @@ def prepare(count: int) -> list[journal.Tenure]:
     identifier = bytes.fromhex(daemon.ask("/v1/status")["newsroom"])
     members = [bytes.fromhex(one["member"]) for one in daemon.ask("/v1/presence")]
     wait_for_rest(daemon)
-    print(f"{count:,} tenures; with an empty journal, the daemon has {memory_mib(daemon):.0f} MiB", flush=True)
+    print(f"{count:,} tenures; without them, the daemon has {memory_mib(daemon):.0f} MiB", flush=True)
     stop(daemon)
     tenures = journal.plan(count, members, int(1000 * time.time()))
     journal.fill(home, identifier, tenures)
@@ -124,7 +125,7 @@ def bench_size(count: int) -> None:
     daemon = newsroom.Daemon(1)
     seconds = newsroom.wait("the daemon answers", daemon.present)
     wait_for_rest(daemon)
-    print(f"  the first start answers after {seconds:.1f} s, and rests after {processor_seconds(daemon):.1f} s "
+    print(f"  first start: answers after {seconds:.1f} s, rests after {processor_seconds(daemon):.1f} s "
           f"of processor time, with {memory_mib(daemon):.0f} MiB", flush=True)
     for step in reads:
         # Memory that an earlier step has left to the allocator would hide this one's.
@@ -142,7 +143,7 @@ def bench_size(count: int) -> None:
 def bench(chosen: argparse.Namespace) -> None:
     if chosen.tenures is not None and not 1 <= chosen.tenures <= max(SIZES):
         raise SystemExit(f"bench: --tenures must be from 1 to {max(SIZES)}, which fill the journal")
-    print(f"{EDITORS} editors, on a machine of {os.cpu_count()} CPUs; each step reads from a restarted daemon")
+    print(f"{EDITORS} editors, {os.cpu_count()} CPUs; each step reads from a restarted daemon")
     for count in [chosen.tenures] if chosen.tenures else SIZES:
         try:
             newsroom.lab("up", "2")

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, board, folder, grace, linus, load, local, lock } from "./support.mjs";
 
-const { selectRows } = await load("rows.js");
+const { historyStart, selectRows } = await load("rows.js");
 const forGuest = await load("rows.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -106,4 +106,14 @@ test("only a guest is asked whether a marker is hers, and only while it is new a
   assert.match(hers({ alternatives: ["Articles/02 Lead.docx"] }).state, /^this or 02 Lead.docx is open in Word/);
   for (const other of [hers({ since: local("09:00") }), hers({}, [lock(marker.article, grace)]), selectRows(room()).rows[0]])
     assert.equal(other.mainLabel, undefined);
+});
+
+test("the history is needed back to the oldest file shown, and whole only for a search or undated files", () => {
+  const start = (fields) => new Date(historyStart(board(fields))).toISOString().slice(0, 10);
+  const folders = [folder(["03", "05", "04"].map((month) => ({ article: month, modified: `2025-${month}-09T12:00Z` })))];
+  assert.equal(start({}), local("15:00", "2025-07-15").slice(0, 10));
+  assert.equal(start({ folders, limit: 2, documents: [lead] }), "2025-04-09");
+  assert.equal(start({ folders, limit: 2, locks: [lock("05", grace)] }), "2025-03-09");
+  assert.equal(start({ folders, limit: 4, documents: [lead] }), "1970-01-01");
+  assert.equal(start({ query: "ferry" }), "1970-01-01");
 });

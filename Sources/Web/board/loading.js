@@ -3,6 +3,7 @@
 import { request } from "./api.js";
 import { now } from "./clock.js";
 import { isSeat } from "./connection.js";
+import { historyStart } from "./rows.js";
 import { hasWarning } from "./state.js";
 
 /** @import { Board, Dispatch, ListedLock } from "./state.js" */
@@ -21,7 +22,8 @@ export class Loader {
   /** @type {string | null} */
   #foldersVersion = null;
   #listing = { key: "", at: -Infinity, isBusy: false };
-  #hasHistory = false;
+  /** The earliest time for which the history has been requested. */
+  #historyStart = Infinity;
   /** @type {ListedLock[]} */
   #locks = [];
 
@@ -36,10 +38,17 @@ export class Loader {
     if (board.connection.status !== "live") return;
     this.#loadFolders(board);
     this.#loadDocuments(board);
-    if (this.#hasHistory) return;
-    this.#hasHistory = true;
+    this.#loadHistory(board);
+  }
+
+  /** @param {Board} board */
+  #loadHistory(board) {
+    if (!board.folders) return;
+    const start = historyStart(board);
+    if (start >= this.#historyStart) return;
+    this.#historyStart = start;
     // Without a journal there is none, and the daemon's warnings say why.
-    request("/v1/history").then(
+    request(start > 0 ? `/v1/history?since=${new Date(start).toISOString()}` : "/v1/history").then(
       ({ tenures }) => this.#dispatch("board/historyLoaded", tenures),
       () => {},
     );

@@ -134,6 +134,22 @@ export function selectRows(board) {
   };
 }
 
+/**
+ * How far back the rows need the history, in milliseconds since 1970: to the last save of the oldest file shown.
+ * It is 0 for a search, and if files of unknown age are shown.
+ * @param {Board} board
+ */
+export function historyStart({ query, folders, documents, locks, limit }) {
+  const held = new Set(locks.map(({ article }) => article));
+  const files = (folders ?? []).flatMap((folder) => folder.files).filter(({ article }) => !held.has(article));
+  const showsUndatedFiles = files.length < limit && Boolean(documents?.length);
+  if (query || showsUndatedFiles) return 0;
+  const saves = files.map(({ modified }) => Date.parse(modified) - saveSlack).sort((a, b) => b - a);
+  const start = Math.min(now() - recent, ...saves.slice(0, limit));
+  // Whole days, so that the next older file seldom needs another request.
+  return Math.max(0, start - (start % recent));
+}
+
 /** @type {(a: string, b: string) => number} */
 const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 

@@ -44,7 +44,7 @@ extension LabSuite.BoardPage {
     func silence() async throws {
         try await withBoard { lab, browser, _ in
             try await eventually("the history is loaded") {
-                try browser.requests().contains { $0.hasSuffix("/v1/history") }
+                try browser.requests().contains { $0.contains("/v1/history?since=") }
             }
             for article in ["budget", "front-page", "weather"] {
                 try lab[2].succeed("claim", article)

@@ -56,3 +56,15 @@ test("a version names a conflict's author, and a merge", () => {
     versions.map((version) => versionText({ reason: "opened", ...version })),
     ["as you opened it", "Grace's text in a conflict", "your text in a conflict", "two texts merged by you"]);
 });
+
+test("a take-over and a fork have the browser's time, not the daemon's", () => {
+  const [at, event] = [local("10:58"), { article: "lead", by: grace, editorText: "At 16:28." }];
+  const loss = { ...event, event: "lost", reason: "takenOver", since: at };
+  assert.equal(eventText({ ...loss, changes: "saved" }), "lead: Grace took over at 10:58. Your changes were saved.");
+  assert.equal(
+    eventText({ ...loss, takenBack: true, why: "late", savedBy: grace }),
+    "lead: Grace took it back at 10:58, saying “late”. Grace has saved it since.");
+  assert.match(
+    eventText({ ...event, event: "revisionForked", saves: [{ at }, { at: local("11:00") }] }),
+    /^You saved lead at 10:58 and Grace at 11:00, both/);
+});

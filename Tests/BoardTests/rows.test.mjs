@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, board, folder, grace, linus, load, local, lock } from "./support.mjs";
 
-const { historyStart, selectRows } = await load("rows.js");
+const { historyStart, learnFile, selectRows, withRealName } = await load(["rows.js", "words.js"]);
 const forGuest = await load("rows.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -116,4 +116,15 @@ test("the history is needed back to the oldest file shown, and whole only for a 
   assert.equal(start({ folders, limit: 2, locks: [lock("05", grace)] }), "2025-03-09");
   assert.equal(start({ folders, limit: 4, documents: [lead] }), "1970-01-01");
   assert.equal(start({ query: "ferry" }), "1970-01-01");
+});
+
+test("a file with a shortened id can be opened, and is shown and found by its real name", () => {
+  const id = "Articles/...e/Budget_: le vote_.md~0123456789abcdef";
+  const fields = { folders: [folder([file(id, "09:00")])], openedKinds: ["md"] };
+  assert.equal(row(fields).verbs[0], "open");
+  learnFile(id, "Articles/Une/Budget\u00a0: le vote\u200f.md");
+  assert.deepEqual([row(fields).name, row(fields).about], ["Budget\u00a0: le vote.md", "Une"]);
+  assert.equal(withRealName(`You hold ${id}.`, id), "You hold Articles/Une/Budget\u00a0: le vote.md.");
+  for (const query of ["budget : le vote", "/srv/Articles/Une/Budget\u00a0: le vote\u200f.md", id])
+    assert.deepEqual([ids({ ...fields, query }), select({ ...fields, query }).mayReserve], [[id], false], query);
 });

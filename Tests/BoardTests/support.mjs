@@ -17,6 +17,13 @@ globalThis.Date = class extends Date {
   static now() { return now; }
 };
 
+/** Modules that are loaded afterwards see a browser with this locale. */
+export const browser = { locale: "en-GB" };
+
+Intl.DateTimeFormat = class extends Intl.DateTimeFormat {
+  constructor(locale, options) { super(locale ?? browser.locale, options); }
+};
+
 // An open channel would keep Node running.
 globalThis.BroadcastChannel = class extends EventTarget {};
 globalThis.localStorage = globalThis.sessionStorage = { getItem: () => null };

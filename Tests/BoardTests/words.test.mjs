@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ada, grace, load, local } from "./support.mjs";
+import { ada, browser, grace, load, local } from "./support.mjs";
 
 const words = await load("words.js");
 
@@ -65,4 +65,39 @@ test("an article is named without its folder only if the newsroom has one folder
 test("an author's name is shortened only if it is a member's", () => {
   words.learn([grace]);
   assert.deepEqual(["Grace on desk", "Grace on desktop"].map(words.author), ["Grace", "Grace on desktop"]);
+});
+
+test("a search ignores the variants of a letter or a digit, but no mark that makes another word", () => {
+  const finds = ([typed, name]) => words.folded(name).includes(words.folded(typed));
+  const same = [
+    ["ΠΑΣ", "ΠΑΣΟΚ"], ["1405", "۱۴۰۵"], ["२०२९", "๒๐๒๙"], ["ipek", "İpek"], ["ﾊﾟｽ", "パス"], ["שלום", "שָׁלוֹם"],
+    ["علي", "عَلی"], ["a b", "a\u00a0\u200fb"], ["稿 2027", "原稿\u3000２０２７"],
+  ];
+  assert.deepEqual(same.filter(finds), same);
+  assert.deepEqual([["パス", "バス"], ["ハ", "パ"], ["कम", "काम"], ["ข่าว", "ข้าว"]].filter(finds), []);
+});
+
+test("a name keeps its case at the beginning of a sentence", () => {
+  for (const editor of ["ნინო", "ipek", "de Vries"]) {
+    words.learn([{ ...grace, editor }]);
+    assert.equal(words.subject({ ...grace, editor }), editor);
+    assert.equal(words.sentence(`${editor} is here`), `${editor} is here.`);
+  }
+  assert.deepEqual([ada, { ...grace, kind: "agent" }, null].map(words.subject), ["You", "The agent Grace", "Someone"]);
+  assert.deepEqual(["ნ", "é"].map(words.capital), ["ნ", "É"]);
+});
+
+test("right-to-left names are isolated once, and a name cannot leave its isolate", () => {
+  const list = words.list([words.holder({ ...grace, editor: "שרה" }), "ليلى", "Ada"]);
+  assert.equal(words.clean(list), "\u2068שרה\u2069, \u2068ليلى\u2069 and Ada");
+  assert.equal(words.isolated("א\u2069\u202eb\u2068"), "\u2068א\ufffd\ufffdb\ufffd\u2069");
+  assert.equal(words.clean("\u2068א\u202e\u2069 \u2068a\u2069"), "\u2068א\ufffd\u2069 \ufffda\ufffd");
+});
+
+test("times have the format of the browser's locale", async (context) => {
+  context.after(() => Object.assign(browser, { locale: "en-GB" }));
+  for (const [locale, text] of [["en-US", /^on Jul 14 at 4:28\sPM$/], ["da", /^on 14\. jul\. at 16\.28$/]]) {
+    browser.locale = locale;
+    assert.match((await load("words.js")).at(local("16:28", "2025-07-14")), text);
+  }
 });

@@ -172,7 +172,7 @@ export class Acts {
     const options = this.#board()
       .members.filter((one) => !one.self && one.state === "here")
       .sort((a, b) => place(a) - place(b))
-      .map((one) => [one.member, words.capital(words.holder(one)) + (line.includes(one.member) ? " (waiting)" : "")]);
+      .map((one) => [one.member, words.subject(one) + (line.includes(one.member) ? " (waiting)" : "")]);
     if (options.length === 0) return sheet.fill([paragraph("No colleague is in. Release it instead.")]);
     return sheet.fill(
       [
@@ -201,7 +201,7 @@ export class Acts {
    * @param {ListedLock} lock
    */
   #take(sheet, lock) {
-    const who = words.capital(words.holder(lock.holder));
+    const who = words.subject(lock.holder);
     const isHere = lock.state === "held" && !this.#board().daemon.cutOff;
     const about = [
       `${who} has had it since ${words.time(lock.since)}${isWorkingOn(lock, this.#board()) ? ", and is working now" : ""}.`,

@@ -142,7 +142,7 @@ export class Articles {
     /** @type {Row} */
     let row;
     const perform = (/** @type {string} */ verb) => this.#acts.perform(verb, row);
-    const [name, about] = [make("span", { class: "name", dir: "auto" }), make("span", { class: "about", dir: "auto" })];
+    const [name, about] = [make("span", { class: "name", dir: "auto" }), make("span", { class: "about" })];
     const desk = button("", () => this.#find(row.desk), { class: "desk" });
     const [face, state] = [make("span", { hidden: true }), make("span")];
     const main = button("", () => perform(row.verbs[0]), { class: "main" });

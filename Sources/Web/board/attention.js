@@ -45,7 +45,7 @@ const requestKey = (article, member) => `request\n${article}\n${member}`;
  */
 function requestCard(question, board) {
   const { article = "", by, message, until } = question;
-  const [who, name] = [words.capital(words.holder(by)), words.articleName(article)];
+  const [who, name] = [words.subject(by), words.articleName(article)];
   const lock = board.locks.find((one) => one.article === article);
   const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
   const give = (values = {}) => withChanges(lock, values, () => answer({ answer: "give" }));

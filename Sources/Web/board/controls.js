@@ -11,7 +11,7 @@ import * as words from "./words.js";
 export const element = /** @type {(id: string) => HTMLElement} */ (byID);
 
 /** @type {(text: string, className?: string) => HTMLElement} */
-export const paragraph = (text, className) => make("p", { text, class: className, dir: "auto" });
+export const paragraph = (text, className) => make("p", { text, class: className });
 
 /**
  * Folds away what may name a command.
@@ -115,7 +115,7 @@ export class Sheet {
     this.#form = make(
       "form",
       { class: "stack" },
-      make("h2", { id: "dialog-title", dir: "auto", text: title }),
+      make("h2", { id: "dialog-title", text: title }),
       this.#body,
       this.#problem,
       this.#buttons,

@@ -98,7 +98,7 @@ function folderView(first) {
 export function log(text) {
   const [at, list] = [new Date(now()), element("events")];
   list.prepend(
-    make("li", {}, make("time", { datetime: at.toISOString(), text: words.clock(at) }), " ", make("span", { text })),
+    make("li", {}, make("time", { datetime: at.toISOString(), text: words.clock(at) }), " ", make("span", { text, dir: "ltr" })),
   );
   if (list.children.length > keptEvents) list.lastElementChild?.remove();
   element("no-events").hidden = true;

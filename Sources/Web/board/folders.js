@@ -143,7 +143,7 @@ export function offerCards(board, dispatch) {
   if (!offer) return [];
   const { key, place, isMove } = offer;
   const name = words.clean(place.name ?? words.shortName(place.path));
-  const found = `${words.clean(place.path)}: ${countText(place)}.`;
+  const found = `${words.isolated(place.path)}: ${countText(place)}.`;
   const main = isMove
     ? { label: "Use the new place", verb: "adopt", run: () => addFolder(place, {}, board, dispatch) }
     : { label: "Choose…", verb: "choose", run: () => new FolderChooser(board, dispatch).suggest() };

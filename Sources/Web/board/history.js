@@ -37,7 +37,7 @@ export class History {
       const [why, history] = await Promise.all([this.#ask(`/v1/locks/${id}/why`), this.#ask(`/v1/history?article=${id}`)]);
       this.#show(history);
       const text = words.sentence(why.editorText ?? why.sentences.join("; "), this.#article);
-      this.element.prepend(make("p", { class: "why", text }));
+      this.element.prepend(make("p", { class: "why", text: words.withRealName(text, this.#article) }));
     } catch (error) {
       this.element.replaceChildren(make("p", { class: "problem", text: words.sentence(error.message) }));
     }

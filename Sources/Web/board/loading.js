@@ -5,6 +5,7 @@ import { now } from "./clock.js";
 import { isSeat } from "./connection.js";
 import { historyStart } from "./rows.js";
 import { hasWarning } from "./state.js";
+import * as words from "./words.js";
 
 /** @import { Board, Dispatch, ListedLock } from "./state.js" */
 
@@ -73,6 +74,9 @@ export class Loader {
     this.#foldersVersion = version;
     const list = await request("/v1/folders", undefined, { signal: AbortSignal.timeout(patience) }).catch(() => null);
     if (version !== this.#foldersVersion) return;
+    for (const { files } of list?.folders ?? []) {
+      for (const { article, fullName } of files) words.learnFile(article, fullName);
+    }
     if (list) this.#dispatch("board/foldersLoaded", list);
     else if (isSeat) this.#dispatch("board/hostFailed");
     else this.#foldersVersion = null;
@@ -92,10 +96,9 @@ export class Loader {
     if (isNeeded) {
       if (board.documents?.length === 0) this.#dispatch("board/documentsLoaded", null);
       await new Promise((resolve) => setTimeout(resolve, pause));
-      articles = await request("/v1/documents").then(
-        (list) => list.articles,
-        () => board.documents ?? [],
-      );
+      const list = await request("/v1/documents").catch(() => ({ articles: board.documents ?? [] }));
+      for (const [article, fullName] of Object.entries(list.fullNames ?? {})) words.learnFile(article, fullName);
+      articles = list.articles;
     }
     this.#listing.isBusy = false;
     this.#dispatch("board/documentsLoaded", articles);

@@ -29,10 +29,10 @@ function sidesOf(authors, { self }) {
     const { author, own, at } = authors[side] ?? {};
     let name = side === 0 ? "the file" : "the other text";
     const isKnown = editor && authors[0]?.author !== authors[1]?.author;
-    if (isKnown) name = words.clean(editors[0] === editors[1] ? (author ?? editor) : editor);
+    if (isKnown) name = words.isolated(editors[0] === editors[1] ? (author ?? editor) : editor);
     const isOnlyOwn = own && !authors[1 - side]?.own;
     const changes = isOnlyOwn ? "your changes" : `${name}'s changes`;
-    const title = words.capital(changes);
+    const title = isKnown && !isOnlyOwn ? changes : words.capital(changes);
     return {
       name: isOnlyOwn ? "you" : name,
       changes,
@@ -166,7 +166,7 @@ export function openMerge({ article, name }, board) {
       [
         ...(mergeable ? proposalView(report, sides) : refusalView(report, sides)),
         holder
-          ? paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding")
+          ? paragraph(`${words.subject(holder)} has it now, so you can only look.`, "finding")
           : dismissal,
       ],
       mergeable && !holder ? [compare, accept] : [compare],

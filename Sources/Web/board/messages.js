@@ -31,7 +31,7 @@ export const errorText = (path, { error, detail, editorText }) =>
  * @param {string} article
  */
 export function answerText({ text, warning, editorText }, article) {
-  if (editorText) return words.clean(editorText);
+  if (editorText) return words.withRealName(editorText, article);
   return (warning ? [text, warning] : [text]).map((part) => words.sentence(part, article)).join(" ");
 }
 
@@ -44,8 +44,36 @@ export const isTakeover = ({ event, reason }) => event === "lost" && reason === 
 /** @param {NewsroomEvent} event */
 export function eventText(event) {
   const { article = "", editorText, text } = event;
-  if (!editorText) return words.sentence(text, article);
-  return (isTakeover(event) ? `${words.articleName(article)}: ` : "") + words.clean(editorText);
+  if (!editorText) return words.withRealName(words.sentence(text, article), article);
+  return (isTakeover(event) ? `${words.articleName(article)}: ` : "") + editorSentences(event);
+}
+
+/**
+ * The daemon writes times in its own zone, so the sentences that have one are written here.
+ * @param {NewsroomEvent} event
+ */
+export function editorSentences(event) {
+  const { article = "", editorText = "", by, saves } = event;
+  if (isTakeover(event) && event.since) return takeoverText(event);
+  if (event.event !== "revisionForked" || saves?.length !== 2) return words.withRealName(editorText, article);
+  return (
+    `You saved ${words.articleName(article)} ${words.at(saves[0].at)} and ${words.holder(by)} ${words.at(saves[1].at)}, ` +
+    "both from the same text. Compare the two, because one may lack the other's changes."
+  );
+}
+
+/** @type {Record<string, string>} */
+const ownChanges = {
+  saved: "Your changes were saved.",
+  unsaved: "Your unsaved changes are only on this machine.",
+  possiblyUnsaved: "Any unsaved changes are only on this machine.",
+};
+
+/** @param {NewsroomEvent} event */
+function takeoverText({ by, since, takenBack, why, changes, savedBy }) {
+  const saying = why ? `, saying ${words.quoted(why)}` : "";
+  const loss = `${words.subject(by)} ${takenBack ? "took it back" : "took over"} ${words.at(since)}${saying}.`;
+  return [loss, ownChanges[changes], savedBy && `${words.subject(savedBy)} has saved it since.`].filter(Boolean).join(" ");
 }
 
 /**
@@ -66,7 +94,7 @@ export function requestAdvice({ by, ifUnanswered }, lock, seconds) {
 
 /** @param {{holder: Holder, since: string, end: End | null}} tenure */
 export function tenureText({ holder, since, end }) {
-  const who = words.capital(words.holder(holder));
+  const who = words.subject(holder);
   if (!end) return `${who} ${holder.self && !holder.agent ? "have" : "has"} had it since ${words.time(since)}.`;
   const until = end.at ? ` until ${words.time(end.at)}` : "";
   return [`${who} had it from ${words.time(since)}${until}: ${ending(end)}.`, ...remarks(end)].join(" ");
@@ -92,7 +120,7 @@ function ending({ way, by, revision }) {
 function remarks({ way, handover }) {
   if (!handover) return [];
   const { from, note, state } = handover;
-  const [who, device] = [words.capital(words.holder(from)), words.clean(from.device)];
+  const [who, device] = [words.subject(from), words.isolated(from.device)];
   const changes = {
     unsaved: `Unsaved changes remained on ${device}.`,
     possiblyUnsaved: `Unsaved changes may have remained on ${device}.`,

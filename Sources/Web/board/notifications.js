@@ -1,5 +1,6 @@
 // Browser notifications for a guest, who has no daemon on her desktop to show them.
 
+import { editorSentences } from "./messages.js";
 import { alertKey } from "./state.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
@@ -40,14 +41,15 @@ export function notifyOnce(alert) {
 
 /**
  * Shows an event that concerns the guest, unless she is looking at the page.
- * @param {NewsroomEvent} event
+ * @param {NewsroomEvent} news
  */
-export function notify({ event, article = "", by, editorText }) {
+export function notify(news) {
+  const { event, article = "", by, editorText } = news;
   if (!editorText || document.hasFocus() || globalThis.Notification?.permission !== "granted") return;
   try {
     // The tag makes one notification of those of all her tabs. Without `renotify`, a repeated one is silent.
-    const options = { body: words.clean(editorText), tag: `${event} ${by?.member} ${article}`, renotify: true };
-    const notification = new Notification(words.articleName(article) || "Byline", options);
+    const options = { body: editorSentences(news), tag: `${event} ${by?.member} ${article}`, renotify: true };
+    const notification = new Notification(words.articleName(article) || "Byline", { ...options, dir: "ltr" });
     notification.addEventListener("click", () => {
       window.focus();
       notification.close();

@@ -63,7 +63,7 @@ function agreement(path, article, folders) {
   const folder = folders.find(({ name }) => name && article.startsWith(`${name}/`));
   if (!folder) return 0;
   const endsWith = (/** @type {string[]} */ tail) => path.slice(-tail.length).join("/") === tail.join("/");
-  const inner = partsOf(article).slice(1);
+  const inner = partsOf(words.fullName(article)).slice(1);
   if (!endsWith(inner)) return 0;
   // A guest's board knows no directory, and her share may be a drive letter.
   const roots = [partsOf(folder.path), ...namesOf(folder).map((name) => [name])];

@@ -169,7 +169,8 @@ function machineView(one, members, isNamed, mayChange) {
     one.editing.length > 0 && `has ${some(one.editing)}`,
     one.viewing.length > 0 && `reads ${some(one.viewing)}`,
   ];
-  const label = one.host ? one.editor : `${isNamed ? `${one.editor} on ` : ""}${one.device}`;
+  const [editor, device] = [one.editor, one.device].map(words.isolated);
+  const label = one.host ? editor : `${isNamed ? `${editor} on ` : ""}${device}`;
   const verbs = !mayChange || one.self ? [] : one.role === "admin" || one.host ? ["remove"] : ["promote", "remove"];
   return make(
     "li",
@@ -177,7 +178,7 @@ function machineView(one, members, isNamed, mayChange) {
     make(
       "p",
       {},
-      words.clean(`${label}: ${whereabouts(one)}`),
+      `${label}: ${whereabouts(one)}`,
       make("small", { text: facts.filter(Boolean).join(", ") }),
     ),
     ...verbs.map((verb) =>

@@ -49,7 +49,7 @@ export function placeView(place, wanted) {
       "p",
       {},
       make("strong", { text: own }),
-      ` in ${words.shortName(parentOf(path))}${sharing(place)}: ${countText(place)}`,
+      ` in ${words.isolated(words.shortName(parentOf(path)))}${sharing(place)}: ${countText(place)}`,
       make("small", { text: words.clean(path) }),
     ),
     effects.length ? paragraph(words.clean(`${effects.join(" ")} Your documents stay.`), "finding") : "",

@@ -37,12 +37,13 @@ const newMarker = 3_600_000;
 const localVerbs = ["open", "merge", "versions"];
 
 /** @type {Map<string, string>} */
-const foldedIDs = new Map();
+const foldedNames = new Map();
 
 /** @param {string} article */
-function foldedID(article) {
-  if (!foldedIDs.has(article)) foldedIDs.set(article, words.folded(article));
-  return foldedIDs.get(article) ?? "";
+function foldedName(article) {
+  const name = words.fullName(article);
+  if (!foldedNames.has(name)) foldedNames.set(name, words.folded(name));
+  return foldedNames.get(name) ?? "";
 }
 
 /**
@@ -85,7 +86,7 @@ function matches({ article, lock, past }, terms) {
   const people = [lock?.holder, ...(lock?.line ?? []).map(({ who }) => who)].map((who) => who?.editor);
   const more =
     (lock || past) && words.folded([(lock ?? past)?.title, (lock ?? past)?.desk, lock?.note, ...people].join(" "));
-  return terms.every((term) => foldedID(article).includes(term) || more?.includes(term));
+  return terms.every((term) => foldedName(article).includes(term) || more?.includes(term));
 }
 
 /**
@@ -94,7 +95,7 @@ function matches({ article, lock, past }, terms) {
  * @param {Facts} facts
  */
 function isNamed(query, { article }) {
-  const id = foldedID(article);
+  const id = foldedName(article);
   return [id, id.replace(/\.\w+$/, "")].some((name) => name === query || name.endsWith(`/${query}`));
 }
 
@@ -107,16 +108,16 @@ export function selectRows(board) {
   const terms = query.split(/\s+/);
   const [all, folders] = [collect(board), board.folders ?? []];
   const path = parsePath(board.query, folders);
-  const meant = new Set(path ? articlesAt(path, [...all.keys()], folders) : []);
+  const meant = new Set(path ? articlesAt(path, [...all.keys()], folders) : [board.query.trim()]);
   const found = [...all.values()].filter((facts) => !query || meant.has(facts.article) || matches(facts, terms));
-  const exact = new Set(query ? found.filter((facts) => isNamed(query, facts)) : []);
+  const exact = new Set(query ? found.filter((facts) => meant.has(facts.article) || isNamed(query, facts)) : []);
   const rank = (/** @type {Facts} */ facts) =>
     `${Number(exact.has(facts))}${Number(Boolean(facts.conflict))}${facts.modified ?? facts.past?.at ?? ""}`;
   const isUrgent = (/** @type {Facts} */ { lock, conflict }) =>
     Boolean(conflict || lock?.line.some(({ who }) => who.self));
   const busy = found
     .filter((facts) => facts.lock || facts.outside)
-    .sort((a, b) => compare(foldedID(a.article), foldedID(b.article)));
+    .sort((a, b) => compare(foldedName(a.article), foldedName(b.article)));
   const own = busy.filter(({ lock }) => lock?.holder.self);
   const used = busy
     .filter(({ lock }) => !lock?.holder.self)
@@ -162,12 +163,9 @@ function describe(facts, board) {
   const { article, lock, past, conflict, outside, isFile } = facts;
   const folders = board.folders ?? [];
   const isOwn = Boolean(lock?.holder.self);
-  const place = isFile
-    ? article
-        .split("/")
-        .slice(folders.length === 1 ? 1 : 0, -1)
-        .join(" › ")
-    : "";
+  const directories = words.fullName(article).split("/").slice(folders.length === 1 ? 1 : 0, -1);
+  const place = isFile ? directories.map(words.isolated).join(" › ") : "";
+  const title = words.isolated((lock ?? past)?.title ?? "");
   const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || (isOwn && !lock?.context));
   const mayBeHers = isSeat && !lock && outside?.since && now() - Date.parse(outside.since) < newMarker;
   const state = [
@@ -177,11 +175,9 @@ function describe(facts, board) {
   return {
     ...facts,
     name: isFile ? words.shortName(article) : words.clean(article),
-    about: words.clean(
-      [place, (lock ?? past)?.title, hasNoFile && (isOwn && !lock?.context ? "reserved, no file" : "no file here")]
-        .filter(Boolean)
-        .join(" · "),
-    ),
+    about: [place, title, hasNoFile && (isOwn && !lock?.context ? "reserved, no file" : "no file here")]
+      .filter(Boolean)
+      .join(" · "),
     desk: words.clean((lock ?? past)?.desk ?? ""),
     group: isOwn ? "yours" : lock || outside ? "used" : "free",
     state: state.filter(Boolean).join("; "),
@@ -278,7 +274,9 @@ function colleagueState(lock, board) {
  * @param {Board} board
  */
 function verbsOf({ article, lock, ownPending, isFile, conflict }, { daemon, folders, openedKinds, unopenable }) {
-  const isOpenedKind = openedKinds?.some((kind) => article.toLowerCase().endsWith(`.${kind}`)) ?? true;
+  // A shortened id has a hash after the extension.
+  const name = article.toLowerCase().replace(/~[0-9a-f]{16}$/, "");
+  const isOpenedKind = openedKinds?.some((kind) => name.endsWith(`.${kind}`)) ?? true;
   const open = isFile && isOpenedKind && !unopenable.includes(article) ? ["open"] : [];
   const merge = conflict ? ["merge"] : [];
   // A deleted file has versions too.

@@ -17,7 +17,7 @@ import { Newsroom } from "./newsroom.js";
  * @property {string} mode
  * @property {"watched" | "partial" | "unavailable"} [state]
  * @property {number} fileCount
- * @property {{article: string, modified: string}[]} files
+ * @property {{article: string, modified: string, fullName?: string}[]} files
  * @property {Marker[]} openOutside
  * @property {Conflict[]} [conflicts]
  */

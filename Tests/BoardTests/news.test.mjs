@@ -51,3 +51,11 @@ test("freshness and days follow the daemon's clock", async () => {
   assert.deepEqual(news.of(event, slice()), [event]);
   assert.equal(time(event.at), "09:00");
 });
+
+test("a new stream repeats open requests and notices, but a request that is made again is new", () => {
+  const [asked, lost] = [{ event: "asked", article: "lead", by: grace }, { event: "lost", notice: "1" }];
+  const news = following(slice({ questions: [asked], notices: [lost] }));
+  assert.equal(news.isRepeated(asked), false);
+  news.of({ event: "snapshot" }, slice());
+  assert.deepEqual([asked, lost, { ...lost, notice: "2" }].map((event) => news.isRepeated(event)), [true, true, false]);
+});

@@ -78,17 +78,11 @@ export class Articles {
     this.#items = keepsOrder && this.#items.length ? this.#inOldOrder(items) : items;
     this.isHeld = this.#items.map(keyOf).join() !== items.map(keyOf).join();
     this.#search = search;
-    const focus = document.activeElement;
-    const hadFocus = element("rows").contains(focus);
     reconcile(element("rows"), this.#views, this.#items, keyOf, (/** @type {Item} */ item) =>
       "heading" in item
         ? { element: make("li", { class: "group" }, make("h2", { text: headings[item.heading] })), update() {} }
         : this.#rowView(item.article),
     );
-    // An element loses the focus when it moves.
-    if (hadFocus && focus instanceof HTMLElement && focus !== document.activeElement) {
-      (focus.isConnected ? focus : element("articles")).focus({ preventScroll: true });
-    }
     this.#renderEnd(board, selection);
   }
 

@@ -2,6 +2,7 @@
 
 import { send } from "./acts.js";
 import { request } from "./api.js";
+import { Banner } from "./banner.js";
 import { now } from "./clock.js";
 import { isSeat, version } from "./connection.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
@@ -22,7 +23,8 @@ import * as words from "./words.js";
 /** @typedef {{label: string, verb: string, style?: string, run: () => unknown}} Choice */
 /**
  * @typedef {{key: string, kind: string, headline: string, advice?: string, editor?: string, article?: string,
- *   choices: Choice[], ended?: string}} Card `ended` is what its place says once it has gone
+ *   choices: Choice[], ended?: string, asker?: string, until?: number | null}} Card `ended` is what its place says
+ *   once it has gone
  */
 /** @typedef {Card & {rank: number, endedAt?: number}} PlacedCard */
 
@@ -64,6 +66,8 @@ function requestCard(question, board) {
     kind: "request",
     editor: by?.editor,
     article,
+    asker: words.holder(by),
+    until,
     headline: `${who} would like ${name}.${message ? ` ${words.quoted(message)}` : ""}`,
     advice: requestAdvice(question, lock, secondsUntil(until ?? 0)),
     ended: `${who}'s request for ${name} has ended.`,
@@ -207,6 +211,7 @@ function tourCard({ locks, members, self }, dispatch) {
 
 export class Strip {
   #views = new Map();
+  #banner = new Banner();
   /** @type {PlacedCard[]} */
   #cards = [];
   #dispatch;
@@ -246,15 +251,12 @@ export class Strip {
     const groups = [requests, [...offerCards(board, this.#dispatch), ...notices], advice];
     const before = this.#cards;
     this.#arrange(new Map(groups.flatMap((cards, rank) => cards.map((card) => [card.key, { ...card, rank }]))));
-    const hadFocus = element("strip").contains(document.activeElement);
     reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);
     // A finger may be on its way to the card whose place a more urgent one has taken.
     for (const [index, { key, rank }] of this.#cards.entries()) {
       if (rank < before[index]?.rank) settle(this.#views.get(key).element);
     }
-    // The focus must not land on another request's button.
-    if (hadFocus && !element("strip").contains(document.activeElement))
-      element("articles").focus({ preventScroll: true });
+    this.#banner.render(this.#cards.map((card) => ({ card, item: this.#views.get(card.key).element })));
   }
 
   /**
@@ -284,10 +286,12 @@ export class Strip {
   }
 }
 
-function cardView() {
+/** @param {Card} first */
+function cardView({ key }) {
   const [face, buttons] = [make("span"), make("div", { class: "buttons" })];
   const [headline, advice] = [paragraph("", "headline"), paragraph("", "advice")];
-  const item = make("li", { class: "card" }, face, make("div", {}, headline, advice), buttons);
+  const text = make("div", {}, headline, advice);
+  const item = make("li", { class: "card", "data-key": key, tabindex: -1 }, face, text, buttons);
   /** @type {Card} */
   let shown;
   return {
@@ -302,12 +306,13 @@ function cardView() {
       item.dataset.kind = card.kind;
       const verbs = (/** @type {Card | undefined} */ one) => one?.choices.map(({ verb }) => verb).join();
       if (verbs(card) !== verbs(shown)) {
+        const asker = card.asker ? `, requested by ${card.asker}` : "";
         buttons.replaceChildren(
           ...card.choices.map(({ label, verb, style }, index) =>
             button(label, () => attempt(shown.choices[index].run), {
               class: style,
               "data-verb": verb,
-              "aria-label": card.article && `${label}: ${words.articleName(card.article)}`,
+              "aria-label": card.article && `${label}: ${words.articleName(card.article)}${asker}`,
             }),
           ),
         );

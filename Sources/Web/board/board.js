@@ -13,6 +13,7 @@ import { element } from "./controls.js";
 import { log, renderDetails } from "./details.js";
 import { openDoctor } from "./doctor.js";
 import { setText } from "./dom.js";
+import { keepingFocus } from "./focus.js";
 import { FolderSearch } from "./folder-search.js";
 import { FolderChooser } from "./folders.js";
 import { showGate } from "./gate.js";
@@ -28,6 +29,7 @@ import { isOwnError } from "./own-errors.js";
 import { People } from "./people.js";
 import { guarded } from "./pointer.js";
 import { followSites } from "./sites.js";
+import { politely, urgently } from "./speech.js";
 import { conflictsOf, isWithoutFolders, pageReducer, selectBoard } from "./state.js";
 import { selectStatus } from "./status.js";
 import { attempt, say, unsay } from "./toast.js";
@@ -42,6 +44,9 @@ for (const type of ["click", "keydown"]) document.addEventListener(type, markGre
 
 /** A notification's link names the article whose merge the page opens, once. */
 let articleToMerge = new URLSearchParams(location.hash.slice(1)).get("merge");
+
+/** These interrupt a screen reader. */
+const urgentEvents = ["lost", "asked", "yield", "fileChanged", "fileUnreported"];
 
 class Page {
   // What applications emit is theirs.
@@ -124,6 +129,7 @@ class Page {
   /** @param {NewsroomEvent} event */
   #hear(event) {
     if (event.event === "snapshot") words.learn(this.#board().members);
+    const isRepeated = this.#news.isRepeated(event);
     for (const news of this.#news.of(event, this.#store.getState().byline)) {
       log(eventText(news));
       if (isSeat && news.event !== "fileChanged") notify(news);
@@ -132,10 +138,10 @@ class Page {
     if (isSeat && ["snapshot", "fileChanged"].includes(event.event)) this.#dispatch("board/foldersOutdated");
     if (event.event === "lost") unsay();
     // The status announces a loss of protection itself.
-    if (!event.editorText || event.event === "unprotected") return;
-    const text = eventText(event);
-    if (["given", "joined", "yield"].includes(event.event)) say(text);
-    else setText(element(["lost", "fileChanged", "fileUnreported"].includes(event.event) ? "alarm" : "news"), text);
+    if (isRepeated || !event.editorText || event.event === "unprotected") return;
+    const voice = urgentEvents.includes(event.event) ? urgently : politely;
+    if (["given", "joined", "yield"].includes(event.event)) say(eventText(event), "good", voice);
+    else voice.speak(eventText(event));
   }
 
   /** Renders once for all the actions that come together. */
@@ -164,7 +170,7 @@ class Page {
     if (board.dismissed !== this.#shown.dismissed) localStorage.setItem("dismissed", JSON.stringify(board.dismissed));
     this.#shown = board;
     const status = selectStatus(board);
-    guarded(() => {
+    const draw = () => {
       renderStatus(status);
       // What was last known can be read, and nothing can be done on it.
       element("work").toggleAttribute("disabled", !isLive);
@@ -177,7 +183,8 @@ class Page {
       this.#strip.render(board);
       this.#articles.render(board);
       renderDetails(board, this.#dispatch);
-    });
+    };
+    guarded(() => keepingFocus(draw));
     const count = this.#strip.count + conflictsOf(board).length;
     const isAtRisk = !isLive || ["warning", "bad"].includes(status.tone);
     const marks = [isAtRisk && "(!)", isLive && count > 0 && `(${count})`].filter(Boolean);

@@ -1,6 +1,7 @@
 // Buttons, fields, dialogs and menus.
 
 import { byID, make, setText } from "./dom.js";
+import { politely, urgently } from "./speech.js";
 import * as words from "./words.js";
 
 /**
@@ -93,6 +94,7 @@ function present(dialog) {
     other.remove();
   }
   dialog.addEventListener("close", () => dialog.remove());
+  for (const voice of [urgently, politely]) voice.enter(dialog);
   document.body.append(dialog);
   dialog.showModal();
 }

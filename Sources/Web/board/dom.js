@@ -41,19 +41,20 @@ export function setText(element, text) {
  * @param create gives a view for an item; it is updated next
  */
 export function reconcile(list, views, items, key, create) {
-  const gone = new Map(views);
+  // What has gone leaves first, so that the others need not move.
+  const names = new Set(items.map((item) => key(item)));
+  for (const [name, view] of views) {
+    if (names.has(name)) continue;
+    view.element.remove();
+    views.delete(name);
+  }
   let next = list.firstElementChild;
   for (const item of items) {
     const name = key(item);
     let view = views.get(name);
     if (!view) views.set(name, (view = create(item)));
-    gone.delete(name);
     view.update(item);
     if (view.element === next) next = next.nextElementSibling;
     else list.insertBefore(view.element, next);
-  }
-  for (const [name, view] of gone) {
-    view.element.remove();
-    views.delete(name);
   }
 }

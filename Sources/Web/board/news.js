@@ -32,6 +32,11 @@ export class News {
     return [event];
   }
 
+  /** Whether a new stream only repeats this event. Ask before `of`. */
+  isRepeated(event) {
+    return this.#last !== null && this.#isKnown(event, this.#last);
+  }
+
   #resume(last, { daemon }) {
     this.#before ??= last;
     if (last.daemon.instance === daemon.instance) return [];

@@ -2,6 +2,7 @@
 
 import { causeOf, element } from "./controls.js";
 import { setText } from "./dom.js";
+import { politely, urgently } from "./speech.js";
 
 /** Milliseconds for which a success is shown. A refusal stays. */
 const shownFor = 8000;
@@ -14,11 +15,12 @@ element("toast-close").addEventListener("click", () => {
 /**
  * @param {string} text
  * @param {"good" | "bad"} [kind]
+ * @param {typeof politely} [voice]
  */
-export function say(text, kind = "good") {
+export function say(text, kind = "good", voice = kind === "good" ? politely : urgently) {
   clearTimeout(timer);
   setText(element("outcome"), text);
-  setText(element(kind === "good" ? "news" : "alarm"), text);
+  voice.speak(text);
   Object.assign(element("toast"), { hidden: false }).dataset.kind = kind;
   if (kind === "good")
     timer = setTimeout(() => {

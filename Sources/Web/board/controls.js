@@ -21,6 +21,12 @@ export const paragraph = (text, className) => make("p", { text, class: className
 export const technicalDetails = (...parts) =>
   make("details", {}, make("summary", { text: "For your administrator" }), ...parts);
 
+/**
+ * The items of a list with the class `code`.
+ * @type {(code: string) => (HTMLElement | string)[]}
+ */
+export const codeGroups = (code) => code.split("-").flatMap((text) => [make("li", { text }), " "]);
+
 /** @type {(error: unknown) => string} */
 export const causeOf = (error) => words.sentence(error instanceof Error ? error.message : String(error));
 

@@ -1,7 +1,7 @@
 // Add a colleague: an invitation for a machine with Byline, or a seat for any other.
 
 import { request } from "./api.js";
-import { Sheet, button, copyAction, element, paragraph } from "./controls.js";
+import { Sheet, button, codeGroups, copyAction, element, paragraph } from "./controls.js";
 import { make } from "./dom.js";
 import { openSeats } from "./seats.js";
 import * as words from "./words.js";
@@ -32,20 +32,26 @@ function openInvitation() {
       `You are invited to ${element("newsroom").textContent} on Byline.`,
       "",
       "1. In the office, choose Byline in your application menu.",
-      "2. Paste this whole message, and press Join.",
+      "2. Paste this whole message, or type the code, and press Join.",
       "",
       code,
       "",
       `It works once, until ${words.time(expires)}.`,
     ].join("\n");
-    const message = make("textarea", { readonly: true, rows: 10, "aria-label": "Invitation", text });
+    const message = make("textarea", { readonly: true, rows: 9, "aria-label": "Invitation", text });
     const status = make("p", {
       class: "faint",
       role: "status",
       text: "Keep this machine on until your colleague has joined.",
     });
     sheet.fill(
-      [paragraph("Send this to one colleague, privately: whoever has it can join."), message, status],
+      [
+        paragraph("Your colleague can type this code, in capitals or not. Keep it private: whoever has it can join."),
+        make("ol", { class: "code", translate: "no", "aria-label": "Invitation code" }, ...codeGroups(code)),
+        paragraph("Or send this message to one colleague:"),
+        message,
+        status,
+      ],
       [copyAction("Copy message", message, status, "Copied. Byline tells you when your colleague has joined.")],
       "Close",
     );

@@ -37,7 +37,8 @@ function rulesConsent({ rulesFiles, tool = "your sync tool" }) {
 export function placeView(place, wanted) {
   const { path, name, mode, rulesFiles, replaces, leftover } = place;
   const own = words.shortName(path);
-  const names = [unchosen, ...wanted.map((one) => [one, `Our colleagues' ${one}`]), [own, "A new folder"]];
+  const newFolder = [path.slice(path.lastIndexOf("/") + 1), "A new folder"];
+  const names = [unchosen, ...wanted.map((one) => [one, `Our colleagues' ${one}`]), newFolder];
   const effects = [
     replaces && `Byline will watch it instead of ${replaces}.`,
     leftover && `Byline will delete the file ${leftover}, which it made earlier. No colleague uses that.`,

@@ -4,9 +4,9 @@ import "./site-data.js";
 
 import { request, signIn, signedOut } from "./api.js";
 import { reloadOnNewLink } from "./connection.js";
-import { causeOf, element, paragraph, valuesOf } from "./controls.js";
+import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js";
 import { examine, examining, findingView } from "./doctor.js";
-import { make, setText } from "./dom.js";
+import { setText } from "./dom.js";
 import * as words from "./words.js";
 
 /**
@@ -76,7 +76,7 @@ async function follow(progress) {
 function showSheet({ name, recovery }) {
   sessionStorage.setItem("first", "true");
   setText(element("sheet-name"), words.clean(name));
-  element("sheet-code").replaceChildren(...recovery.split("-").flatMap((text) => [make("li", { text }), " "]));
+  element("sheet-code").replaceChildren(...codeGroups(recovery));
   show("recovery", "button");
 }
 

@@ -16,6 +16,13 @@ extension LabSuite {
             try await Lab.play(scenario, of: "board_folders")
         }
 
+        @Test(arguments: ["speech", "focus", "magnified", "scripts"])
+        func `the board works with a screen reader, a keyboard, magnification and other scripts`(
+            scenario: String
+        ) async throws {
+            try await Lab.play(scenario, of: "board_access")
+        }
+
         @Test func `the board's file routes reach only documents, and serve no other origin`()
             async throws
         {

@@ -114,6 +114,7 @@ def found_in_browser(ada):
     page.sees("dialog", "Copied")
     page.check("invite")
     message = page.clipboard()
+    assert "-".join(page.texts("dialog .code li")) in message.split()
     page.key("Escape")
     ada.sees_setup_end()
     return message, sheet

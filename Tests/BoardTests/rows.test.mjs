@@ -128,3 +128,9 @@ test("a file with a shortened id can be opened, and is shown and found by its re
   for (const query of ["budget : le vote", "/srv/Articles/Une/Budget\u00a0: le vote\u200f.md", id])
     assert.deepEqual([ids({ ...fields, query }), select({ ...fields, query }).mayReserve], [[id], false], query);
 });
+
+test("a file with an absurd date does not stop the board", () => {
+  const folders = [folder([{ article: lead, modified: "30828-09-14T02:48:05.000Z" }])];
+  assert.equal(row({ folders }).state, "changed on an unknown date");
+  assert.equal(historyStart(board({ folders })), 0);
+});

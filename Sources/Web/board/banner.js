@@ -2,6 +2,7 @@
 
 import { element } from "./controls.js";
 import { setText } from "./dom.js";
+import { settle } from "./pointer.js";
 
 /** @import { Card } from "./attention.js" */
 /** @typedef {{card: Card, item: HTMLElement}} ShownCard */
@@ -30,8 +31,10 @@ export class Banner {
       const [{ item }] = this.#unseen;
       for (const shown of this.#unseen) this.#seen.add(signature(shown));
       this.#show([]);
-      item.scrollIntoView();
+      element("strip").scrollIntoView();
       item.focus();
+      // A double click must not answer the request that is now under the pointer.
+      settle(element("strip"));
     });
   }
 

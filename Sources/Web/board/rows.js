@@ -145,7 +145,7 @@ export function historyStart({ query, folders, documents, locks, limit }) {
   const files = (folders ?? []).flatMap((folder) => folder.files).filter(({ article }) => !held.has(article));
   const showsUndatedFiles = files.length < limit && Boolean(documents?.length);
   if (query || showsUndatedFiles) return 0;
-  const saves = files.map(({ modified }) => Date.parse(modified) - saveSlack).sort((a, b) => b - a);
+  const saves = files.map(({ modified }) => (Date.parse(modified) || 0) - saveSlack).sort((a, b) => b - a);
   const start = Math.min(now() - recent, ...saves.slice(0, limit));
   // Whole days, so that the next older file seldom needs another request.
   return Math.max(0, start - (start % recent));

@@ -15,7 +15,7 @@ element("toast-close").addEventListener("click", () => {
 /**
  * @param {string} text
  * @param {"good" | "bad"} [kind]
- * @param {typeof politely} [voice]
+ * @param {{speak: (text: string) => unknown}} [voice]
  */
 export function say(text, kind = "good", voice = kind === "good" ? politely : urgently) {
   clearTimeout(timer);

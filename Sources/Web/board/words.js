@@ -109,6 +109,8 @@ function formatter(options) {
   /** @type {Record<number, Intl.DateTimeFormat>} */
   const formats = {};
   return (date) => {
+    // A file may have a date that no browser can parse.
+    if (Number.isNaN(date.getTime())) return "an unknown date";
     const offset = date.getTimezoneOffset();
     formats[offset] ??= new Intl.DateTimeFormat(undefined, options);
     return isolated(formats[offset].format(date).replace(harmful, ""));

@@ -12,7 +12,8 @@ LISTEN = """() => {
   new MutationObserver((changes) => {
     const top = document.querySelector("dialog[open]") ?? document.body;
     for (const { target, addedNodes } of changes)
-      if (target.role === "alert" && addedNodes.length && top.contains(target)) alerts.push(target.textContent);
+      if (target.role === "alert" && addedNodes.length && top.contains(target))
+        alerts.push(target.textContent);
   }).observe(document.body, { childList: true, subtree: true });
 }"""
 # Returns these words of an element's text as they stand on the screen, from left to right.

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 import { actionRules, newPage, openActionStore, record } from "../../WebTests/redux/socket-app.mjs";
 import { ada, daemonURL, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";
 
@@ -124,22 +123,28 @@ async function correctedClock() {
   await ada.start();
 }
 
+/** The claims make Ada's daemon end her stream. Grace emits before the next one, which begins with a snapshot. */
 async function flood() {
-  const [hers, { socket }] = [await open(ada), await open(grace)];
-  const [notes, sent] = [record(hers.socket, "noted"), []];
+  const { socket } = await open(grace);
+  let streams = 0;
+  const fetch = async (path, options) => {
+    if (path.startsWith("/v1/events") && ++streams === 2) {
+      socket.emit("flooded", "meanwhile");
+      await eventually("her daemon has it", async () => (await ada.get("/v1/actions?type=socket/flooded")).length === 2);
+    }
+    return ada.fetch(path, options);
+  };
+  const hers = await open({ fetch });
+  const notes = record(hers.socket, "flooded");
   let hasSnapshot = false;
   hers.byline.listen(({ type }) => { hasSnapshot ||= type === "byline/synced"; });
-  const claimAll = async () => {
-    for (let index = 0; index < 320; index += 1) await grace.ask("claim", `flood-${index}`);
-  };
-  const claimed = claimAll();
-  while (sent.length < 900) {
-    socket.emit("noted", sent.push(sent.length + 1));
-    await sleep(20);
-    if (hasSnapshot) break;
+  socket.emit("flooded", "before");
+  for (let batch = 0; batch < 20; batch += 1) {
+    const articles = Array.from({ length: 16 }, (_, index) => `flood-${batch}-${index}`);
+    assert.ifError((await grace.post("/v1/batch/claim", { articles })).detail);
   }
-  await claimed;
-  assert.ok(hasSnapshot, "the claims made the daemon begin a new stream");
-  await eventually("the last has come", () => notes.includes(sent.length), 30);
-  assert.deepEqual(notes, sent);
+  await eventually("her page gets a new snapshot", () => hasSnapshot, 30);
+  socket.emit("flooded", "after");
+  await eventually("the last has come", () => notes.includes("after"));
+  assert.deepEqual(notes, ["before", "meanwhile", "after"]);
 }

@@ -73,7 +73,8 @@ export class Emitter {
       return Promise.resolve(applied);
     }
     return caller.add(3 * http.timeout, () => {
-      const text = `${link.status.cause ?? "The daemon is not connected"}; the action follows when it is back`;
+      const text = link.isLive ? "The daemon is slower than this page emits; the action follows in its turn"
+        : `${link.status.cause ?? "The daemon is not connected"}; the action follows when it is back`;
       const delayed = events.emitDelayed({ action, text });
       store.update(delayed);
       return delayed;

@@ -167,7 +167,7 @@ class Relay {
     if (!events.emitFailed.match(action) && !events.emitDelayed.match(action)) return;
     const { action: unsent, text } = action.payload;
     const sender = [...openChannels].find(({ id }) => id === unsent.meta?.sender?.id);
-    report(`${eventOf(unsent)[0]} was not sent: ${text}`, sender);
+    report(`${eventOf(unsent)[0]} ${action.error ? "was not sent" : "is not confirmed yet"}: ${text}`, sender);
   }
 
   /** @param {any} action */

@@ -21,7 +21,7 @@ SIZES = (20_000, 83_000)
 EDITORS = 10
 # An answer without a page has at most this many tenures.
 ANSWER_LIMIT = 1000
-# What Sources/Web/board/loading.js asks for. Keep the two alike.
+# The most that Sources/Web/board/loading.js asks for. Keep the two alike.
 BOARD_QUERY: dict[str, str] = {}
 REST_S = 3
 # A daemon that uses a smaller share of a core is at rest.
@@ -36,8 +36,10 @@ class Step(NamedTuple):
 
 
 def query(parameters: dict[str, str], daemon: Any) -> int:
-    """A refusal has no tenures."""
-    return len(daemon.ask(f"/v1/history?{urlencode(parameters)}".rstrip("?")).get("tenures", []))
+    answer = daemon.ask(f"/v1/history?{urlencode(parameters)}".rstrip("?"))
+    if "tenures" not in answer:
+        print(f"  the next step was refused: {answer}")
+    return len(answer.get("tenures", []))
 
 
 def export(daemon: Any) -> int:

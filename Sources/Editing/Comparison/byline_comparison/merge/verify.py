@@ -65,7 +65,9 @@ def may_move_words(base: Tokens, cut: Edit, addition: Edit) -> bool:
     return repeats(removed, addition.units) and not is_slight(removed)
 
 
-def shared_edits(base: Tokens, file: Tokens, other: Tokens, may_move: MoveTest = may_move_text) -> list[Edit]:
+def shared_edits(
+    base: Tokens, file: Tokens, other: Tokens, *, may_move: MoveTest = may_move_text,
+) -> list[Edit]:
     """Returns the edits that both sides made alike. It is no shared deletion if one side moved the words."""
     ours, theirs = set(shortest_edits(base, file)), set(shortest_edits(base, other))
     own = ours ^ theirs
@@ -76,7 +78,7 @@ def verify_counts(
     base: Tokens, file: Tokens, other: Tokens, merged: Tokens, *, may_move: MoveTest = may_move_text,
 ) -> Tokens:
     """Checks that no token was lost or invented. Returns the base with the edits that both sides made."""
-    base = applied(base, shared_edits(base, file, other, may_move))
+    base = applied(base, shared_edits(base, file, other, may_move=may_move))
     if Counter(merged) + Counter(base) != Counter(file) + Counter(other):
         raise Failure(UNVERIFIED)
     return base

@@ -38,7 +38,7 @@ function openInvitation() {
       "",
       `It works once, until ${words.time(expires)}.`,
     ].join("\n");
-    const message = make("textarea", { readonly: true, rows: 9, "aria-label": "Invitation", text });
+    const message = make("textarea", { readonly: true, rows: 4, "aria-label": "Invitation", text });
     const status = make("p", {
       class: "faint",
       role: "status",

@@ -96,7 +96,7 @@ def with_wrong_clock(mia, grace, hours):
     mia.call("Page.enable")
     mia.call("Page.addScriptToEvaluateOnNewDocument", source=f"({WRONG_CLOCK})({hours})")
     mia.call("Page.navigate", url=GATEWAY)
-    assert re.search(r"since \d\d:\d\d", mia.sees(row(STORY), "since"))
+    assert re.search(r"since \d\d?:\d\d", mia.sees(row(STORY), "since"))
     for times in (1, 2):
         with mia.in_background():
             grace.byline("ask", STORY, "For the caption", "--within", "10m")

@@ -1,5 +1,7 @@
 /// The doctor's limits and thresholds, with their reasons.
 enum DoctorLimits {
+    /// The days after which a silent machine is noted: longer than a holiday.
+    static let silentDays: Int64 = 30
     /// The first version whose folder watcher does no harm on SMB.
     static let firstSafeWatcher: [UInt] = [0, 6]
     /// How long the doctor listens, and waits for the daemon and the disk: three beacon periods.

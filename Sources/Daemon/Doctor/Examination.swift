@@ -38,6 +38,7 @@ package struct Examination: Sendable {
         var seen = Observations(
             home: home, isAlwaysOn: isAlwaysOn, settings: settings, tunnels: map.tunnels,
             unplugged: map.unplugged)
+        seen.now = Timestamp(milliseconds: Int64(Date().timeIntervalSince1970 * 1_000))
         seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
         let (first, stored) = (seen.view, await reading)
         (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)

@@ -629,6 +629,14 @@ paths:
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Member' } } } } }
+  /v1/members/former:
+    get:
+      tags: [Members and invites]
+      summary: Lists the members that were removed or have left, the latest last.
+      description: Since 0.13.0.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The former members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/FormerMember' } } } } }
   /v1/members/promote:
     post:
       tags: [Members and invites]
@@ -1101,7 +1109,7 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
@@ -1491,6 +1499,14 @@ components:
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
         host: { type: string, description: 'For a seat: the id of the member that hosts it. Since 0.10.0' }
+        lastHeard: { $ref: '#/components/schemas/Time', description: 'When this daemon last heard the member; absent if it never has, and for itself. Since 0.13.0' }
+    FormerMember:
+      type: object
+      required: [member, by]
+      properties:
+        member: { $ref: '#/components/schemas/Holder' }
+        by: { $ref: '#/components/schemas/Holder', description: 'The admin who removed the member, or the member itself if it left' }
+        reason: { type: string }
     SeatList:
       type: object
       required: [enabled, seats]

@@ -24,8 +24,13 @@ struct Diagnosis: Decodable {
     let checks: [Check]
     let findings: [Finding]
 
-    /// The codes of all findings, with those of notes in parentheses.
-    var codes: [String] { findings.map { $0.severity == "note" ? "(\($0.code))" : $0.code } }
+    /// The codes of all findings, with those of notes in parentheses. It leaves out the note
+    /// about a single admin, which the founder of every lab newsroom gets.
+    var codes: [String] {
+        findings.filter { $0.code != "one-admin" }.map {
+            $0.severity == "note" ? "(\($0.code))" : $0.code
+        }
+    }
 
     subscript(check name: String) -> String {
         checks.first { $0.name == name }.map { "\($0.result): \($0.detail)" } ?? ""

@@ -53,6 +53,10 @@ extension WarningCode {
     public static var logicalClock: Self { named() }
     /// An invite was used more often than it allows.
     public static var inviteOverused: Self { named() }
+    /// A machine is a member although it was removed, or its invite was withdrawn.
+    public static var removalLapsed: Self { named() }
+    /// A withdrawn invite can be used again. The warning's member is the admin who withdrew it.
+    public static var withdrawalLapsed: Self { named() }
     /// A member exceeds a quota.
     public static var overQuota: Self { named() }
     /// A sync makes no progress.

@@ -25,6 +25,8 @@ public struct Member: Codable, Hashable, Sendable {
     public var tooOld: Bool?
     /// For a seat: the id of the member that hosts it.
     public var host: String?
+    /// When the local daemon last heard the member; nil if it never has, and for the local member.
+    public var lastHeard: Timestamp?
 
     /// Creates a member.
     public init(
@@ -41,6 +43,24 @@ public struct Member: Codable, Hashable, Sendable {
 
     private enum CodingKeys: String, CodingKey {
         case member, editor, device, role, joined, kind, provisional, votes, version, tooOld, host
+        case lastHeard
         case isSelf = "self"
+    }
+}
+
+/// A member that was removed, or has left.
+public struct FormerMember: Codable, Hashable, Sendable {
+    /// The former member.
+    public let member: Holder
+    /// The admin who removed it, or the member itself if it left.
+    public let by: Holder
+    /// The reason that the admin gave.
+    public let reason: String?
+
+    /// Creates a former member.
+    public init(member: Holder, by: Holder, reason: String?) {
+        self.member = member
+        self.by = by
+        self.reason = reason
     }
 }

@@ -103,6 +103,11 @@ public final class DaemonClient: Sendable {
         try await fetch("/v1/members")
     }
 
+    /// Returns the members that were removed or have left (`GET /v1/members/former`).
+    public func formerMembers() async throws(ClientError) -> [FormerMember] {
+        try await fetch("/v1/members/former")
+    }
+
     /// Returns which member hears which, and by which path (`GET /v1/links`).
     public func links() async throws(ClientError) -> [MemberLinks] {
         try await fetch("/v1/links")

@@ -33,6 +33,10 @@ extension Wording {
         case .logicalClock: ["\(machine) is out of step with the others", risk, tell]
         case .inviteOverused:
             ["an invitation was used too often", "check that you know every member"]
+        case .removalLapsed:
+            ["\(machine) is in the newsroom, although an admin had shut it out", "remove it again"]
+        case .withdrawalLapsed:
+            ["an invitation that \(name(member)) had withdrawn works again", "withdraw it again"]
         case .overQuota: ["\(machine) sends more than Byline accepts", tell]
         case .syncStalled: ["this machine is out of sync with \(machine)", risk]
         case .cannotSync: ["a firewall blocks the connection to a colleague", risk, tell]

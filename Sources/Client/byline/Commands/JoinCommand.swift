@@ -80,17 +80,24 @@ struct JoinCommand: AsyncParsableCommand {
 
     /// Offers to set aside a newsroom that has nobody else to lose.
     private func makeRoom(in home: HomeLocation) async throws {
-        guard let former = await home.storedMembership(), former.maySetAside else { return }
-        guard let answer = Prompt.ask("\(former.consequence.asSentence) Continue? [y/N]") else {
-            guard former.isOnlyMember else { return }
+        guard let former = await home.storedMembership() else { return }
+        let newsroom = former.newsroom.withoutControls
+        guard former.maySetAside else {
             throw Failure(
                 .other,
-                "\(home.state) already belongs to the newsroom "
-                    + "\(former.newsroom.withoutControls), whose only member you are; run "
-                    + "`byline leave\(home.option)`, and join again")
+                "you are already a member of the newsroom \(newsroom), with the home "
+                    + "\(home.state); to join another one too, choose a new home with --home")
         }
-        guard ["y", "yes"].contains(answer.lowercased()) else {
-            throw Failure(.other, "nothing changed")
+        // Without a terminal, a former member needs no confirmation: her key is of no more use.
+        if let answer = Prompt.ask("\(former.consequence.asSentence) Continue? [y/N]") {
+            guard ["y", "yes"].contains(answer.lowercased()) else {
+                throw Failure(.other, "nothing changed")
+            }
+        } else if former.isOnlyMember {
+            throw Failure(
+                .other,
+                "\(home.state) already belongs to the newsroom \(newsroom), whose only member "
+                    + "you are; run `byline leave\(home.option)`, and join again")
         }
         Output.error("byline: the old newsroom is now in \(try await home.setAside())")
     }

@@ -12,13 +12,21 @@ struct MembersCommand: AsyncParsableCommand {
             Under the policy `quorum`, a new member becomes a voter once a majority of the current \
             voters has agreed. It can already claim articles before that.
 
+            LAST HEARD is when your own daemon last heard the member.
+
             A member's version is unknown until your daemon has heard from that member's daemon.
             """)
+
+    @Flag(name: .long, help: "List the members that were removed or have left, and by whom.")
+    var former = false
 
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let members = try await daemon.home.ask { try await $0.members() }
+        if former { return try await listFormerMembers() }
+        let members = try await daemon.home.ask { try await $0.members() }.sorted {
+            ($0.editor.lowercased(), $0.device) < ($1.editor.lowercased(), $1.device)
+        }
         if daemon.json { return try Output.json(members) }
         let areVoting = members.contains { $0.votes != nil }
         let rows = members.map { member in
@@ -27,13 +35,37 @@ struct MembersCommand: AsyncParsableCommand {
                 Cell(member.device),
                 Cell(member.role + (member.provisional ? ", provisional" : "")),
                 Cell(member.joined.map(\.dayAndMinute) ?? "founder"),
+                Cell(lastHeard(member)),
                 Cell(String(member.member.prefix(12)), .faint, fit: .whole),
             ] + (areVoting ? [Cell(member.votes == true ? "yes" : "not yet")] : [])
                 + [Cell(Phrases.version(member.version, isTooOld: member.tooOld == true))]
         }
         try Output.table(
-            ["EDITOR", "DEVICE", "ROLE", "JOINED", "MEMBER"] + (areVoting ? ["VOTES"] : []) + [
-                "VERSION"
-            ], rows)
+            ["EDITOR", "DEVICE", "ROLE", "JOINED", "LAST HEARD", "MEMBER"]
+                + (areVoting ? ["VOTES"] : []) + [
+                    "VERSION"
+                ], rows)
+    }
+
+    private func lastHeard(_ member: Member) -> String {
+        if member.isSelf { return "now" }
+        return member.lastHeard.map { Clock.ago($0, now: Clock.now()) } ?? "never"
+    }
+
+    private func listFormerMembers() async throws {
+        let members = try await daemon.home.ask { try await $0.formerMembers() }
+        if daemon.json { return try Output.json(members) }
+        guard !members.isEmpty else {
+            return try Output.lines(["Nobody has left or been removed."])
+        }
+        let rows = members.map { former in
+            [
+                Cell(former.member.editor, .strong), Cell(former.member.device),
+                Cell(String(former.member.member.prefix(12)), .faint, fit: .whole),
+                Cell(former.by.member == former.member.member ? "(left)" : former.by.editor),
+                Cell(former.reason ?? ""),
+            ]
+        }
+        try Output.table(["EDITOR", "DEVICE", "MEMBER", "REMOVED BY", "REASON"], rows)
     }
 }

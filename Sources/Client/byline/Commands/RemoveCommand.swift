@@ -9,7 +9,7 @@ struct RemoveCommand: AsyncParsableCommand {
             For admins only. Within a second, the other members disconnect from the member, \
             release its locks and change the newsroom key. Offline members learn of the removal \
             when they reconnect. Every member, including the removed one, is notified and sees \
-            your reason.
+            your reason. It stays on every member's machine for good.
 
             A removed key can never rejoin. Its editor can join again with a new code from `byline \
             invite`. You cannot remove an admin who is more senior than you.
@@ -25,7 +25,7 @@ struct RemoveCommand: AsyncParsableCommand {
 
     @OptionGroup var target: MemberArgument
 
-    @Option(name: .long, help: "The reason, shown to all members.")
+    @Option(name: .long, help: "The reason, which stays on every member's machine for good.")
     var reason: String?
 
     @OptionGroup var consent: ConsentOption

@@ -80,7 +80,7 @@ extension NewsroomState {
         case .endSession(let id): locking.endSession(id, &out)
         case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)
         case .see(let notices): locking.markNoticesSeen(notices, &out)
-        case .adopt(let fact): stage([fact], &out)
+        case .adopt(let fact): propose(membership.adopt(fact, out.signing), &out)
         case .invite where !canProveAdminRole, .rekey where !canProveAdminRole:
             out.answer(.full(limit: NewsroomLimits.credentialFacts))
         case .invite(let invite): propose(membership.invite(invite, out.signing), &out)

@@ -68,6 +68,9 @@ public enum NewsroomLimits {
     /// Facts that a removal may list as still valid: an invite, a redemption and a grant for each
     /// member, and as many removals.
     public static let remainingFacts = 4_096
+    /// Removals and withdrawals that one roster change signs again. Each takes one of the stamps
+    /// that are reserved for a command.
+    package static let upheldDecisions = 48
     /// Bytes of open claims in the fact that a voter passes on when the voters change: about 1,200
     /// claims with typical ids. With more, it defers the change until some articles are released. A
     /// configuration has room for twice as many.

@@ -6,6 +6,7 @@ extension Code {
         let who = machines.isEmpty ? "your colleagues" : machines
         return switch self {
         case .folderProblem, .otherNewsroom, .unsafeWatcher, .unprotected, .diskStalled: nil
+        case .longSilent, .oneAdmin: nil
         case .addressConflict: "Another device may have the network address of \(who)."
         case .portTaken: "Another program on this machine is in Byline's way."
         case .undiscoverable: "New colleagues cannot find this machine."

@@ -41,6 +41,44 @@ extension Diagnosis {
         return [finding([], "This machine and \(twin) have the same key")] + others
     }
 
+    /// The members that have a machine, if this member is an admin. Nobody else can act on them.
+    private var administeredMachines: [BylineClient.Member] {
+        let machines = (seen.view?.members ?? []).filter { $0.host == nil }
+        return machines.contains { $0.isSelf && $0.role == Role.admin.rawValue } ? machines : []
+    }
+
+    var longSilent: [Finding] {
+        let oldest = seen.now.milliseconds - Span.days(DoctorLimits.silentDays).milliseconds
+        let ownStart = administeredMachines.first(where: \.isSelf)?.joined
+        let silent = administeredMachines.filter { member in
+            let since = [member.lastHeard, member.joined, ownStart].compactMap(\.self).max()
+            return !member.isSelf && since.map { $0.milliseconds < oldest } ?? false
+        }
+        guard !silent.isEmpty else { return [] }
+        let names = silent.map { "\($0.editor) on \($0.device)" }
+        let finding = Finding(
+            .longSilent, .note, about: names,
+            cause: "This machine has not heard \(names.listed) for over "
+                + "\(DoctorLimits.silentDays) days. A machine stays a member until it is removed.",
+            fix: "If a machine is lost, or its editor has left, remove it:",
+            commands: silent.prefix(DoctorLimits.namedMachines).map {
+                "byline remove \($0.member.prefix(12))\(seen.home.option)"
+            })
+        return [finding]
+    }
+
+    var oneAdmin: [Finding] {
+        let machines = administeredMachines.filter { $0.kind != .agent }
+        guard machines.count > 1, machines.count(where: { $0.role == Role.admin.rawValue }) == 1
+        else { return [] }
+        let finding = Finding(
+            .oneAdmin, .note,
+            cause: "You are the only admin. While you are away, nobody can add a colleague or "
+                + "remove a stolen machine without the recovery code.",
+            fix: "Appoint a second admin:", commands: ["byline promote NAME\(seen.home.option)"])
+        return [finding]
+    }
+
     var clocks: [Finding] {
         let tolerance = NewsroomLimits.clockTolerance.milliseconds.magnitude
         let known = presentColleagues.compactMap { links in links.clockLead.map { (links.name, $0) }

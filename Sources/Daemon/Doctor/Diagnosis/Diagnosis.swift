@@ -29,7 +29,7 @@ struct Diagnosis {
         var all = disk + daemon + copiedKeys
         let network = isOwnKeyCopied || isExcluded ? [] : network
         all += network + versions + clocks + folders + unsafeWatchers
-        all += officePython + otherNewsroom
+        all += officePython + otherNewsroom + longSilent + oneAdmin
         if !all.has(.firewallHere) { all += port }
         all += guests + guestProblems
         // Every refusal of saves needs an explanation, and some problems do not give one.

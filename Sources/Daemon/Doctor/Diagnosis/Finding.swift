@@ -30,6 +30,8 @@ enum Code: String, CaseIterable {
     case mdnsBlocked = "mdns-blocked"
     case clockSkew = "clock-skew"
     case mixedVersions = "mixed-versions"
+    case longSilent = "long-silent"
+    case oneAdmin = "one-admin"
     case copiedKey = "copied-key"
     case diskFull = "disk-full"
     case diskReadOnly = "disk-read-only"

@@ -4,6 +4,7 @@ internal import BylineClient
 struct DaemonView {
     var status: Status
     var presence: [Presence] = []
+    var members: [Member] = []
     var links: [MemberLinks] = []
     var folders: [FolderReport] = []
     var peers: [ConfiguredPeer]?

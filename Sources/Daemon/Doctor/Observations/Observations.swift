@@ -56,6 +56,8 @@ struct Observations {
     let home: HomeLocation
     /// Whether the home belongs to the always-on member, whose daemon is a system service.
     var isAlwaysOn = false
+    /// When the examination began.
+    var now = Timestamp(milliseconds: 0)
     var settings = NetworkSettings()
     var membership = Membership.member
     var daemon = Daemon.absent

@@ -11,6 +11,7 @@ extension Observations.Daemon {
         do throws(ClientError) {
             var view = DaemonView(status: try await client.status())
             view.presence = try await client.presence()
+            view.members = (try? await client.members()) ?? []
             view.links = (try? await client.links()) ?? []
             view.folders = (try? await client.folders().folders) ?? []
             view.peers = try? await client.peers()

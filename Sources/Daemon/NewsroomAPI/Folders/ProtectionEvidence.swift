@@ -8,7 +8,7 @@ struct ProtectionEvidence {
         .adminsMissing, .boardUnavailable, .clockSkew, .deviceOffered, .folderProblem,
         .gatewayUnavailable, .historyFailing, .historyUnavailable, .hookProblem, .interfaceMissing,
         .interfacesUnused, .inviteOverused, .metricsUnavailable, .notVoter, .outdatedNewcomer,
-        .pendingClaim, .undiscoverable, .unusualPort,
+        .pendingClaim, .undiscoverable, .unusualPort, .removalLapsed, .withdrawalLapsed,
     ]
 
     var isConnectedOrAlone: Bool

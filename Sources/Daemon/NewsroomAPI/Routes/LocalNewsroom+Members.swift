@@ -11,6 +11,10 @@ extension LocalNewsroom {
     var memberRoutes: [Route] {
         [
             Route(.get, "/v1/members") { _ in await node.read { Views(state: $0).members } },
+            Route(.get, "/v1/members/former") { _ in
+                let state = await node.read { $0 }
+                return await runOffLoop { Views(state: state).formerMembers }
+            },
             Route(.get, "/v1/links") { _ in
                 // Work on a copy, because the answer grows with the square of the members.
                 let state = await node.read { $0 }
@@ -78,8 +82,8 @@ extension LocalNewsroom {
             guard let voters = state.locking.votersToRecover else { return nil }
             return try state.recovery(by: code, .configuration(voters))
         }
-        guard let voters else { return answer }
-        return try await perform(.adopt(voters), for: .recovery, of: member)
+        if let voters { _ = try await perform(.adopt(voters), for: .recovery, of: member) }
+        return answer
     }
 
     private func rename(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
@@ -101,19 +105,23 @@ extension LocalNewsroom {
         _ change: RosterChange, of member: MemberID, _ request: MemberRequest,
         command: @Sendable (NewsroomState) throws(APIError) -> Command
     ) async throws(APIError) -> MemberAnswer {
-        let (command, question) = try await node.read {
-            state throws(APIError) -> (Command, MemberAnswer) in
-            let views = Views(state: state)
-            if let refusal = state.membership.refusal(of: change, of: member) {
-                throw views.error(refusal, change, of: member)
-            }
-            let question = MemberAnswer(
-                .needsConfirmation, views.consequences(of: change, of: member),
-                member: views.holder(member))
-            return (try command(state), question)
+        // Work on a copy, because the roster is evaluated several times.
+        let state = await node.read { $0 }
+        let views = Views(state: state)
+        if let refusal = state.membership.refusal(of: change, of: member) {
+            throw views.error(refusal, change, of: member)
         }
-        guard request.confirmed == true else { return question }
-        return try await perform(command, for: change, of: member)
+        let command = try command(state)
+        let effects = await runOffLoop { Views(state: state).sideEffects(of: change, of: member) }
+        guard request.confirmed == true else {
+            var text = views.consequences(of: change, of: member) + effects
+            if request.reason != nil {
+                text += "; your reason stays on every member's machine for good"
+            }
+            return MemberAnswer(.needsConfirmation, text, member: views.holder(member))
+        }
+        let answer = try await perform(command, for: change, of: member)
+        return MemberAnswer(answer.outcome, answer.text + effects, member: answer.member)
     }
 
     private func perform(

@@ -213,20 +213,6 @@ struct Views {
         }
     }
 
-    var members: [BylineClient.Member] {
-        state.roster.orderedIDs.compactMap { state.roster.members[$0] }.map { member in
-            var shown = BylineClient.Member(
-                holder(member.id), role: member.role.rawValue,
-                joined: member.joined == .unknown ? nil : timestamp(member.joined),
-                provisional: member.isProvisional,
-                votes: state.facts.voters.current?.configuration.includes(member.id))
-            shown.host = member.host?.description
-            shown.version = state.log.software(of: member.id)
-            shown.tooOld = state.peers.isTooOld(member.id) ? true : nil
-            return shown
-        }
-    }
-
     var peerVersions: [PeerVersion] {
         state.roster.orderedIDs.filter { $0 != state.member }.map {
             PeerVersion(

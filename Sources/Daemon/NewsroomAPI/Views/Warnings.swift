@@ -5,7 +5,7 @@ internal import Replication
 /// Warnings for the administrator, each with its remedy.
 public enum Warnings {
     static func all(about state: NewsroomState) -> [DaemonWarning] {
-        var warnings = outdatedMembers(in: state)
+        var warnings = Views(state: state).lapseWarnings + outdatedMembers(in: state)
         func warn(_ code: WarningCode, _ text: String, member: String? = nil) {
             warnings.append(DaemonWarning(code, text, member: member))
         }

@@ -4,7 +4,7 @@ package import Replication
 extension MembershipLayer {
     /// Signs the admissions for which this admin is responsible: it is the inviter or, while the
     /// inviter is away, the first admin that is present.
-    package mutating func dueAdmissions(here: Set<MemberID>, _ signing: any Signing) -> [Fact] {
+    package mutating func dueAdmissions(here: Set<MemberID>, _ signing: any FactSigning) -> [Fact] {
         guard isAdmin, isActive, staged == nil else { return [] }
         let newcomers = roster.provisional.filter { isForThisMember(toAdmit: $0, here: here) }
         return admissions(of: newcomers, signing)
@@ -12,7 +12,7 @@ extension MembershipLayer {
 
     /// Signs admissions for the newcomers that are provisional. An admission may take an invite's
     /// last use, which excludes later newcomers in the list.
-    mutating func admissions(of newcomers: [MemberID], _ signing: any Signing) -> [Fact] {
+    mutating func admissions(of newcomers: [MemberID], _ signing: any FactSigning) -> [Fact] {
         var known = facts
         return newcomers.compactMap { newcomer in
             guard let member = known.roster.members[newcomer], member.isProvisional,
@@ -47,7 +47,7 @@ extension MembershipLayer {
     /// Signs admissions for the members that this admin invited under format 1. They are members
     /// even without one. However, format 1 ranked redemptions by their own stamps, so an old code
     /// could displace a member. An admission prevents that.
-    package mutating func format1Admissions(_ signing: any Signing) -> [Fact] {
+    package mutating func format1Admissions(_ signing: any FactSigning) -> [Fact] {
         guard isAdmin else { return [] }
         let redemptions = roster.orderedIDs.compactMap { id -> FactID? in
             guard let guest = roster.members[id], guest.isFromFormat1, guest.admission == nil,

@@ -93,7 +93,7 @@ struct FactQuotas {
 
     private func role(of author: MemberID) -> Role? {
         if author.key == roster.genesis?.recoveryKey { return .admin }
-        return (roster.members[author] ?? roster.removed[author]?.member)?.role
+        return roster.everMember(author)?.role
     }
 
     private func comesFirst(_ left: Fact, _ right: Fact) -> Bool {

@@ -11,10 +11,12 @@ public struct FactSet: Hashable, Sendable {
     /// The voters under the policy `quorum`.
     public private(set) var voters = VoterChain.none
     /// The facts that a membership, role, removal or invite depends on.
-    private var countedForRoster: Set<FactID> = []
+    private(set) var countedForRoster: Set<FactID> = []
     /// The keys that were invited by a removed admin and not admitted in any other way, each with
     /// that admin's removal.
     private var removedWithInviter: [MemberID: FactID] = [:]
+    /// The removals and withdrawals that once applied, and no longer do.
+    public private(set) var lapses: [Lapse] = []
     /// The digest of the sorted fact ids. It is equal on nodes that hold the same facts.
     public private(set) var digest = Bytes32.zero
     /// The digest of the sorted member ids.
@@ -131,6 +133,7 @@ public struct FactSet: Hashable, Sendable {
         roster = judged?.roster ?? .empty
         countedForRoster = judged?.counted ?? []
         removedWithInviter = findRemovedWithInviter()
+        lapses = findLapses()
         rosterDigest = hash(roster.orderedIDs.flatMap(\.key.bytes))
         let outsiders = Set(roster.removed.keys).union(roster.refused.keys).sorted()
         removedDigest = hash(outsiders.flatMap(\.key.bytes))
@@ -152,7 +155,7 @@ public struct FactSet: Hashable, Sendable {
         else {
             let own = brought.filter { $0.author == stranger }
             return refusedRedemptions(
-                in: own, of: stranger, by: Roster(newsroom: newsroom, facts: facts(with: own)))
+                in: own, of: stranger, by: roster(with: own))
         }
         guard judged.roster.includes(stranger) else {
             return refusedRedemptions(in: brought, of: stranger, by: judged.roster)
@@ -176,6 +179,9 @@ public struct FactSet: Hashable, Sendable {
                 && judged.overused[redemption.invite]?.contains(stranger) == true
         }
     }
+
+    /// Returns the roster that would follow from further facts.
+    func roster(with new: [Fact]) -> Roster { Roster(newsroom: newsroom, facts: facts(with: new)) }
 
     private func facts(with others: [Fact]) -> [FactID: Fact] {
         facts.merging(others.map { ($0.id, $0) }) { $1 }
@@ -255,7 +261,7 @@ public struct FactSet: Hashable, Sendable {
 
     /// Returns whether an admin admitted a newcomer, according to the held facts and `new`.
     func isAdmitted(_ newcomer: MemberID, by new: [Fact]) -> Bool {
-        Roster(newsroom: newsroom, facts: facts(with: new)).members[newcomer]?.admission != nil
+        roster(with: new).members[newcomer]?.admission != nil
     }
 
     func excludingRemoval(_ member: MemberID) -> FactID? {
@@ -292,7 +298,7 @@ public struct FactSet: Hashable, Sendable {
     /// Returns the facts that gave a key its current role, or its role before removal. A member
     /// that has just joined may know only its invite and redemption.
     private func admission(of id: MemberID) -> [Fact] {
-        guard let member = roster.members[id] ?? roster.removed[id]?.member else {
+        guard let member = roster.everMember(id) else {
             return Array((invites(redeemedBy: id).prefix(1) + redemptions(by: id).prefix(1)))
         }
         var shown: [Fact] = []

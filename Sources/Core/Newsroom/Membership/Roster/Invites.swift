@@ -14,10 +14,7 @@ extension FactSet {
     package func isWithdrawn(_ invite: Fact) -> Bool {
         guard roster.usesLeft[invite.id] == nil else { return false }
         return roster.members[invite.author]?.role != .admin
-            || facts.values.contains { fact in  // order-free: any
-                fact.body == .withdrawal(invite.id)
-                    && roster.members[fact.author]?.role == .admin
-            }
+            || roster.withdrawn.contains(invite.id)
     }
 
     /// The newest effective removals, in ascending id order, for listing in a new invite.

@@ -4,7 +4,7 @@ extension MembershipLayer {
     /// Removes a member's key and invites its editor to rejoin with a new key.
     package mutating func rekey(
         _ other: MemberID, _ terms: Invite, _ reason: Text?, articles: [ArticleID],
-        devices: [MemberID], _ signing: any Signing
+        devices: [MemberID], _ signing: any FactSigning
     ) -> RosterProposal {
         guard refusal(of: .rekeying, of: other) == nil, let role = roster.members[other]?.role
         else { return .answer(.forbidden) }

@@ -54,6 +54,10 @@ public struct Roster: Hashable, Sendable {
     /// The number of uses left for each invite that has any. Expiry is not considered, because it
     /// depends on a clock.
     public let usesLeft: [FactID: Int]
+    /// The invites that an admin has withdrawn.
+    let withdrawn: Set<FactID>
+    /// The facts of each removed key that stay valid.
+    let remains: [MemberID: Set<FactID>]
 
     /// A roster without members.
     public static let empty = Roster(nil, nil, newsroomKey: nil)
@@ -65,6 +69,8 @@ public struct Roster: Hashable, Sendable {
         removed = judgement?.removed ?? [:]
         overused = judgement?.overused ?? [:]
         usesLeft = judgement?.usesLeft ?? [:]
+        withdrawn = judgement?.withdrawn ?? []
+        remains = judgement?.remains ?? [:]
         refused = (judgement?.refused ?? [:]).filter { judgement?.members[$0.key] == nil }
         orderedIDs = members.keys.sorted()
         provisional = orderedIDs.filter { [members] in members[$0]?.isProvisional == true }
@@ -76,6 +82,9 @@ public struct Roster: Hashable, Sendable {
 
     /// Returns whether a key belongs to a member.
     public func includes(_ member: MemberID) -> Bool { members.index(forKey: member) != nil }
+
+    /// Returns a current or former member.
+    func everMember(_ id: MemberID) -> Member? { members[id] ?? removed[id]?.member }
 
     /// Derives the roster from `facts`.
     ///

@@ -45,18 +45,12 @@ extension MembershipLayer {
         case .departure, .promotion: return target.role == .admin ? .isAdmin : nil
         case .removal, .rekeying:
             guard other != member else { return .oneself }
-            return facts.wouldRemove(
-                other, with: draft(.removal(Removal(member: other, remains: []))))
-                ? nil : .isSenior
+            let removal = DraftSigner(author: member).sign(
+                .removal(Removal(member: other, remains: [])), lamport: node.clock.now.advanced())
+            return facts.roster(with: [removal]).removed[other] == nil ? .isSenior : nil
         }
     }
 
-    /// Returns an unsigned fact by this member, for evaluating its effect on the roster.
-    private func draft(_ body: FactBody) -> Fact {
-        Fact(
-            id: FactID(.zero), author: member, lamport: node.clock.now.advanced(), body: body,
-            statement: SignedStatement(content: [], signature: []))
-    }
 }
 
 /// Notifications of roster changes. For the affected member, the fact itself serves as the notice:
@@ -105,6 +99,13 @@ extension FactSet {
     /// Returns the removal that excludes a key: its own or its inviter's.
     public func removal(of id: MemberID) -> Fact? {
         roster.includes(id) ? nil : excludingRemoval(id).flatMap { facts[$0] }
+    }
+
+    /// Returns the same removal as it was first signed, if a daemon has had to sign it again.
+    public func firstRemoval(of id: MemberID) -> Fact? {
+        guard let removal = removal(of: id) else { return nil }
+        let isRepeatable = { (fact: Fact) in self.roster.everMember(fact.author)?.role == .admin }
+        return ordered.first { $0.body == removal.body && isRepeatable($0) } ?? removal
     }
 
     /// Returns the grant that made a member an admin, or nil for the founder or a member invited as

@@ -36,7 +36,7 @@ struct RosterEvaluation {
     private let factsByAuthor: [MemberID: [Fact]]
     private let redemptions: [FactID: [Redeemed]]
     /// The facts of each removed key that stay valid: those listed in every removal of the key.
-    private var remains: [MemberID: Set<FactID>] = [:]
+    private(set) var remains: [MemberID: Set<FactID>] = [:]
     /// All admitted keys, including those removed since.
     private var joined: Set<MemberID> = []
     private var candidates: Set<Seniority> = []
@@ -46,7 +46,7 @@ struct RosterEvaluation {
     private var invites: [FactID: EffectiveInvite] = [:]
     /// Admissions whose invite has not been evaluated yet, each with its admin, most senior first.
     private var earlyAdmissions: [FactID: [(admission: Fact, by: Seniority)]] = [:]
-    private var withdrawn: Set<FactID> = []
+    private(set) var withdrawn: Set<FactID> = []
 
     fileprivate struct Redeemed {
         let fact: Fact
@@ -275,7 +275,9 @@ struct RosterEvaluation {
             members[author] = redeemed.member(depth: heard.admin.depthBelow)
             counted.formUnion([id, redeemed.fact.id])
         }
-        if uses > waiting.count { usesLeft[id] = uses - waiting.count }
+        // A removed admin's invite stays listed for those who have used it, and admits nobody else.
+        let isOpen = remains[heard.admin.member] == nil
+        if isOpen, uses > waiting.count { usesLeft[id] = uses - waiting.count }
     }
 
     /// Adds a member, or records its details if its key was removed. Returns false if the member

@@ -14,8 +14,8 @@ public struct Removal: Hashable, Sendable, Codable {
     /// The removed member.
     public let member: MemberID
     /// The facts that stay valid, in ascending id order: the key's invites and their redemptions,
-    /// and its admissions, grants, removals and last rename. Its other facts are void regardless of
-    /// their stamps, because a stamp can be forged and this list cannot.
+    /// and its admissions, grants, removals, withdrawals and last rename. Its other facts are void
+    /// regardless of their stamps, because a stamp can be forged and this list cannot.
     public let remains: [FactID]
     /// The reason, which all members can read.
     public let reason: Text?

@@ -100,7 +100,7 @@ import Testing
             let notice = Notice(
                 claim: StampID(lamport: claim.id.lamport, member: me), article: article,
                 winner: claim, reason: .tie, at: .unknown)
-            return (.lost(notice), "you lost budget: \(holder) had claimed it first")
+            return (.lost(notice), "you lost budget: \(holder) had claimed it too")
         case .lost?:
             return (
                 .cloned(CloneNotice(id: claim.id, at: .unknown)),

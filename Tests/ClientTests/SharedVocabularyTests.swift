@@ -34,7 +34,7 @@ import Testing
                 Decision.Rule.self,
                 [
                     DecidingRule.unopposed, .takeover, .highestTerm, .established, .lowestStamp,
-                    .lowestMember, .majority,
+                    .lowestMember, .stayedConnected, .majority,
                 ]))
         #expect(
             says(

@@ -81,4 +81,36 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
         #expect(cluster[3].losses.map(\.reason) == [.outvoted])
     }
+
+    @Test(arguments: UInt64(1)...12)
+    func `a connected holder without a majority beats a cut-off claim with a lower stamp`(
+        seed: UInt64
+    ) throws {
+        let cluster = Cluster(6, seed: seed)
+        cluster.run(.seconds(2))
+        [3, 4, 5].forEach(cluster.stop)
+        cluster.partition([0, 1], [2])
+        cluster.run(.seconds(25))
+        for number in 0..<seed { cluster[1].claim(try ArticleID("other-\(number)")) }
+        cluster.run(.seconds(1))
+        cluster[0].claim(article)
+        cluster[2].claim(article)
+        let ada = try #require(cluster[0].lock(article)?.claim)
+        let cy = try #require(cluster[2].lock(article)?.claim)
+        #expect(cy.id < ada.id && cy.term == ada.term)
+        cluster.settle()
+        #expect((0...2).allSatisfy { cluster[$0].lock(article)?.claim.member == ada.member })
+        #expect(cluster[0].losses.isEmpty)
+        #expect(cluster[2].losses.map(\.reason) == [.tie])
+    }
+
+    @Test func `a cut-off claim without a rival loses its mark, and keeps its token`() {
+        var made: Claim?
+        let cluster = halves([0], [1, 2], isHeldBefore: false) { cluster in
+            cluster[0].claim(article)
+            made = cluster[0].lock(article)?.claim
+        }
+        let lock = cluster[1].lock(article)?.claim
+        #expect(made?.wasCutOff == true && lock?.wasCutOff == nil && lock?.id == made?.id)
+    }
 }

@@ -1417,7 +1417,7 @@ components:
         editorText: { $ref: '#/components/schemas/EditorText' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         lock: { $ref: '#/components/schemas/Lock' }
-        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, majority] }
+        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, stayedConnected, majority] }
         lost: { type: array, items: { type: object, required: [holder, claim, term], properties: { holder: { $ref: '#/components/schemas/Holder' }, claim: { type: string }, term: { type: integer }, reason: { type: string } } } }
         check: { type: string, examples: [current, stale, free, pending, unverified], description: The outcome of a check without token and revision }
         maySave: { type: boolean }

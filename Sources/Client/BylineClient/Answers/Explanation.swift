@@ -14,6 +14,8 @@ extension DecidingRule {
     public static var lowestStamp: Self { named() }
     /// Among simultaneous claims with the same stamp, this one has the lowest member id.
     public static var lowestMember: Self { named() }
+    /// The holder stayed connected, and the other claim was made without knowing of hers.
+    public static var stayedConnected: Self { named() }
     /// A majority of the voters certified the claim (policy `quorum`).
     public static var majority: Self { named() }
 }

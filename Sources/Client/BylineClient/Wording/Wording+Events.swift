@@ -88,7 +88,7 @@ extension Wording {
     package func loss(_ reason: LossReason, to holder: Holder?) -> String? {
         let (lost, who) = ("you lost \(article): ", name(holder))
         switch reason {
-        case .tie: return lost + "\(who) had claimed it first"
+        case .tie: return lost + "\(who) had claimed it too"
         case .away: return lost + "\(who) claimed it while you were away"
         case .outvoted: return "your claim of \(article) lost to a claim by \(who)"
         case .unanswered: return lost + "\(who) asked for it, and you did not answer"

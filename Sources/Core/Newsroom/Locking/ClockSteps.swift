@@ -18,13 +18,33 @@ extension LockLayer {
         }
         // People read times to the minute.
         guard max(step, step * -1) > NewsroomLimits.clockTolerance / 2 else { return }
-        for var claim in ownClaims where claim.isHeld && thisRun.contains(claim.began) {
-            let correction = (claim.clockCorrection ?? .zero) + step
-            claim.clockCorrection = correction == .zero ? nil : correction
-            amend(claim, &out)
+        for claim in ownClaims {
+            let corrected = correcting(claim, by: step, setDuring: thisRun)
+            if corrected != claim { amend(corrected, &out) }
         }
         // After a restart, a time from 1970 would put all claims beyond the horizon.
         log.saveLiveness(&out)
+    }
+
+    private mutating func correcting(
+        _ claim: Claim, by step: Span, setDuring thisRun: ClosedRange<WallTime>
+    ) -> Claim {
+        func corrected(_ time: WallTime) -> WallTime {
+            thisRun.contains(time) ? time.deadline(after: step) : time
+        }
+        var claim = claim
+        // `since` identifies the tenure, so it stays as it is.
+        if claim.isHeld, thisRun.contains(claim.began) {
+            let correction = (claim.clockCorrection ?? .zero) + step
+            claim.clockCorrection = correction == .zero ? nil : correction
+        }
+        claim.releasedAt = claim.releasedAt.map(corrected)
+        if let since = claim.changes?.since { claim.changes?.since = corrected(since) }
+        handovers.trackers[claim.article]?.correctTimes(corrected)
+        if let save = claim.revision, save.member == member, save.position != nil {
+            claim.revision?.at = corrected(save.at)
+        }
+        return claim
     }
 
     private mutating func moveDeadlines(

@@ -18,8 +18,11 @@ extension LockLayer {
         guard !membership.isOutsider else { return }
         var batch: [NewsroomEntry] = []
         for claim in claims {
-            batch.append(write(.claim(claim), .claim(claim.article), &out))
-            if !claim.isHeld { lockTable.release(claim.article, at: moment) }
+            let kept = hasExpired(claim) ? claim.expired : claim
+            batch.append(write(.claim(kept), .claim(claim.article), &out))
+            if !claim.isHeld {
+                lockTable.release(claim.article, at: moment - age(ofRelease: claim))
+            }
         }
         batch += rewriteDevices(&out) + rewriteStatus(&out)
         batch += rewriteLines(&out)
@@ -56,22 +59,17 @@ extension LockLayer {
     /// beyond the horizon. Returns the claims that it keeps.
     private mutating func keepClaims(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         let isOut = membership.isOutsider
-        let away = boot.lastAlive.map {
-            now.wall.millisecondsSinceEpoch - $0.millisecondsSinceEpoch
-        }
-        guard isOut || away ?? 0 > NewsroomLimits.horizon.milliseconds else {
+        let left = boot.lastAlive ?? now.wall
+        let claims = isOut ? [] : datingReleases(boot.ownClaims, at: left, &out)
+        guard isOut || !now.wall.isWithin(NewsroomLimits.horizon, after: left) else {
             waitQueue = WaitQueue(waits: boot.waits, ownAnswers: boot.ownAnswers)
-            return boot.ownClaims
+            return claims
         }
-        if isOut {
-            out.write(boot.ownClaims.map { .forgetOwnClaim($0.article) })
-        } else {
-            drop(boot.ownClaims, &out)
-        }
+        if isOut { out.write(boot.ownClaims.map { .forgetOwnClaim($0.article) }) }
         out.write(
             boot.waits.map { .forgetOwnWish($0.wish.article) }
                 + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
-        return []
+        return isOut ? [] : expire(claims, absentSince: left, &out)
     }
 
     /// Begins the run's first instance, once the peers' last known entries have been loaded.
@@ -96,14 +94,13 @@ extension LockLayer {
     }
 
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
-    package mutating func startOver(_ out: inout Outbox) {
+    package mutating func startOver(after slept: Span, _ out: inout Outbox) {
         node.mark(.sleptBeyondHorizon)
         for article in heldArticles.sorted() { endTenure(of: article) }
-        drop(ownClaims, &out)
+        let released = expire(ownClaims, absentSince: now.wall.deadline(after: slept * -1), &out)
         out.write(waitQueue.forgetOwn())
-        lockTable.forgetReleases()
         sessionTable.disownAll()
-        beginInstance(keeping: [], &out)
+        beginInstance(keeping: released, &out)
         peers.markVerified()
     }
 
@@ -196,6 +193,7 @@ extension LockLayer {
         withdrawFoldersIfUnwatched(&out)
         retryPendingClaims(&out)
         retryRelayedAcks(&out)
+        clearCutOffMarks(&out)
     }
 
     /// Frees the articles whose vanished claims have not reappeared in time.

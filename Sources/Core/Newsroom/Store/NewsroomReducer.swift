@@ -139,7 +139,7 @@ extension NewsroomState {
         locking.follow(peers.wake(isAtStake: locking.isAtStake, &out), &out)
         locking.handleWaking()
         updateConnectivity(&out)
-        if slept > NewsroomLimits.horizon { locking.startOver(&out) }
+        if slept > NewsroomLimits.horizon { locking.startOver(after: slept, &out) }
     }
 
     // MARK: Startup and shutdown

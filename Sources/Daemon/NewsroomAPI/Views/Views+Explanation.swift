@@ -10,7 +10,7 @@ extension Views {
         let (outcome, permission) = permission(toSave: article)
         var sentences = claim.map(holding) ?? vacancy(of: article)
         if let claim, let decision {
-            sentences.insert(reason(decision.rule, for: claim), at: 1)
+            sentences.insert(reason(decision, for: claim), at: 1)
             sentences += decision.losers.map { loss(of: $0, to: claim) }
         }
         sentences += state.locking.pending(of: article).map {
@@ -70,25 +70,31 @@ extension Views {
             "\(author(of: $0, article)) saved the last revision, \($0.name), "
                 + ago(state.peers.localTime($0.at, of: $0.member))
         }
-        let note = state.locking.lockTable.contests[article]?.deciding.flatMap { last in
-            last.claim.handoverNote.map { "\(holder(of: last.claim)) left a note: \"\($0)\"" }
+        let note = state.locking.lastClaim(of: article).flatMap { last in
+            last.handoverNote.map { "\(holder(of: last)) left a note: \"\($0)\"" }
         }
         return ["nobody holds \(article)"] + [heir, saved, note].compactMap(\.self)
     }
 
-    private func reason(_ rule: Decision.Rule, for claim: Claim) -> String {
+    private func reason(_ decision: Decision, for claim: Claim) -> String {
         let takeover =
             "the claim \(claim.takesBack == true ? "took the article back" : "was a take-over")"
             + saying(claim.reason)
-        let tie = "several members claimed it at the same time, and this claim "
-        return switch rule {
+        let stamps = ([decision.winner] + decision.losers.map(\.id)).map {
+            "\($0.lamport.value) for \(holder($0.member))"
+        }
+        let tie =
+            "the claims did not know of each other, and their Lamport stamps were "
+            + "\(stamps.joined(separator: " and ")); "
+        return switch decision.rule {
         case .unopposed: "there was no competing claim"
         case .takeover: takeover + ", which replaces the earlier holder's claim"
         case .highestTerm:
             "this claim has the highest term: it was made after the earlier holder was gone"
-        case .established: tie + "had been acknowledged by a majority"
-        case .lowestStamp: tie + "was the earliest by its Lamport timestamp"
-        case .lowestMember: tie + "has the same timestamp and the lowest member key"
+        case .established: tie + "the one that had been acknowledged by a majority wins"
+        case .lowestStamp: tie + "the lowest stamp wins"
+        case .lowestMember: tie + "with equal stamps, the lowest member key wins"
+        case .stayedConnected: tie + "the holder who stayed connected wins"
         case .majority:
             (claim.isTakeover ? takeover + ", and " : "")
                 + "a majority of the voters acknowledged \(claim.isTakeover ? "it" : "the claim")"

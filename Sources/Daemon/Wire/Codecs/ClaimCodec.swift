@@ -50,6 +50,8 @@ public enum ClaimCodec {
             $0.handoverNote = claim.handoverNote?.description ?? ""
             $0.takesBack = claim.takesBack == true
             $0.clockCorrection = claim.clockCorrection?.milliseconds ?? 0
+            $0.releasedAt = claim.releasedAt?.millisecondsSinceEpoch ?? 0
+            $0.cutOff = claim.wasCutOff == true
             if let loss = claim.loss {
                 $0.loss.reason = loss.reason?.rawValue ?? ""
                 $0.loss.at = loss.at.millisecondsSinceEpoch
@@ -91,6 +93,10 @@ public enum ClaimCodec {
         if !field.handoverNote.isEmpty {
             claim.handoverNote = try? Text(
                 field: field.handoverNote, limit: NewsroomLimits.noteBytes)
+        }
+        if field.cutOff { claim.wasCutOff = true }
+        if field.released, field.releasedAt != 0 {
+            claim.releasedAt = WallTime(millisecondsSinceEpoch: field.releasedAt)
         }
         if field.takesBack { claim.takesBack = true }
         if field.clockCorrection != 0 {

@@ -694,6 +694,18 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._clockCorrection = newValue}
   }
 
+  /// In a released claim, the time of the release; 0 if it is unknown.
+  var releasedAt: Int64 {
+    get {_storage._releasedAt}
+    set {_uniqueStorage()._releasedAt = newValue}
+  }
+
+  /// The author was cut off when it claimed, and has not settled in since.
+  var cutOff: Bool {
+    get {_storage._cutOff}
+    set {_uniqueStorage()._cutOff = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2961,7 +2973,7 @@ nonisolated extension Byline_V1_ClaimId: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Claim"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0\u{3}released_at\0\u{3}cut_off\0")
 
   fileprivate class _StorageClass {
     var _article: String = String()
@@ -2991,6 +3003,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _handoverNote: String = String()
     var _takesBack: Bool = false
     var _clockCorrection: Int64 = 0
+    var _releasedAt: Int64 = 0
+    var _cutOff: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3028,6 +3042,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _handoverNote = source._handoverNote
       _takesBack = source._takesBack
       _clockCorrection = source._clockCorrection
+      _releasedAt = source._releasedAt
+      _cutOff = source._cutOff
     }
   }
 
@@ -3073,6 +3089,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 35: try { try decoder.decodeSingularStringField(value: &_storage._handoverNote) }()
         case 36: try { try decoder.decodeSingularBoolField(value: &_storage._takesBack) }()
         case 37: try { try decoder.decodeSingularSInt64Field(value: &_storage._clockCorrection) }()
+        case 38: try { try decoder.decodeSingularInt64Field(value: &_storage._releasedAt) }()
+        case 39: try { try decoder.decodeSingularBoolField(value: &_storage._cutOff) }()
         default: break
         }
       }
@@ -3166,6 +3184,12 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._clockCorrection != 0 {
         try visitor.visitSingularSInt64Field(value: _storage._clockCorrection, fieldNumber: 37)
       }
+      if _storage._releasedAt != 0 {
+        try visitor.visitSingularInt64Field(value: _storage._releasedAt, fieldNumber: 38)
+      }
+      if _storage._cutOff != false {
+        try visitor.visitSingularBoolField(value: _storage._cutOff, fieldNumber: 39)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3202,6 +3226,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._handoverNote != rhs_storage._handoverNote {return false}
         if _storage._takesBack != rhs_storage._takesBack {return false}
         if _storage._clockCorrection != rhs_storage._clockCorrection {return false}
+        if _storage._releasedAt != rhs_storage._releasedAt {return false}
+        if _storage._cutOff != rhs_storage._cutOff {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -2,7 +2,7 @@
 /// stored and sent, in the claim.
 struct ChangeTracker: Hashable, Sendable {
     private struct Unsaved: Hashable, Sendable {
-        let changes: Changes
+        var changes: Changes
         var cannotSave = false
         /// Whether the changes were assumed at a restart, and the program has not confirmed them.
         var isAssumed = false
@@ -56,6 +56,16 @@ struct ChangeTracker: Hashable, Sendable {
     /// Returns whether a later report of the same session has been applied.
     func isLate(_ report: ChangeReport) -> Bool {
         report.sequence ?? .max < sequences[report.session] ?? 0
+    }
+
+    /// Follows a step of the wall clock.
+    mutating func correctTimes(_ corrected: (WallTime) -> WallTime) {
+        if let since = clean?.since { clean?.since = corrected(since) }
+        unsaved = unsaved.mapValues { report in
+            var report = report
+            report.changes.since = corrected(report.changes.since)
+            return report
+        }
     }
 
     mutating func beginYield() {

@@ -25,8 +25,10 @@ extension LockLayer {
     public func handover(before claim: Claim) -> Handover? {
         guard let handover = claim.handover else { return nil }
         let last = lockTable.claim(of: claim.article, by: handover.from.member)
-        return last.flatMap { $0.id == handover.from && !$0.isHeld ? Handover(endOf: $0) : nil }
-            ?? handover
+        guard let last, last.id == handover.from, !last.isHeld, !hasExpired(last) else {
+            return handover
+        }
+        return Handover(endOf: last)
     }
 
     /// Returns whether a lock is orphaned with unsaved changes, so that only a take-over moves it.

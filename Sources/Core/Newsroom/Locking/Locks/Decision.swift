@@ -16,6 +16,8 @@ public struct Decision: Hashable, Sendable {
         case lowestStamp
         /// Among simultaneous claims with equal stamps, this one has the lowest member id.
         case lowestMember
+        /// The holder stayed connected, and the other claim was made without knowing of hers.
+        case stayedConnected
         /// A majority of the voters certified the claim (`quorum` policy).
         case majority
     }
@@ -24,6 +26,8 @@ public struct Decision: Hashable, Sendable {
     public let rule: Rule
     /// The other members' last claims that lost to this tenure, in the order of their stamps.
     public let losers: [Claim]
+    /// The claim that won. The winner of a tie then claims again, with a higher stamp.
+    public let winner: StampID
 }
 
 extension LockLayer {
@@ -43,17 +47,18 @@ extension LockLayer {
                 other.id == lock.handover?.from || lock.supersedes.contains(other.id)
             return other.term == lock.term || isPredecessor && (other.isHeld || lock.isTakeover)
         }.sorted { $0.id < $1.id }
-        return Decision(rule: rule(of: lock, over: losers), losers: losers)
+        let rival = losers.first { $0.term == lock.term || $0.loss?.reason == .tie }
+        let hasRenewed = rival.map { $0.term < lock.term } ?? false
+        let winner = lock.supersedes.first { hasRenewed && $0.member == lock.member } ?? lock.id
+        let unrivalled: Decision.Rule = losers.isEmpty ? .unopposed : .highestTerm
+        var rule = rival.map { tieRule(of: lock, as: winner, over: $0) } ?? unrivalled
+        if lock.isTakeover { rule = .takeover }
+        if needsMajority { rule = .majority }
+        return Decision(rule: rule, losers: losers, winner: winner)
     }
 
-    private func rule(of lock: Claim, over losers: [Claim]) -> Decision.Rule {
-        if needsMajority { return .majority }
-        if lock.isTakeover { return .takeover }
-        guard let rival = losers.first(where: { $0.term == lock.term || $0.loss?.reason == .tie })
-        else { return losers.isEmpty ? .unopposed : .highestTerm }
-        // The winner of a tie claims again and supersedes its own winning claim.
-        let won = lock.supersedes.first { $0.member == lock.member && rival.term < lock.term }
-        let id = won ?? lock.id
+    private func tieRule(of lock: Claim, as id: StampID, over rival: Claim) -> Decision.Rule {
+        if lock.answers(rival.id) { return .stayedConnected }
         if id > rival.id { return .established }
         return id.lamport == rival.id.lamport ? .lowestMember : .lowestStamp
     }

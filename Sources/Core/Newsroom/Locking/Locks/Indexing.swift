@@ -34,6 +34,7 @@ extension LockLayer {
                 journal(
                     entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
                 learnSave(from: entry, &out)
+                correctSave(from: entry, &out)
                 contender = after
             }
             let lock = lockTable.lock(of: article)

@@ -17,8 +17,8 @@ extension LockLayer {
     }
 
     /// Returns whether a claim without an end in the journal may still be held, as far as this node
-    /// knows. No end is recorded when the claimant is removed, or drops a claim that is older than
-    /// the horizon.
+    /// knows. No end is recorded when the claimant is removed, or when an older daemon drops a
+    /// claim after the horizon.
     public func mayStillBeHeld(_ claim: Claim) -> Bool {
         guard roster.members[claim.member] != nil else { return false }
         guard log.replica.namespaces[claim.member]?.current != nil else { return true }

@@ -112,7 +112,7 @@ extension LockLayer {
         guard !isNew || heldArticles.count < NewsroomLimits.ownClaims else {
             return out.answer(.full(limit: NewsroomLimits.ownClaims))
         }
-        let last = lockTable.contests[article]?.deciding?.claim
+        let last = lastClaim(of: article)
         var all = details
         (all.desk, all.title) = (details.desk ?? last?.desk, details.title ?? last?.title)
         // Also a take-over: an editor continues on another device, or claims while cut off.
@@ -123,7 +123,8 @@ extension LockLayer {
         sessionTable.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
         var claim = makeClaim(article, all, naming: names, since: now.wall)
-        claim.handover = last?.nextHandover(to: member)
+        claim.handover = last?.nextHandover(to: member).flatMap { unexpired($0, of: article) }
+        if !needsMajority, peers.isCutOff { claim.wasCutOff = true }
         if details.takesBack == true, all.isTakeover { claim.takesBack = true }
         handovers.trackers[article] = nil
         assumeGuestChanges(in: &claim, session: details.session)
@@ -217,6 +218,10 @@ extension LockLayer {
         {
             return lose(mine, to: lock, .outvoted, &out)
         }
+        if let holder = connectedHolder(against: mine, in: contest) {
+            node.mark(.cutOffClaimYields)
+            return lose(mine, to: holder, .tie, &out)
+        }
         // order-free: only minima and `contains` tests
         switch rules.settle(mine, Array(contest.contenders.values)) {
         case .keep:
@@ -243,6 +248,7 @@ extension LockLayer {
         (again.changes, again.yielded) = (mine.changes, mine.yielded)
         (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
         again.clockCorrection = mine.clockCorrection
+        again.wasCutOff = mine.wasCutOff
         let entry = write(.claim(again), .claim(article), stamp: again.id.lamport, &out)
         commitClaim(again, entry, &out)
     }
@@ -265,13 +271,8 @@ extension LockLayer {
     private mutating func withdraw(
         _ mine: Claim, leavingTo heir: Offer? = nil, _ out: inout Outbox
     ) -> (claim: Claim, entry: NewsroomEntry) {
-        var released = mine
-        released.status = .released
+        var released = mine.released(at: now.wall)
         released.offer = heir
-        released.context = nil
-        // Under the `quorum` policy a released claim keeps its certificate and still decides.
-        // Otherwise a claim that it superseded would decide again.
-        released.isEstablished = false
         lockTable.release(mine.article, at: moment)
         endTenure(of: mine.article)
         return (released, write(.claim(released), .claim(mine.article), &out))

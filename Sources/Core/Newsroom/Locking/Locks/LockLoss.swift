@@ -15,14 +15,6 @@ extension LockLayer {
         out.add(.notify(.lost(notice)), barrier: .onAllWrites)
     }
 
-    /// Deletes this member's claims that are older than the horizon, leaving no tombstones, and
-    /// notifies the editor of those that were still held.
-    mutating func drop(_ claims: [Claim], _ out: inout Outbox) {
-        log.dropPastClaims()
-        out.write(claims.map { .forgetOwnClaim($0.article) })
-        for claim in claims where claim.isHeld { reportLoss(of: claim, to: nil, .expired, &out) }
-    }
-
     /// Marks notices as seen. Replies once that is durable, so that no later run shows them again.
     package mutating func markNoticesSeen(_ ids: [StampID], _ out: inout Outbox) {
         var seen: [StampID] = []

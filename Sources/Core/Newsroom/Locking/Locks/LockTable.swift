@@ -8,6 +8,8 @@ public struct LockTable: Hashable, Sendable {
     package private(set) var lookalikes = LookalikeIndex()
     /// The articles whose claim is not released, by claimant.
     private var held: [MemberID: Set<ArticleID>] = [:]
+    /// Those of them whose claim is marked as made while cut off.
+    private(set) var cutOff: [MemberID: Set<ArticleID>] = [:]
     /// The claims that this member has promised, by article and term.
     public private(set) var promises: [ArticleID: [Term: StampID]] = [:]
     /// The number of promises per claimant.
@@ -25,7 +27,7 @@ public struct LockTable: Hashable, Sendable {
     /// The highest stamp or term of any claim that this member has forgotten.
     private(set) var forgotten = LamportStamp.zero
     private(set) var retentionPolicy = RetentionPolicy()
-    /// When this member released each claim in this run, for collection after the horizon.
+    /// When this member released each claim, for collection after the horizon.
     private(set) var releases: [ArticleID: Moment] = [:]
     private(set) var lastCollection: Moment?
     /// Locks that are missing from their holder's new run.
@@ -59,6 +61,11 @@ public struct LockTable: Hashable, Sendable {
         } else {
             held[member]?.remove(article)
             if held[member]?.isEmpty == true { held[member] = nil }
+        }
+        if contender?.claim.isHeld == true, contender?.claim.wasCutOff == true {
+            cutOff[member, default: []].insert(article)
+        } else if cutOff[member]?.remove(article) != nil, cutOff[member]?.isEmpty == true {
+            cutOff[member] = nil
         }
         if contests[article] == nil { lookalikes.insert(article) }
         contests[article, default: Contest()].set(member, to: contender, under: rules)

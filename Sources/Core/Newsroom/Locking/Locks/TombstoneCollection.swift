@@ -2,8 +2,8 @@ internal import Replication
 
 /// Garbage collection of released claims (tombstones). Only one stamp per member remains of them.
 ///
-/// A tombstone preserves its article's term, so that no older claim can decide again. After the
-/// horizon, no member can still have such a claim. A program that claims and releases many articles
+/// A tombstone preserves its article's term, so that no older claim can decide again. It goes
+/// after the horizon, unless it still beats a held claim. A program that releases many articles
 /// can exceed the tombstone limit sooner. The oldest tombstones that cannot conflict with another
 /// member's held claim are then deleted, and their member publishes and persists the highest stamp
 /// that it has forgotten. No term exceeds its claim's stamp, so the next claimant chooses a term
@@ -16,14 +16,11 @@ extension LockLayer {
         let isCrowded = hasTooManyReleases || lockTable.hasManyPromises || waitQueue.isCrowded
         let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
         guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return }
-        // order-free: any of them
-        let isOld = lockTable.releases.values.contains { moment - $0 > NewsroomLimits.horizon }
-        guard isCrowded || isOld || waitQueue.needsCollection(at: moment) else { return }
-        // order-free: the result is a set
-        var dead = Set(
-            lockTable.releases.filter {
-                moment - $0.value > NewsroomLimits.horizon && !lockTable.isGift($0.key, to: member)
-            }.map(\.key))
+        let old = oldReleases
+        var dead = Set(old.filter { !isStillNeeded($0) }.map(\.article))
+        let expiring = Set(old.filter { $0 != $0.expired }.map(\.article))
+        let mustRewrite = !expiring.isEmpty || waitQueue.needsCollection(at: moment)
+        guard isCrowded || mustRewrite || !dead.isEmpty else { return }
         if isCrowded {
             lockTable.collect(at: moment)
             dead.formUnion(collectableReleases)
@@ -31,10 +28,11 @@ extension LockLayer {
         let records = forgetPromises() + lockTable.forget(dead, of: member)
         // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
         if !records.isEmpty { node.clock.merge(lockTable.forgotten) }
-        guard !records.isEmpty || waitQueue.needsCollection(at: moment) else { return }
+        guard !records.isEmpty || mustRewrite else { return }
         lockTable.collect(at: moment)
         let floor = log.version
         let live = ownClaims.filter { !dead.contains($0.article) }
+            .map { expiring.contains($0.article) ? $0.expired : $0 }
         var batch = live.map { write(.claim($0), .claim($0.article), &out) }
         batch += rewriteDevices(&out) + rewriteStatus(&out)
         batch += rewriteLines(&out)
@@ -89,7 +87,7 @@ extension LockLayer {
             let mine = contenders[member]?.claim
         else { return false }
         // order-free: all of them
-        return !lockTable.isGift(article, to: member)
+        return !isStillNeeded(mine)
             && contenders.values.allSatisfy { !$0.claim.isHeld }
             && mine.supersedes.allSatisfy { named in
                 named.member == member

@@ -12,21 +12,65 @@ extension LockLayer {
     /// A member that was away still withdraws, and every member withdraws for a claim that a
     /// majority has acknowledged.
     func isUnaware(_ winner: Claim, of mine: Claim, _ contest: Contest) -> Bool {
-        guard winner.term > mine.term, winner.term.next > winner.term,
+        let (isMineMarked, isWinnerMarked) = (mine.wasCutOff == true, winner.wasCutOff == true)
+        let wasWinnerCutOff = isWinnerMarked && !isMineMarked && !needsMajority
+        let stayedWinnerConnected = winner.isHeld && isMineMarked && !isWinnerMarked
+        guard winner.term > mine.term || wasWinnerCutOff else { return false }
+        guard !stayedWinnerConnected, winner.term.next > winner.term,
             contest.deciding?.isEstablished == false,
             // The node has listened long enough to learn what it missed while it heard nobody.
             peers.detector.isVerified, peers.isConnectedOrAlone,
             peers.detector.hasListened(at: moment)
         else { return false }
-        // A winner that supersedes both `mine` and its own earlier claim has applied this same
-        // rule.
-        let isAnswer =
-            winner.supersedes.contains(mine.id)
-            && winner.supersedes.contains { $0.member == winner.member }
+        let isAnswer = winner.answers(mine.id)
         // order-free: any of them
         let wasTaken = contest.contenders.values.contains {
             $0.claim.isTakeover && $0.claim.supersedes.contains(mine.id)
         }
         return !winner.isTakeover && !isAnswer && !wasTaken
+    }
+
+    /// Returns the holder to whom a claim that was made while cut off must yield, although it may
+    /// still decide.
+    ///
+    /// Cy was cut off, and her stamp is lower than Ada's. When they meet, both claim again: Cy as
+    /// the winner of the tie, and Ada because she stayed connected. Without this rule, that could
+    /// repeat for ever.
+    func connectedHolder(against mine: Claim, in contest: Contest) -> Claim? {
+        guard mine.wasCutOff == true, !mine.isTakeover, !mine.isEstablished else { return nil }
+        let tenure = [mine.id] + mine.supersedes.filter { $0.member == member }
+        // order-free: a minimum
+        return contest.contenders.values.map(\.claim).filter { rival in
+            rival.isHeld && rival.wasCutOff != true && tenure.contains(where: rival.answers)
+        }.min { $0.id < $1.id }
+    }
+
+    /// Removes the mark from this member's claims once no rival can be on its way.
+    mutating func clearCutOffMarks(_ out: inout Outbox) {
+        guard !markedArticles.isEmpty, peers.hasStayedConnected, !peers.isCloned(member) else {
+            return
+        }
+        for article in markedArticles.sorted().prefix(NewsroomLimits.releasesAtOnce) {
+            guard let contest = lockTable.contests[article],
+                var mine = contest.contenders[member]?.claim
+            else { continue }
+            // order-free: any of them
+            let hasRival = contest.contenders.values.contains {
+                $0.claim.member != member && $0.claim.isHeld
+                    && peers.detector.isHere($0.claim.member)
+            }
+            guard !hasRival else { continue }
+            mine.wasCutOff = nil
+            amend(mine, &out)
+        }
+    }
+
+    private var markedArticles: Set<ArticleID> { lockTable.cutOff[member] ?? [] }
+}
+
+extension Claim {
+    /// Returns whether its claimant held the article all along, and claimed again against `rival`.
+    func answers(_ rival: StampID) -> Bool {
+        supersedes.contains(rival) && supersedes.contains { $0.member == member }
     }
 }

@@ -106,6 +106,15 @@ extension LockLayer {
         }
     }
 
+    /// Follows a saver's newest entry if it has corrected the time of her save.
+    mutating func correctSave(from entry: NewsroomEntry, _ out: inout Outbox) {
+        guard let report = Save(in: entry, learned: now.wall),
+            let save = revisions.correctTime(from: report)
+        else { return }
+        forget([save], &out)
+        out.write([.memory(.save(save, evidence: entry.payload.statement))])
+    }
+
     /// Records the saves that the journal found in a peer's journal, or in its own after an
     /// upgrade.
     package mutating func learnSaves(from answer: JournalAnswer, _ out: inout Outbox) {

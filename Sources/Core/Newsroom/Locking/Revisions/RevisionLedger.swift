@@ -109,6 +109,18 @@ struct RevisionLedger: Hashable, Sendable {
         return dropped == [save] ? nil : dropped
     }
 
+    /// Takes the time of a known save from its author, whose clock has been set since. Returns the
+    /// save if it has changed.
+    mutating func correctTime(from report: Save) -> Save? {
+        guard report.reporter == report.revision.member,
+            let index = saves[report.article]?.firstIndex(where: { $0.id == report.id }),
+            saves[report.article]?[index].revision.name == report.revision.name,
+            saves[report.article]?[index].revision.at != report.revision.at
+        else { return nil }
+        saves[report.article]?[index].revision.at = report.revision.at
+        return saves[report.article]?[index]
+    }
+
     /// Returns a member's oldest saves for eviction. It takes an eighth of the quota at once, so
     /// that a flood does not cause a search for every save.
     private func oldest(reportedBy member: MemberID) -> [Save] {

@@ -135,8 +135,12 @@ struct ArticleHistory {
 
     private func end(of last: JournaledClaim, next: JournaledClaim?) -> PastTenure.End? {
         let since = last.claim.began
-        guard let release = last.release else {
+        // A claim that expired during an absence was released at no particular time.
+        guard let release = last.release, release.claim.loss?.reason != .expired else {
             if let winner = winner(over: last, before: nil) { return ending(last, won: winner) }
+            if last.release != nil {
+                return PastTenure.End(.unknown, by: nil, at: nil, learned: nil)
+            }
             // The same member made a new claim, so it had released this one.
             guard let next, next.claim.member == last.claim.member else { return nil }
             return PastTenure.End(

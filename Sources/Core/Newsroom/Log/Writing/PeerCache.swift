@@ -14,6 +14,9 @@ struct PeerCache: Hashable, Sendable {
     private var storedAsLeft: [MemberID: Bool] = [:]
     /// Members whose entries come only from the disk, because no sync has happened yet.
     private(set) var lastKnown: Set<MemberID> = []
+    /// The held claims of members that had been silent beyond the horizon at the start. They are
+    /// not in the replica, but a colleague who has not restarted may bring them back.
+    var dormant: [ArticleID: [Claim]] = [:]
     private var hasPresenceChanged = false
     private var lastWrite = Moment.distantPast
 
@@ -98,14 +101,20 @@ extension LogLayer {
     }
 
     /// Loads a peer's last known entries. Those of a member that has been silent beyond the horizon
-    /// are dropped, because that member drops them too.
+    /// are left out, because that member releases its claims when it returns.
     package mutating func restore(
         _ entries: [NewsroomEntry], of author: MemberID, isRecent: Bool, _ out: inout Outbox
     ) -> Set<EntryKey> {
         var trial = Namespace<EntryKey, NewsroomPayload>()
         for entry in entries { _ = trial.merge(entry) }
         guard isRecent, !membership.isOutsider, let log = trial.current else {
-            out.write([.memory(.forgetPeerEntries(author))])
+            var held: [Claim] = []
+            for case .claim(let claim) in entries.map(\.payload.body)
+            where claim.isHeld && roster.includes(author) && !membership.isOutsider {
+                held.append(claim)
+                peerCache.dormant[claim.article, default: []].append(claim)
+            }
+            if held.isEmpty { out.write([.memory(.forgetPeerEntries(author))]) }
             return []
         }
         var keys: Set<EntryKey> = []
@@ -115,6 +124,13 @@ extension LogLayer {
         }
         defer { peerCache.restore(author, at: log.instance) }
         return noting(keys, of: author, &out)
+    }
+
+    /// Returns the held claims of an article that were left out at the start, and may still exist.
+    package func dormantClaims(of article: ArticleID) -> [Claim] {
+        (peerCache.dormant[article] ?? []).filter {
+            roster.includes($0.member) && replica.namespaces[$0.member]?.current == nil
+        }
     }
 
     package mutating func savePeerCacheIfDue(_ out: inout Outbox) {

@@ -5,6 +5,8 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     private(set) var state = ConnectivityState.cutOff(.listening)
     /// When the node was last connected or alone, or else when it started.
     private(set) var cutOffSince: Moment
+    /// When the state last changed.
+    private(set) var since: Moment
     /// The last start or wake.
     private(set) var awakeSince: Moment
     /// When the node announced that it is going to sleep; nil once it has woken.
@@ -26,6 +28,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     init(at now: Moment) {
         cutOffSince = now
         awakeSince = now
+        since = now
         networks = KnownNetworks(at: now)
     }
 
@@ -91,6 +94,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         }
         let staysCutOff = state.cutOffReason != nil && next.cutOffReason != nil
         if !staysCutOff { cutOffSince = now }
+        if next != state { since = now }
         defer { state = next }
         return next != state && !staysCutOff
     }

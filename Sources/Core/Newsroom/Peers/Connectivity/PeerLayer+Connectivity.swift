@@ -231,6 +231,11 @@ extension PeerLayer {
 
     package var cutOffSince: Moment { monitor.cutOffSince }
 
+    /// Whether this node has been connected long enough to know every present member's claims.
+    package var hasStayedConnected: Bool {
+        connectivity == .connected && moment - monitor.since >= NewsroomLimits.orphanGrace
+    }
+
     /// Returns when a member last came into contact with this node.
     package func arrival(of other: MemberID) -> Moment? { monitor.arrivals[other] }
 

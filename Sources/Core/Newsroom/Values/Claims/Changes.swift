@@ -21,7 +21,7 @@ public struct Changes: Hashable, Sendable, Codable {
     /// The state.
     public let state: State
     /// When the state began, by the holder's wall clock.
-    public internal(set) var since: WallTime
+    public package(set) var since: WallTime
     /// The revision of a save, if it has a name.
     public let revision: Text?
     /// Whether a script has unsaved changes. The holder's daemon needs this after a restart.

@@ -98,6 +98,11 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     public var handoverNote: Text?
     /// True if the take-over undoes its claimant's loss.
     public var takesBack: Bool?
+    /// When the claim was released, by its claimant's wall clock. Older daemons omit it.
+    public var releasedAt: WallTime?
+    /// True if the claim was made while its claimant was cut off. The claimant removes the mark
+    /// once it has been connected for a while without a rival.
+    public var wasCutOff: Bool?
 
     /// Creates a claim.
     public init(
@@ -125,8 +130,8 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// When the claimant got the article, by its wall clock as it is now.
     public var began: WallTime { clockCorrection.map(since.deadline) ?? since }
 
-    /// The same for ``changes``. They cannot have begun before the tenure, so an earlier time was
-    /// read before the clock was set.
+    /// The same for ``changes``, which older daemons do not correct. They cannot have begun before
+    /// the tenure, so an earlier time was read before the clock was set.
     public var correctedChanges: Changes? {
         guard var changes, let clockCorrection, changes.since < began else { return changes }
         changes.since = changes.since.deadline(after: clockCorrection)
@@ -150,4 +155,24 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
 
     /// Whether the claimant still wants the article.
     public var isHeld: Bool { status == .held }
+
+    /// Returns the claim as released. Under `quorum` it keeps its certificate and still decides.
+    /// Otherwise a claim that it superseded would decide again.
+    package func released(at time: WallTime) -> Claim {
+        var released = self
+        released.status = .released
+        released.releasedAt = time == .unknown ? nil : time
+        released.context = nil
+        released.isEstablished = false
+        return released
+    }
+
+    /// What remains of a release after the horizon: its rank and revision, but nothing for the next
+    /// holder.
+    package var expired: Claim {
+        var bare = self
+        bare.metadata = ClaimMetadata(agent: agent)
+        (bare.offer, bare.changes, bare.handover, bare.handoverNote) = (nil, nil, nil, nil)
+        return bare
+    }
 }

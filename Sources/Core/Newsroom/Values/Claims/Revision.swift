@@ -59,7 +59,7 @@ public struct Revision: Hashable, Sendable, Codable {
     /// The member who saved it.
     public let member: MemberID
     /// When it was reported, by that member's wall clock.
-    public let at: WallTime
+    public package(set) var at: WallTime
     /// The save's position. It is nil from daemons before 0.3.0, which also drop it when they carry
     /// a revision forward.
     public var position: Position?

@@ -6,6 +6,8 @@ package enum RareBranch: String, CaseIterable, Sendable {
     case tieWinnerRenews
     /// A holder supersedes a claim that was made without knowing about it.
     case uninformedWinnerSuperseded
+    /// A claim that was made while cut off yields to a holder who stayed connected.
+    case cutOffClaimYields
     /// A holder supersedes a tenure that began and ended while it was away.
     case missedTenureSuperseded
     /// A holder claims again, because a rival may have deleted its tombstone.

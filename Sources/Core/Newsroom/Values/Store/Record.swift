@@ -2,8 +2,7 @@ public import Replication
 
 /// The reason why a held claim stopped being the deciding claim of its article.
 public enum LossReason: String, Hashable, Sendable, Codable, CaseIterable {
-    /// Two members claimed concurrently, and the other claim was earlier or had been acknowledged
-    /// by a majority.
+    /// Two members claimed concurrently, and the lock rules chose the other claim.
     case tie
     /// A member took the article over, naming this claim.
     case takenOver

@@ -56,6 +56,13 @@ import Testing
         play(options)
     }
 
+    @Test(arguments: Seeds.of(1...3), [LockPolicy.advisory, .quorum])
+    func `a year with staff turnover violates no invariant`(seed: UInt64, policy: LockPolicy) {
+        var options = Options(seed: seed, policy: policy, faults: .none)
+        options.isWorkingYear = true
+        play(options)
+    }
+
     private func play(_ options: Options) {
         let outcome = Run.play(options)
         let kind = "\(options.policy), faults \(options.faults.rawValue)"

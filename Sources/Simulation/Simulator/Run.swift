@@ -15,7 +15,7 @@ public struct Outcome: Sendable {
     public let actions: UInt64
     /// The rare branches that the nodes took.
     package let rareBranches: Set<RareBranch>
-    /// The acts and faults of the run. A working week has none.
+    /// The acts and faults of the run. Nil for a working week or year.
     public let script: Script?
 }
 
@@ -32,11 +32,13 @@ public enum Run {
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
         if options.isWorkingWeek { (options.faults, options.hasHistory) = (.none, true) }
+        if options.isWorkingYear { options.faults = .none }
         if options.hasWriters || options.hasAgents {
             (options.hasSessions, options.hasLines) = (true, true)
         }
         return play(options, reporting: output) { runner in
-            if options.isWorkingWeek { return WorkingWeek(runner.simulation).play() }
+            if options.isWorkingWeek { return SimulatedOffice(runner.simulation).playWeek() }
+            if options.isWorkingYear { return WorkingYear(runner.simulation).play() }
             runWithFaults(runner, using: &random)
         }
     }
@@ -127,7 +129,7 @@ public enum Run {
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
             EffectOrder(),
-            UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(),
+            UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
         ]
     }
 }

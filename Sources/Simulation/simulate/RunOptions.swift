@@ -49,19 +49,26 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "Simulate an ordinary week in a small office instead of faults.")
     var week = false
 
+    @Flag(name: .long, help: "Simulate a year with holidays and staff turnover instead of faults.")
+    var year = false
+
     @Flag(name: .long, help: "Let each seed choose its policy and workload.")
     var mixed = false
 
     func validate() throws {
-        let workloads = [sessions, queue, writers, agents, history, upgraded, week]
+        let workloads = [sessions, queue, writers, agents, history, upgraded, week, year]
         if mixed && (workloads.contains(true) || policy != .advisory) {
             throw ValidationError("--mixed cannot be combined with --policy or a workload")
         }
-        if week && (sessions || queue || writers || agents || minutes != nil || faultKinds != .all)
-        {
+        let hasFaultOptions =
+            sessions || queue || writers || agents || minutes != nil || faultKinds != .all
+        if week || year, hasFaultOptions {
             throw ValidationError(
-                "--week cannot be combined with --sessions, --queue, --writers, --agents, "
-                    + "--minutes or --faults")
+                "--\(week ? "week" : "year") cannot be combined with --sessions, --queue, "
+                    + "--writers, --agents, --minutes or --faults")
+        }
+        if year, week || nodes ?? 0 > 10 {
+            throw ValidationError("--year cannot be combined with --week, or with over 10 nodes")
         }
         if let nodes, !(2...12).contains(nodes) {
             throw ValidationError("--nodes \(nodes): must be between 2 and 12")
@@ -87,6 +94,7 @@ struct RunOptions: ParsableArguments {
         options.hasHistory = history
         options.isUpgraded = upgraded
         options.isWorkingWeek = week
+        options.isWorkingYear = year
         options.signatures = signatures.signatures(seed: seed)
         if mixed { Self.mix(&options) }
         return options
@@ -118,6 +126,7 @@ struct RunOptions: ParsableArguments {
         if agents { words.append("--agents") }
         if history { words.append("--history") }
         if week { words.append("--week") }
+        if year { words.append("--year") }
         if upgraded { words.append("--upgraded") }
         return words + ["--signatures", signatures.rawValue]
     }

@@ -31,6 +31,8 @@ enum Observation {
     case pauses(Host)
     /// The faults have stopped, and machines that share a key have had time to detect each other.
     case clonesMet
+    /// The machines that are on have had time to sync, and no editor works.
+    case settled
     /// Ten seconds after the last fault.
     case converged
     /// The end of the run, long after the last fault.

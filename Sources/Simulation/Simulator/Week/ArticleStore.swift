@@ -4,12 +4,20 @@ internal import Replication
 /// The newsroom's CMS, which is always reachable. It numbers revisions, and refuses a token that is
 /// lower than one it has seen.
 final class ArticleStore {
-    let articles: [ArticleID]
+    private var published = 0
+    private(set) var articles: [ArticleID]
     private var revisions: [ArticleID: Int] = [:]
     private var fences: [ArticleID: StampID] = [:]
 
     init(articles count: Int) {
         articles = (0..<count).compactMap { try? ArticleID("article-\($0)") }
+    }
+
+    /// Replaces the oldest article with a new one.
+    func publish() {
+        published += 1
+        guard let new = try? ArticleID("story-\(published)") else { return }
+        articles = articles.dropFirst() + [new]
     }
 
     func revision(of article: ArticleID) -> Text? {

@@ -30,6 +30,8 @@ public struct Options: Sendable {
     public var isUpgraded = false
     /// Whether to simulate an ordinary working week instead of injecting faults.
     public var isWorkingWeek = false
+    /// Whether to simulate a year with staff turnover instead of injecting faults.
+    public var isWorkingYear = false
     /// Whether each daemon starts with the addresses of all others.
     var knowsAddresses = false
     /// The interval between mDNS announcements.
@@ -98,6 +100,10 @@ public enum Invariant: String, Sendable, CaseIterable {
     case lastRevision = "I13"
     /// Only a take-over supersedes a lock that is known to be unsaved.
     case unsavedLocks = "I14"
+    /// A removal changes only its target.
+    case removals = "I15"
+    /// Time alone revives no claim.
+    case revivals = "I16"
     /// "Saved" is reported only for a save that happened.
     case reportedSaves = "saves"
     /// On a healthy network an editor is not kept from saving her article.

@@ -1,11 +1,11 @@
 internal import Newsroom
 internal import Replication
 
-/// Five ordinary days in a small office. Editors arrive one by one, close their laptops for lunch,
+/// Ordinary days in a small office. Editors arrive one by one, close their laptops for lunch,
 /// log out or shut down, work from home, and take days off. At night everything is off.
 ///
 /// A day lasts 100 simulated seconds. At night all clocks jump forward.
-final class WorkingWeek {
+final class SimulatedOffice {
     private let simulation: Simulation
     private var random: SplitMix64
     private var editors: [OfficeEditor] = []
@@ -15,6 +15,12 @@ final class WorkingWeek {
     /// The days off that each editor has left.
     private var daysOff: [Int] = []
 
+    private(set) var store = ArticleStore(articles: 0)
+    /// The machines that never return.
+    private(set) var gone: Set<Int> = []
+    /// The machine that has no editor, and never restarts.
+    var alwaysOn: Host?
+
     private static let day = 100.0
 
     init(_ simulation: Simulation) {
@@ -22,39 +28,78 @@ final class WorkingWeek {
         random = SplitMix64(seed: simulation.options.seed ^ 0x7765_656b)
     }
 
-    func play() {
-        let count = simulation.options.nodes ?? Int.random(in: 2...5, using: &random)
+    func playWeek() {
+        open(members: simulation.options.nodes ?? Int.random(in: 2...5, using: &random))
+        for _ in 0..<5 {
+            pass(days: 1)
+            workDay()
+        }
+        pass(days: 1)
+        finish()
+        HistoryCheck(simulation: simulation).run()
+    }
+
+    func open(members count: Int) {
         simulation.hasRouters = true
         simulation.rates.loss = [0, 20].randomElement(using: &random) ?? 0
         // Everybody joined in the office, so every machine knows its network.
         simulation.found(members: count, inviting: count)
         simulation.run(.seconds(12))
-        let store = ArticleStore(articles: Int.random(in: 2...4, using: &random))
-        editors = simulation.hosts.map {
-            OfficeEditor(simulation, host: $0, store: store, seed: random.next())
+        store = ArticleStore(articles: Int.random(in: 2...4, using: &random))
+        simulation.hosts.forEach(hire)
+        close()
+    }
+
+    func hire(_ host: Host) {
+        editors.append(OfficeEditor(simulation, host: host, store: store, seed: random.next()))
+        daysOff.append(0)
+    }
+
+    /// Switches a machine off for good.
+    func lose(_ host: Host) {
+        gone.insert(host.index)
+        simulation.cutPower(host)
+    }
+
+    func workDay() {
+        planDay()
+        simulation.run(.seconds(Self.day))
+    }
+
+    /// Switches the machines on, while no editor works.
+    func gather(includingHolidays: Bool) {
+        for host in simulation.hosts where !gone.contains(host.index) {
+            if includingHolidays || daysOff[host.index] == 0 { switchOn(host) }
         }
-        daysOff = editors.map { _ in 0 }
-        for editor in editors { leave(editor) }
-        simulation.run(.seconds(1))
-        for _ in 0..<5 {
-            passNight()
-            planDay()
-            simulation.run(.seconds(Self.day))
-        }
-        passNight()
-        for editor in editors { switchOn(editor.host) }
         simulation.run(.seconds(10))
+    }
+
+    func close() {
+        for editor in editors where editor.host.isRunning && editor.host !== alwaysOn {
+            leave(editor)
+        }
+        simulation.run(.seconds(1))
+    }
+
+    func finish() {
+        gather(includingHolidays: true)
         simulation.observe(.converged)
         simulation.run(.seconds(20))
         simulation.observe(.finished)
-        HistoryCheck(simulation: simulation).run()
     }
 
-    private func passNight() {
-        let night = Int64((86_400 - Self.day) * 1_000)
-        for host in simulation.hosts {
-            host.clock.leap += night
-            host.clock.wallOffset += night
+    /// Lets all clocks jump. For the machine that is always on, each jump stays within the horizon.
+    func pass(days: Int) {
+        for rest in stride(from: days, to: 0, by: -6) {
+            let jump = Int64((Double(min(rest, 6)) * 86_400 - Self.day) * 1_000)
+            if let alwaysOn { simulation.sleep(alwaysOn) }
+            for host in simulation.hosts {
+                host.clock.leap += jump
+                host.clock.wallOffset += jump
+            }
+            guard let alwaysOn else { continue }
+            simulation.wake(alwaysOn)
+            simulation.run(.milliseconds(300))
         }
         atHome = []
         rewire()
@@ -62,7 +107,8 @@ final class WorkingWeek {
 
     private func planDay() {
         let lunch = time(in: 42...50)
-        for (index, editor) in editors.enumerated() {
+        for (index, editor) in editors.enumerated()
+        where !gone.contains(index) && editor.host !== alwaysOn {
             if daysOff[index] == 0 && happens(0.15) {
                 daysOff[index] = Int.random(in: 1...3, using: &random)
             }
@@ -156,7 +202,7 @@ final class WorkingWeek {
 
     // MARK: Scheduling and randomness
 
-    private func at(_ seconds: Double, _ act: @escaping (WorkingWeek) -> Void) {
+    private func at(_ seconds: Double, _ act: @escaping (SimulatedOffice) -> Void) {
         simulation.later(.milliseconds(Int64(seconds * 1_000))) { [weak self] in
             if let self { act(self) }
         }

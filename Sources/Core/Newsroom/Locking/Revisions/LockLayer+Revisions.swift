@@ -113,6 +113,7 @@ extension LockLayer {
         else { return }
         forget([save], &out)
         out.write([.memory(.save(save, evidence: entry.payload.statement))])
+        if save.isForkSeen { out.write([.memory(.forkSeen(save.article, save.id))]) }
     }
 
     /// Records the saves that the journal found in a peer's journal, or in its own after an

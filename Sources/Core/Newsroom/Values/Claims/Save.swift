@@ -5,7 +5,7 @@ public struct Save: Hashable, Sendable, Codable {
     /// The article.
     public let article: ArticleID
     /// The saved revision, which always has a position.
-    public let revision: Revision
+    public package(set) var revision: Revision
     /// The member whose signed entry reported it, and against whose quota it counts.
     public let reporter: MemberID
     /// When this node learned of it.

@@ -146,7 +146,7 @@ struct FreshQueryTests {
         }
     }
 
-    @Test func `a daemon behind a reflector answers, and the reflector's cache does not`()
+    @Test func `a daemon behind a reflector answers through either firewall, until it has gone`()
         async throws
     {
         try await LAN.with(hosts: 3) { hosts in
@@ -170,11 +170,18 @@ struct FreshQueryTests {
             try drop("udp dport 5353", on: cable)
             #expect(try responders(cable) == ["m3"])
             try cable.run("nft", "flush ruleset")
+            // Without unicast, only the question for its SRV record finds it.
+            try drop("udp dport != 5353", on: cable)
+            #expect(try responders(cable) == ["m3"])
+            let seen = try cable.thread.run { FreshQuery.sightings(on: ["eth0"]) }
+            #expect(seen.answers.isEmpty && seen.senders.count == 1)
             // The lid closes, and the router's own interface stays up.
             try laptop.run(
                 "nft",
                 "table inet t { chain c { type filter hook output priority 0; policy drop; }; }")
-            #expect(try responders(cable) == [])
+            try await eventually("the reflector forgets the SRV record", within: .seconds(135)) {
+                try responders(cable).isEmpty
+            }
         }
     }
 

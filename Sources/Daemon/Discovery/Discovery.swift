@@ -52,6 +52,12 @@ public final class Discovery: Sendable {
         }
     }
 
+    /// The name under which the service was last announced. It never blocks.
+    public var serviceName: String {
+        settings.announced.name.withLock { $0 }
+            ?? InstanceNames.prefix(memberTag: settings.advertisement.memberTag)
+    }
+
     /// Stops resolving the services of these members, and resumes it for all others. The results so
     /// far stay valid. Blocks like ``stop()``.
     ///
@@ -88,6 +94,10 @@ public final class Discovery: Sendable {
 }
 
 struct DiscoverySettings: Sendable {
+    /// The loop's thread may hang with avahi-daemon, so other threads read the name from here.
+    final class Announced: Sendable { let name = Mutex<String?>(nil) }
+
+    let announced = Announced()
     let mode: DiscoveryMode
     let advertisement: Advertisement
     /// The names of the interfaces to use, or empty for all.

@@ -59,6 +59,7 @@ public enum DiscoveryLimits {
     static let sightingLinger: Duration = .seconds(10)
     /// The interval at which the configured interfaces are checked, because one may come up later.
     static let interfaceCheck: Duration = .seconds(5)
-    /// Avahi's answer to a one-shot query has 512 bytes, which this many services fill.
-    static let servicesInUnicastAnswer = 3
+    /// The questions for single services within one fresh query. Forged answers must not cause a
+    /// flood of them.
+    static let followUpQueries = 64
 }

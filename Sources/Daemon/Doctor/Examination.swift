@@ -44,7 +44,8 @@ package struct Examination: Sendable {
         (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)
         seen.disk = stored.disk
         seen.takenBeaconPort = GroupProbe.beacons.takenPort
-        seen.takenMDNSPort = GroupProbe.mdns.takenPort
+        // Whether Avahi answers for the daemon is left to the daemon's own check.
+        seen.takenMDNSPort = GroupProbe.mdns.takenPort.flatMap { $0.isAvahi ? nil : $0 }
         seen.settings.adopt(first?.settings ?? [])
         var census = Census(
             boot: stored.boot, isJoined: stored.membership != .notJoined, view: first, map: map)
@@ -62,6 +63,7 @@ package struct Examination: Sendable {
             try? await Task.sleep(until: min(firstProbe + DoctorLimits.neighbourCheck, lastProbe))
         }
         await addFinalState(to: &seen, first: first, owner: stored.lastOwner)
+        seen.reflectors = heard.reflectors.filter { map.route(to: $0) != .own }
         (seen.lans, seen.router) = (heard.lans, heard.router)
         seen.knownNetworks = (stored.boot?.memory.knownNetworks ?? []).map {
             LocalNetwork(subnet: "\($0.subnet)", gateway: "\($0.gateway)")

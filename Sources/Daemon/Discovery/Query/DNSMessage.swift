@@ -1,5 +1,5 @@
-/// The two DNS messages of a fresh query (RFC 1035, section 4): the question for Byline's service
-/// instances, and a response to it. Anyone on the LAN can send a response.
+/// The DNS messages of a fresh query (RFC 1035, section 4): questions about Byline's service
+/// instances, and a response to them. Anyone on the LAN can send a response.
 enum DNSMessage {
     private static let serviceName = (serviceType + ".local").split(separator: ".").map {
         Array($0.utf8)
@@ -8,9 +8,18 @@ enum DNSMessage {
     private static let (pointerType, serverType, addressTypes) = (12, 33, [1, 28])
 
     /// A query with one question, for PTR records of class IN, and without known answers.
-    static let query: [UInt8] =
-        [0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0] + serviceName.flatMap { [UInt8($0.count)] + $0 }
-        + [0, 0, UInt8(pointerType), 0, 1]
+    static let query = query(for: serviceName, type: pointerType)
+
+    /// Returns the same for the SRV record of one instance.
+    static func query(forInstance name: String) -> [UInt8] {
+        query(for: [Array(name.utf8.prefix(63))] + serviceName, type: serverType)
+    }
+
+    private static func query(for labels: [[UInt8]], type: Int) -> [UInt8] {
+        let header: [UInt8] = [0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0]
+        let name = labels.flatMap { [UInt8($0.count)] + $0 }
+        return header + name + [0, 0, UInt8(type), 0, 1]
+    }
 
     /// The records of a response that concern Byline.
     struct Response {

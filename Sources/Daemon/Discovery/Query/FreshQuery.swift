@@ -14,16 +14,29 @@ public enum FreshQuery {
     /// If none answers, it queries a third time, which takes `DiscoveryLimits.queryRepeat` longer.
     /// Avahi can suppress two multicast answers in a row, and the office would then seem empty.
     ///
+    /// A reflector answers for the machines behind it with a bare PTR record, whether or not they
+    /// still run. Their SRV records are then requested. The reflector keeps those for at most two
+    /// minutes, so a machine that has vanished behind it still counts for that long.
+    ///
     /// - Parameter interfaces: The interfaces to query. Each uses IPv4, or IPv6 if it has no IPv4
     ///   address.
     public static func responders(among memberTags: [String], on interfaces: [String]) -> [String] {
         guard !memberTags.isEmpty else { return [] }
         let wanted = Set(memberTags.map(InstanceNames.prefix(memberTag:)))
         var answered: Set<String> = []
+        var followUps = 0
         let isUnanswered = { answered.isEmpty }
         ask(on: interfaces, againIf: isUnanswered) { datagram, socket in
-            let instances = DNSMessage.response(datagram.message)
-                .runningInstances(isUnicast: !socket.joinsGroup)
+            let response = DNSMessage.response(datagram.message)
+            let instances = response.runningInstances(isUnicast: !socket.joinsGroup)
+            for bare in response.instances where !instances.contains(bare) {
+                let prefix = InstanceNames.prefix(ofInstance: bare)
+                guard wanted.contains(prefix), !answered.contains(prefix),
+                    followUps < DiscoveryLimits.followUpQueries
+                else { continue }
+                followUps += 1
+                socket.send(DNSMessage.query(forInstance: bare))
+            }
             answered.formUnion(
                 instances.map(InstanceNames.prefix(ofInstance:)).filter(wanted.contains))
         }
@@ -32,10 +45,19 @@ public enum FreshQuery {
 
     /// Returns the daemons of all newsrooms that answer, including those on this machine. It blocks
     /// for `DiscoveryLimits.queryTime`.
-    public static func sightings(on interfaces: [String]) -> Set<QueryAnswer> {
+    ///
+    /// - Returns: also every host that has named a daemon. One without an answer of its own is a
+    ///   reflector.
+    public static func sightings(on interfaces: [String]) -> (
+        answers: Set<QueryAnswer>, senders: Set<String>
+    ) {
         var answers: Set<QueryAnswer> = []
+        var senders: Set<String> = []
         ask(on: interfaces, againIf: nil) { datagram, socket in
             let response = DNSMessage.response(datagram.message)
+            if !response.instances.isEmpty, senders.count < DiscoveryLimits.services {
+                senders.insert(datagram.host)
+            }
             // A reflector repeats the answers of another network under its own address.
             let addresses = response.addresses.filter { $0.count == datagram.address.count }
             guard addresses.isEmpty || addresses.contains(datagram.address) else { return }
@@ -54,32 +76,33 @@ public enum FreshQuery {
                 }
             }
         }
-        return answers
+        return (answers, senders)
     }
 
-    /// Asks this machine's own responders for a member's service, as a newcomer would. Nothing
-    /// leaves the machine. It blocks for at most `DiscoveryLimits.queryRepeat`.
+    /// Returns the interfaces on which this machine's own responders do not answer for a service.
+    /// Nothing leaves the machine. It blocks for `DiscoveryLimits.queryRepeat` for each interface.
     ///
-    /// - Returns: nil if the query itself does not arrive, as behind a firewall.
-    public static func isAnswered(memberTag: String, on interfaces: [String]) -> Bool? {
-        let sources = sources(on: interfaces)
-        let listeners = sources.compactMap { QuerySocket(from: $0, joinsGroup: true) }
-        let askers = sources.compactMap {
-            QuerySocket(from: $0, joinsGroup: false, staysLocal: true)
-        }
-        let wanted = InstanceNames.prefix(memberTag: memberTag)
+    /// - Returns: nil if nothing can be judged, because no query arrives, as behind a firewall.
+    public static func silentInterfaces(for instance: String, among interfaces: [String])
+        -> [String]?
+    {
+        let results = interfaces.map { (name: $0, isAnswered: isAnswered(instance, on: $0)) }
+        guard results.contains(where: { $0.isAnswered != nil }) else { return nil }
+        return results.filter { $0.isAnswered == false }.map(\.name)
+    }
+
+    private static func isAnswered(_ instance: String, on interface: String) -> Bool? {
+        guard let source = sources(on: [interface]).first,
+            let asker = QuerySocket(from: source, joinsGroup: false, staysLocal: true)
+        else { return nil }
+        let sockets = [asker, QuerySocket(from: source, joinsGroup: true)].compactMap(\.self)
         var hasArrived = false
         var isAnswered = false
-        for socket in askers { socket.send(DNSMessage.query) }
-        receive(on: listeners + askers, until: .now + DiscoveryLimits.queryRepeat) {
-            datagram, socket in
-            guard !socket.joinsGroup else {
-                if sources.contains(where: { $0.bytes == datagram.address }) { hasArrived = true }
-                return
-            }
-            let instances = DNSMessage.response(datagram.message).instances
-            let mayBeCut = instances.count >= DiscoveryLimits.servicesInUnicastAnswer
-            if mayBeCut || instances.map(InstanceNames.prefix(ofInstance:)).contains(wanted) {
+        asker.send(DNSMessage.query(forInstance: instance))
+        receive(on: sockets, until: .now + DiscoveryLimits.queryRepeat) { datagram, socket in
+            if socket.joinsGroup {
+                if datagram.address == source.bytes { hasArrived = true }
+            } else if DNSMessage.response(datagram.message).ports[instance] != nil {
                 isAnswered = true
             }
         }

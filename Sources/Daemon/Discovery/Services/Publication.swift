@@ -1,6 +1,7 @@
 internal import CAvahi
 internal import Glibc
 internal import Logging
+internal import Synchronization
 
 /// This daemon's published service in one session with a backend: an Avahi entry group and its
 /// records.
@@ -89,9 +90,11 @@ final class Publication {
             return false
         }
         for _ in 0..<DiscoveryLimits.nameAttempts {
-            let code = add(to: group, on: targets, name: coordinator.names.next())
+            let name = coordinator.names.next()
+            let code = add(to: group, on: targets, name: name)
             if code == AVAHI_OK {
                 published = targets
+                coordinator.settings.announced.name.withLock { $0 = name }
                 return true
             }
             calls.reset(group)

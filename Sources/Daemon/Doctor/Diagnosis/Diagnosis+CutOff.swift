@@ -26,6 +26,15 @@ extension Diagnosis {
         }
         if warning.code == .unknownNetwork { return [unknownNetwork] }
         let cause = "\((warning.cause ?? warning.text).withCapital), so saves are refused."
+        if reason == "unreachable", !seen.reflectors.isEmpty {
+            let finding = Finding(
+                .cutOff,
+                cause: "\(cause) The router at \(seen.reflectors.listed) reflects mDNS from "
+                    + "another network, and still announces a daemon there.",
+                fix: "Check that it routes between the two networks. If that colleague has just "
+                    + "left, this ends within two minutes.")
+            return [finding]
+        }
         if seen.router.isBlocked && reason == "hearsNobody" {
             let fix =
                 "If this is the office, turn on \"allow LAN access\" in the VPN client, or let the "

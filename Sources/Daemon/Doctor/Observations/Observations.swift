@@ -86,6 +86,8 @@ struct Observations {
     var otherNewsroomHosts: [String] = []
     /// The other members or, before joining, the daemons that announce themselves.
     var machines: [Machine] = []
+    /// The hosts that repeat the mDNS records of daemons on another network.
+    var reflectors: [String] = []
     var silentPeers: [SilentPeer] = []
 
     var view: DaemonView? {

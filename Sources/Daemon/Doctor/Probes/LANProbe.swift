@@ -7,6 +7,7 @@ struct LANProbe {
     let lans: [Observations.LAN]
     let datagrams: [GroupProbe.Datagram]
     let answers: Set<QueryAnswer>
+    let reflectors: [String]
     let router: Observations.Router
 
     /// Listens on all LANs, and sends only on those that the daemon is configured to use.
@@ -18,8 +19,8 @@ struct LANProbe {
         let time = DoctorLimits.listening
         async let beacons = onThread { GroupProbe.beacons.listen(on: names, for: time) }
         async let mdns = onThread { GroupProbe.mdns.listen(on: queried, for: time).passages }
-        async let answers = onThread {
-            Set((0..<DoctorLimits.queries).flatMap { _ in FreshQuery.sightings(on: queried) })
+        async let sightings = onThread {
+            (0..<DoctorLimits.queries).map { _ in FreshQuery.sightings(on: queried) }
         }
         async let router = onThread {
             let probe = GatewayProbe(interfaces: settings.interfaces)
@@ -29,11 +30,14 @@ struct LANProbe {
                 networks: probe.networks)
         }
         let (heard, passages) = await (beacons, mdns)
+        let answers = Set(await sightings.flatMap(\.answers))
+        let reflectors = Set(await sightings.flatMap(\.senders)).subtracting(answers.map(\.host))
         return await LANProbe(
             lans: networks.map {
                 Observations.LAN(
                     network: $0, beacons: heard.passages[$0.interface],
                     mdns: passages[$0.interface], route: map.route(into: $0))
-            }, datagrams: heard.datagrams, answers: answers, router: router)
+            }, datagrams: heard.datagrams, answers: answers, reflectors: reflectors.sorted(),
+            router: router)
     }
 }

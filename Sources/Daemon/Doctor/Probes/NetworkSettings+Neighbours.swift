@@ -7,7 +7,7 @@ extension NetworkSettings {
     package func neighbours() async -> [String] {
         guard usesMDNS else { return [] }
         let interfaces = Set(NetworkMap().networks.map(\.interface)).filter(uses).sorted()
-        let answers = await onThread { FreshQuery.sightings(on: interfaces) }
+        let answers = await onThread { FreshQuery.sightings(on: interfaces).answers }
         let hosts = Dictionary(grouping: answers, by: \.prefix).values.compactMap {
             $0.map(\.host).min { $0.count < $1.count }
         }

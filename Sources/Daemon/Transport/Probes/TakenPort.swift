@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+internal import Glibc
 
 /// A UDP port that another program has for itself, so that Byline cannot share it.
 public struct TakenPort: Hashable, Sendable {
@@ -6,6 +7,8 @@ public struct TakenPort: Hashable, Sendable {
     public let number: UInt16
     /// The program's name and process; nil if it belongs to another user, who hides it.
     public let program: String?
+    /// Whether the program is avahi-daemon, through which Byline can announce itself.
+    public var isAvahi = false
 
     /// The fact as a clause, such as "nc (process 41) has UDP port 7947".
     public var clause: String { "\(program ?? "another program") has UDP port \(number)" }
@@ -14,11 +17,11 @@ public struct TakenPort: Hashable, Sendable {
 extension GroupProbe {
     /// The group's port, if it cannot be shared.
     public var takenPort: TakenPort? {
-        isPortTaken ? TakenPort(number: port, program: Self.program(on: port)) : nil
+        isPortTaken ? Self.owner(of: port) : nil
     }
 
     /// Finds a socket on the port in proc(5), and then a process that has it open.
-    private static func program(on port: UInt16) -> String? {
+    private static func owner(of port: UInt16) -> TakenPort {
         func text(_ path: String) -> String {
             (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
         }
@@ -26,10 +29,11 @@ extension GroupProbe {
             (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         }
         let rows = (text("/proc/self/net/udp") + text("/proc/self/net/udp6")).split(separator: "\n")
-        let sockets = rows.map { $0.split(separator: " ") }.filter { fields in
+        let bound = rows.map { $0.split(separator: " ") }.filter { fields in
             fields.count > 9
                 && fields[1].split(separator: ":").last.map { UInt16($0, radix: 16) } == port
-        }.map { "socket:[\($0[9])]" }
+        }
+        let sockets = bound.map { "socket:[\($0[9])]" }
         for process in names(in: "/proc") where Int(process) != nil {
             let descriptors = "/proc/\(process)/fd/"
             let hasSocket = names(in: descriptors).contains {
@@ -39,8 +43,15 @@ extension GroupProbe {
             }
             let name = hasSocket ? text("/proc/\(process)/comm").dropLast() : ""
             // Byline may have the same port in the other address family.
-            if !name.isEmpty, name != "bylined" { return "\(name) (process \(process))" }
+            if !name.isEmpty, name != "bylined" {
+                return TakenPort(
+                    number: port, program: "\(name) (process \(process))",
+                    isAvahi: name == "avahi-daemon")
+            }
         }
-        return nil
+        // Another user's processes are hidden, but the owners of sockets are not.
+        let avahi = getpwnam("avahi").map { "\($0.pointee.pw_uid)" }
+        return TakenPort(
+            number: port, program: nil, isAvahi: bound.contains { String($0[7]) == avahi })
     }
 }

@@ -86,7 +86,8 @@ final class DiscoveryService: Service, Sendable {
     /// if nothing does.
     private func stayFindable() async throws {
         var mode = options.discovery
-        let check = FindabilityCheck(memberTag: "\(member)", interfaces: options.interfaces)
+        let check = FindabilityCheck(
+            serviceName: { self.discovery?.serviceName ?? "" }, interfaces: options.interfaces)
         while mode != .off {
             let result = try await check.run()
             let isEmbedded = backlog.withLock { $0.state } == .running(.embedded)

@@ -9,31 +9,37 @@ struct FindabilityCheck {
     enum Result {
         /// It is answered, or the check cannot tell.
         case noFault
-        case unanswered
+        case unanswered(interfaces: [String])
         case portTaken(TakenPort)
     }
 
-    let memberTag: String
+    let serviceName: @Sendable () -> String
     /// The configured interfaces; empty for all.
     let interfaces: [String]
 
     /// A responder needs a moment to claim its names, so one silence proves nothing.
     func run() async throws -> Result {
+        var result = Result.noFault
         for _ in 0..<DaemonLimits.findabilityAttempts {
             try await Task.sleep(for: DaemonLimits.findabilityPause)
-            let result = await onThread(ask)
-            guard case .unanswered = result else { return result }
+            result = await onThread(ask)
+            if case .noFault = result { break }
         }
-        return .unanswered
+        return result
     }
 
     @Sendable private func ask() -> Result {
-        if let taken = GroupProbe.mdns.takenPort { return .portTaken(taken) }
+        // Avahi may keep the port to itself, and still answer for this daemon.
+        let taken = GroupProbe.mdns.takenPort
+        if let taken, !taken.isAvahi { return .portTaken(taken) }
         let lans = Set(NetworkMap().networks.map(\.interface)).filter {
             interfaces.isEmpty || interfaces.contains($0)
         }
-        let isAnswered = FreshQuery.isAnswered(memberTag: memberTag, on: Array(lans))
-        return isAnswered == false ? .unanswered : .noFault
+        guard let silent = FreshQuery.silentInterfaces(for: serviceName(), among: lans.sorted())
+        else {
+            return lans.isEmpty ? .noFault : taken.map(Result.portTaken) ?? .noFault
+        }
+        return silent.isEmpty ? .noFault : .unanswered(interfaces: silent)
     }
 }
 
@@ -42,15 +48,22 @@ extension FindabilityCheck.Result {
         let cause: String
         switch self {
         case .noFault: return nil
+        case .portTaken(let port) where port.isAvahi:
+            cause =
+                "avahi-daemon does not answer for it, and keeps other responders out; set "
+                + "disallow-other-stacks=no in avahi-daemon.conf, and restart avahi-daemon"
         case .portTaken(let port):
             cause =
                 "\(port.clause) and does not share it; end that program, or let it share the port"
-        case .unanswered where mode == .avahi:
+        case .unanswered(let interfaces) where mode == .avahi:
             cause =
-                "avahi-daemon does not answer for it on the LAN; restart avahi-daemon and check "
-                + "its allow-interfaces, or remove the setting `discovery`"
-        case .unanswered:
-            cause = "its own mDNS responder does not answer; see the log, and restart the daemon"
+                "avahi-daemon does not answer for it on \(interfaces.joined(separator: ", ")); "
+                + "restart avahi-daemon and check its allow-interfaces, or remove the setting "
+                + "`discovery`"
+        case .unanswered(let interfaces):
+            cause =
+                "its own mDNS responder does not answer on \(interfaces.joined(separator: ", ")); "
+                + "see the log, and restart the daemon"
         }
         return DaemonWarning(
             .undiscoverable, "newcomers cannot find this machine, because \(cause)")

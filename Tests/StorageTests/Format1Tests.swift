@@ -39,7 +39,7 @@ import Wire
     private func changes(_ path: String) async throws -> [JournalEntry] {
         let journal = try Home.open(at: path).journal(keeping: 90) { Issue.record("\($0)") }
         defer { journal.close() }
-        return try await journal.changes(of: nil).entries
+        return try await journal.changes(of: nil)
     }
 
     private func read(_ path: String, _ sql: String) throws -> [Row] {

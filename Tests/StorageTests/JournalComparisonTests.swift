@@ -94,7 +94,7 @@ import Wire
     private struct Endless: Error {}
 
     private func told(_ journal: Journal) async throws -> [JournalEntry] {
-        try await journal.changes(of: nil).entries
+        try await journal.changes(of: nil)
     }
 
     @Test func `a journal fetches the signed changes that it missed, each only once`() async throws

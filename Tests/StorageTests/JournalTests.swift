@@ -58,11 +58,11 @@ import Wire
             // A restarted daemon rewrites the same claim: a new entry, but not a new change.
             journal.append([try change("a", stamp: 5, version: 9, learned: 900)], at: time(day: 0))
             let page = try await journal.changes(of: nil)
-            #expect(page.entries == changes)
-            #expect(!page.isTruncated && page.begins == WallTime(millisecondsSinceEpoch: 100))
+            #expect(page == changes)
+
             let article = try ArticleID("a")
             #expect(
-                try await journal.changes(of: article).entries
+                try await journal.changes(of: article)
                     == [changes[0], changes[1], changes[3]])
             journal.close()
         }
@@ -75,7 +75,7 @@ import Wire
         let journal = try journal()
         journal.append([try change("a", stamp: 5, learned: 1)], at: time(day: 0))
         let statement = try #require(
-            try await journal.changes(of: nil).entries.first?.entry.payload.statement)
+            try await journal.changes(of: nil).first?.entry.payload.statement)
         func verified(_ statement: SignedStatement) -> JournalEntry? {
             JournalEntry(
                 verifying: HistoryChange(place: 1, learned: .unknown, statement: statement),
@@ -143,7 +143,7 @@ import Wire
     }
 
     private func articles(in journal: Journal) async throws -> [String] {
-        try await journal.changes(of: nil).entries.map(\.claim.article.description)
+        try await journal.changes(of: nil).map(\.claim.article.description)
     }
 
     @Test func `changes older than the retention period are deleted`() async throws {
@@ -153,7 +153,7 @@ import Wire
             let first = max(0, day - 3)
             #expect(try await articles(in: journal) == (first...day).map { "day \($0)" })
         }
-        #expect(try await journal.changes(of: nil).begins == time(day: 3).wall)
+        #expect(try await journal.changes(of: nil).first?.learned == time(day: 3).wall)
         journal.close()
     }
 
@@ -220,7 +220,7 @@ import Wire
             try db.execute(sql: "PRAGMA max_page_count = 100000")
         }
         #expect(await eventually { journal.blockedChanges == nil })
-        #expect(try await journal.changes(of: nil).entries == changes)
+        #expect(try await journal.changes(of: nil) == changes)
         journal.close()
     }
 
@@ -241,7 +241,7 @@ import Wire
         #expect(journal.blockedChanges == 1)
         try FileManager.default.removeItem(atPath: obstacle)
         #expect(await eventually { journal.blockedChanges == nil })
-        #expect(try await journal.changes(of: nil).entries == changes)
+        #expect(try await journal.changes(of: nil) == changes)
         #expect(failures.withLock { $0 } == [.journalFull(path: path)])
         journal.close()
     }

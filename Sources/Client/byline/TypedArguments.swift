@@ -12,7 +12,7 @@ struct TypedArguments {
     /// The options that take a duration.
     private static let durationOptions: Set = [
         "--expires", "--for", "--idle", "--in", "--quiet-time", "--since", "--timeout",
-        "--wait", "--within", "-w",
+        "--until", "--wait", "--within", "-w",
     ]
 
     /// Moves `--json` and `--home` from before the command to its end. The root command cannot

@@ -615,8 +615,10 @@ paths:
         - { name: desk, in: query, schema: { type: string, minLength: 1 }, description: Only this desk }
         - { name: at, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that were in progress at this time }
         - { name: since, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that were in progress at this time or later }
+        - { name: until, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that began before this time. Since 0.13.0 }
+        - { name: limit, in: query, schema: { type: integer, format: int64, minimum: 1, default: 1000 }, description: 'Without `page`: how many of the newest tenures to return; more than 1,000 count as 1,000. Since 0.13.0' }
         - { name: evidence, in: query, schema: { type: boolean, default: false }, description: Whether to include the signed changes of each tenure }
-        - { name: page, in: query, schema: { type: string, pattern: '^(first|after:.*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`. Since 0.12.0' }
+        - { name: page, in: query, schema: { type: string, pattern: '^(first|after:.*|after-([0-9a-f]{2})*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`. Since 0.12.0' }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The tenures, content: { application/json: { schema: { $ref: '#/components/schemas/History' } } } }

@@ -31,10 +31,12 @@ enum StorageLimits {
     /// How long the journal batches changes, so that a claim, its establishment and its release
     /// usually share one transaction. A query writes the batch first.
     static let journalBatchSeconds = 2.0
-    /// The maximum number of changes read per query, so that a query takes at most about a second.
+    /// The maximum number of changes read at once, which takes about a second.
     static let journalRead = 50_000
-    /// The changes after which a page of an export ends: about 1,000 tenures.
-    static let journalPage = 3_000
+    /// The tenures after which a page of an export ends.
+    static let journalPage = 1_000
+    /// The changes after which the index commits, and lets other work use the journal.
+    static let indexedAtOnce = 2_000
     /// The maximum number of changes written between two pruning runs. The journal may exceed its
     /// limits by this many.
     static let journalUnpruned = 1_000

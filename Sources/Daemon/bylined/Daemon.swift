@@ -120,7 +120,8 @@ struct Daemon {
         let exporter = metrics.map { MetricsService(server: $0, newsroom: newsroom) }
         try await run(
             [
-                discoveryService, NodeService(node: node, hub: hub),
+                discoveryService, UpkeepService(newsroom: newsroom),
+                NodeService(node: node, hub: hub),
                 SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
                 exporter, buttons, reporter, seats,

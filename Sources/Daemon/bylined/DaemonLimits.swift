@@ -29,6 +29,10 @@ enum DaemonLimits {
     static let logLines = 10_000
     /// Frames in the backtrace of a crash: more than any stack without runaway recursion has.
     static let backtraceFrames = 64
+    /// The pause between two rounds of indexing the history and returning freed memory.
+    static let upkeepPause = Duration.seconds(30)
+    /// The free bytes that the allocator may keep at the end of a heap.
+    static let spareHeapBytes: Int32 = 1 << 20
     /// The unanswered queries for its own service after which a daemon counts as undiscoverable.
     static let findabilityAttempts = 2
     /// The pause before each of them. A responder claims its names within about two seconds.

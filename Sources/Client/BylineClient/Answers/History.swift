@@ -12,6 +12,10 @@ public struct HistoryQuery: Hashable, Sendable {
     public var at: Timestamp?
     /// Selects the articles that were held at this time or later.
     public var since: Timestamp?
+    /// Selects the articles that were held before this time.
+    public var until: Timestamp?
+    /// The most tenures to return without ``page``. It is 1,000 by default, and at most.
+    public var limit: Int?
     /// Whether to include each tenure's signed changes as evidence.
     public var evidence: Bool
     /// Asks for all tenures in pages, each with whole articles: ``firstPage``, or the

@@ -95,6 +95,7 @@ public final class DaemonClient: Sendable {
                     ("article", query.article), ("editor", query.editor), ("desk", query.desk),
                     ("at", query.at?.description), ("since", query.since?.description),
                     ("evidence", query.evidence ? "true" : nil), ("page", query.page),
+                    ("until", query.until?.description), ("limit", query.limit?.description),
                 ]))
     }
 

@@ -14,8 +14,8 @@ struct HistoryCommand: AsyncParsableCommand {
             when your daemon, or the daemon that reported the change, learned of it.
 
             The newest entries come last. Times are in your time zone. --at takes 15:00, \
-            "yesterday 15:00", "2025-11-23 15:00" or an RFC 3339 time. --since takes a time, a \
-            day, or a duration such as 30m, 12h, 7d or 2w.
+            "yesterday 15:00", "2025-11-23 15:00" or an RFC 3339 time. --since and --until take \
+            a time, a day, or a duration such as 30m, 12h, 7d, 2w or 1y. Both include that day.
 
             The table shows the newest 1,000 tenures, and --csv and --json export all of them. \
             With --csv, values that a spreadsheet would treat as a formula are prefixed with an \
@@ -52,6 +52,11 @@ struct HistoryCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Show only locks held at any point since this time.", valueName: "duration|time"))
     var since: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Show only locks held at any point before this time.", valueName: "duration|time"))
+    var until: String?
 
     @Flag(name: .long, help: "Print CSV (RFC 4180) for spreadsheets.")
     var csv = false
@@ -103,7 +108,18 @@ struct HistoryCommand: AsyncParsableCommand {
         query.editor = editor
         query.desk = try desk.normalized
         query.at = try at.map { try time($0, now: now) }
-        query.since = try since.map { try start($0, now: now) }
+        query.since = try since.map { try limit("--since", $0, now: now) }
+        query.until = try until.map {
+            try PointInTime.end(ofDay: $0, now: now) ?? limit("--until", $0, now: now)
+        }
+        if let since, let start = query.since {
+            guard start <= now else {
+                throw Obstacle("--since \"\(since)\" is in the future; use a time in the past")
+            }
+            guard start <= query.until ?? start else {
+                throw Obstacle("--until is earlier than --since; swap them")
+            }
+        }
         return query
     }
 
@@ -117,7 +133,9 @@ struct HistoryCommand: AsyncParsableCommand {
         return time
     }
 
-    private func start(_ text: String, now: Timestamp) throws(Obstacle) -> Timestamp {
+    private func limit(_ option: String, _ text: String, now: Timestamp) throws(Obstacle)
+        -> Timestamp
+    {
         if let length = DurationArgument.duration(text), length > .zero {
             return Timestamp(milliseconds: now.milliseconds - length.components.seconds * 1_000)
         }
@@ -125,13 +143,11 @@ struct HistoryCommand: AsyncParsableCommand {
         guard let time else {
             throw Obstacle(
                 """
-                --since \"\(text)\" is not valid; use a time, or a duration of up to ten years \
+                \(option) \"\(text)\" is not valid; use a time, or a duration of up to ten years \
                 such as 30m, 12h, 7d or 2w
                 """)
         }
-        guard time <= now else {
-            throw Obstacle("--since \"\(text)\" is in the future; use a time in the past")
-        }
+
         return time
     }
 

@@ -69,6 +69,7 @@ struct DurationArgument: ExpressibleByArgument, CustomStringConvertible {
         "h": 3_600, "hr": 3_600, "hrs": 3_600, "hour": 3_600, "hours": 3_600,
         "d": 86_400, "day": 86_400, "days": 86_400,
         "w": 604_800, "week": 604_800, "weeks": 604_800,
+        "y": 31_536_000, "year": 31_536_000, "years": 31_536_000,
     ]
 
     /// Ten years in seconds, the longest history retention. A larger value is taken for a typo.

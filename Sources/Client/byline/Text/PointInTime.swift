@@ -24,6 +24,14 @@ enum PointInTime {
         day(text, now).flatMap(Timestamp.init(local:))
     }
 
+    /// Returns the start of the following day.
+    static func end(ofDay text: String, now: Timestamp) -> Timestamp? {
+        // A day has 23 to 25 hours.
+        day(text, now: now).flatMap {
+            day("today", now: Timestamp(milliseconds: $0.milliseconds + 36 * 3_600_000))
+        }
+    }
+
     private static func day(_ word: String, _ now: Timestamp) -> tm? {
         let today = now.local
         switch word {

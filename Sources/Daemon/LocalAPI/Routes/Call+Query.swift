@@ -20,7 +20,9 @@ extension Call {
 
     /// Parses the query of `GET /v1/history`.
     public func historyQuery() throws(APIError) -> HistoryQuery {
-        let fields = try fields(["article", "editor", "desk", "at", "since", "evidence", "page"])
+        let fields = try fields([
+            "article", "editor", "desk", "at", "since", "until", "limit", "evidence", "page",
+        ])
         var query = HistoryQuery()
         query.page = fields["page"]
         query.article = try fields["article"].map(ArticleName.read)
@@ -28,6 +30,13 @@ extension Call {
         query.desk = try name("desk", in: fields)
         query.at = try time("at", in: fields)
         query.since = try time("since", in: fields)
+        query.until = try time("until", in: fields)
+        if let text = fields["limit"] {
+            guard let limit = Int(text), limit > 0 else {
+                throw .badRequest("the query's limit must be a whole number above 0")
+            }
+            query.limit = limit
+        }
         if let evidence = fields["evidence"] {
             guard let isWanted = Bool(evidence) else {
                 throw .badRequest("the query's evidence must be true or false")

@@ -11,80 +11,104 @@ extension LocalNewsroom {
     func history(
         _ query: HistoryQuery
     ) async throws(APIError) -> BylineClient.History {
-        let article = try query.article.map(id)
-        guard let journal else {
+        // Work on a copy, so that the query does not block the node's loop.
+        let state = await node.read { $0 }
+        let filter = try filter(for: query, people: Views(state: state).people)
+        guard let index = tenureIndex(under: state.policy) else {
             throw .unavailable(
                 "this daemon keeps no history: its journal could not be opened; run "
                     + "`byline status` for the cause")
         }
-        let start = try query.page.map(Self.articleBefore)
         let reading = await within(NewsroomAPILimits.journalAnswer) {
-            () async -> Result<JournalPage, StorageError> in
+            () async -> Result<TenurePage, StorageError> in
             do throws(StorageError) {
-                guard let start, article == nil else {
-                    return .success(try await journal.changes(of: article))
-                }
-                return .success(try await journal.changes(afterArticle: start))
+                return .success(try await index.select(filter))
             } catch {
                 return .failure(error)
             }
         }
         guard let page = try reading?.mapError({ APIError.internal("\($0)") }).get() else {
             throw .unavailable(
-                "the disk that holds the history does not answer, or is very slow; the daemon "
-                    + "itself runs; check the disk with `byline doctor`")
+                "the disk that holds the history does not answer, or is very slow, or the history "
+                    + "is still being indexed after an upgrade; the daemon itself runs; try again, "
+                    + "and check the disk with `byline doctor`")
         }
-        // Work on a copy, so that the query does not block the node's loop.
-        let state = await node.read { $0 }
         return try HistoryAnswer(state: state, page: page).answer(query)
     }
 
-    fileprivate static let pagePrefix = "after:"
+    /// Indexes the journal's new changes, so that no query has to. A query reports what fails.
+    public func indexHistory() async {
+        try? await tenureIndex(under: await node.read(\.policy))?.update()
+    }
 
-    /// Returns the article after which a page begins; empty for the first page.
-    private static func articleBefore(page: String) throws(APIError) -> String {
-        if page == HistoryQuery.firstPage { return "" }
-        guard page.utf8.starts(with: pagePrefix.utf8) else {
+    private func tenureIndex(under policy: LockPolicy) -> TenureIndex? {
+        journal.map {
+            TenureIndex(of: $0) { Newsroom.History.tenures(of: $0, under: policy.rules) }
+        }
+    }
+
+    private func filter(for query: HistoryQuery, people: People) throws(APIError) -> TenureFilter {
+        func wall(_ time: Timestamp?) -> WallTime? {
+            time.map { WallTime(millisecondsSinceEpoch: $0.milliseconds) }
+        }
+        let limit = min(query.limit ?? .max, NewsroomAPILimits.tenures)
+        let start = try query.page.map(HistoryCursor.article)
+        var filter = TenureFilter(start.map { .page(afterArticle: $0) } ?? .newest(limit))
+        filter.article = try query.article.map(id)
+        do throws(NameError) {
+            filter.members = try query.editor.map(people.everybody)
+        } catch {
+            throw .noMember(error)
+        }
+        filter.desk = query.desk
+        (filter.at, filter.since, filter.until) = (
+            wall(query.at), wall(query.since), wall(query.until)
+        )
+        filter.wantsChanges = query.evidence
+        return filter
+    }
+}
+
+/// The `next` of a page: the article after which the following page begins.
+///
+/// It is `after:` and the article's id. An id that some URL encoders would alter, as they write a
+/// blank as `+`, must not appear as it is. So the daemon writes `after-` and the id in hexadecimal.
+private enum HistoryCursor {
+    static func text(after article: [UInt8]) -> String {
+        "after-" + article.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+    }
+
+    /// Returns no bytes for the first page.
+    static func article(before page: String) throws(APIError) -> [UInt8] {
+        if page == HistoryQuery.firstPage { return [] }
+        let rest = Array(page.utf8.dropFirst("after:".count))
+        if page.utf8.starts(with: "after:".utf8) { return rest }
+        let article = stride(from: 1, to: rest.count, by: 2).compactMap {
+            UInt8(String(decoding: rest[$0 - 1...$0], as: UTF8.self), radix: 16)
+        }
+        guard text(after: article) == page else {
             throw .badRequest(
                 "the query's page is not valid; use \(HistoryQuery.firstPage), and then each "
                     + "response's `next`", field: "page")
         }
-        return String(decoding: page.utf8.dropFirst(pagePrefix.utf8.count), as: UTF8.self)
+        return article
     }
 }
 
 /// Answers one history query.
 struct HistoryAnswer {
     let state: NewsroomState
-    let page: JournalPage
+    let page: TenurePage
 
     func answer(_ query: HistoryQuery) throws(APIError) -> BylineClient.History {
-        let members = try query.editor.map { name throws(APIError) in
-            do throws(NameError) {
-                return Set(try People(state.facts).everybody(called: name))
-            } catch {
-                throw .noMember(error)
-            }
-        }
-        let all = Newsroom.History.tenures(of: page.entries, under: state.policy.rules).map(ended)
-        if let desk = query.desk, query.article == nil, query.page == nil {
-            try require(desk, in: all)
-        }
-        let fitting = all.filter { tenure in
-            (members?.contains(tenure.claim.member) ?? true)
-                && (query.desk.map { tenure.claim.desk?.description == $0 } ?? true)
-                && (query.at.map { tenure.covers(wall($0)) } ?? true)
-                && (query.since.map { since in
-                    tenure.end?.at.map { $0 >= wall(since) } ?? true
-                } ?? true)
+        if let desk = query.desk, let known = page.desks, query.article == nil, query.page == nil {
+            try require(desk, among: known)
         }
         let views = Views(state: state)
-        let limit = query.page == nil ? NewsroomAPILimits.tenures : fitting.count
         var history = BylineClient.History(
-            tenures: fitting.suffix(limit).map { view($0, views, withEvidence: query.evidence) },
-            isCut: page.isTruncated || fitting.count > limit,
-            begins: page.begins.map(views.timestamp))
-        history.next = page.lastArticle.map { LocalNewsroom.pagePrefix + $0 }
+            tenures: page.tenures.map { view(ended($0), views, withEvidence: query.evidence) },
+            isCut: page.isCut, begins: page.begins.map(views.timestamp))
+        history.next = page.lastArticle.map(HistoryCursor.text)
         return history
     }
 
@@ -98,9 +122,8 @@ struct HistoryAnswer {
     }
 
     private func require(
-        _ desk: String, in tenures: [Newsroom.PastTenure]
+        _ desk: String, among known: [String]
     ) throws(APIError) {
-        let known = Set(tenures.compactMap { $0.claim.desk?.description }).sorted()
         guard !known.contains(desk) else { return }
         let remedy =
             known.isEmpty
@@ -146,7 +169,4 @@ struct HistoryAnswer {
             content: Data(statement.content), signature: Data(statement.signature))
     }
 
-    private func wall(_ time: Timestamp) -> WallTime {
-        WallTime(millisecondsSinceEpoch: time.milliseconds)
-    }
 }

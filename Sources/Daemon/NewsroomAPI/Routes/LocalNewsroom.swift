@@ -182,13 +182,11 @@ public struct LocalNewsroom: Sendable {
         if case .failure(let error) = history {
             return [DaemonWarning(.historyUnavailable, "\(error)")]
         }
-        guard let refused = journal?.blockedChanges else { return [] }
-        return [
-            DaemonWarning(
-                .historyFailing,
-                "the history cannot be written to disk, and \(refused) changes are queued; "
-                    + "free some space and check the log")
-        ]
+        guard let problem = journal?.problem else { return [] }
+        let queued = journal?.blockedChanges.map {
+            "the history cannot be written to disk, and \($0) changes are queued; "
+        }
+        return [DaemonWarning(.historyFailing, (queued ?? "") + "\(problem)")]
     }
 
     // MARK: Commands

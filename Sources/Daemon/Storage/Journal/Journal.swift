@@ -34,6 +34,8 @@ public final class Journal: Sendable {
         /// Whether a write failure has been reported. Stays set until a write succeeds.
         var isFailureReported = false
         var isClosed = false
+        var writeFailure: StorageError?
+        var damage: StorageError?
         /// The time of the newest change.
         var now = Time(monotonic: Moment(milliseconds: 0), wall: .unknown)
         var pruning = JournalPruning()
@@ -130,7 +132,9 @@ public final class Journal: Sendable {
 
     /// Requeues a failed batch for a retry. If the queue overflows, the newest changes are dropped.
     private func requeue(_ batch: [JournalEntry], refused error: any Error) {
+        let failure = failure(error)
         let isNew = state.withLock { state in
+            state.writeFailure = failure
             let all = batch + state.waiting
             state.waiting = Array(all.prefix(StorageLimits.journalQueued))
             state.dropped += UInt64(all.count - state.waiting.count)
@@ -138,13 +142,7 @@ public final class Journal: Sendable {
             defer { state.isFailureReported = true }
             return !state.isFailureReported
         }
-        if isNew {
-            let isFull = StorageError(error, path: path) == .full(path: path)
-            onFailure(
-                isFull
-                    ? .journalFull(path: path)
-                    : .journal(path: path, reason: Journal.reason(of: error)))
-        }
+        if isNew { onFailure(failure) }
         scheduleRetry()
     }
 
@@ -178,58 +176,53 @@ public final class Journal: Sendable {
     /// The number of changes dropped because the disk did not keep up.
     public var dropped: UInt64 { state.withLock { $0.dropped } }
 
+    /// Why the journal cannot be written, or the damage that a query has met.
+    public var problem: StorageError? {
+        state.withLock {
+            $0.damage ?? ($0.isFailureReported ? $0.writeFailure ?? .journalFull(path: path) : nil)
+        }
+    }
+
     /// Returns the newest changes, at most `StorageLimits.journalRead`, in the order in which this
-    /// node learned of them. A nil `article` selects all articles. Includes changes that were
-    /// queued before the call.
-    public func changes(of article: ArticleID?) async throws(StorageError) -> JournalPage {
-        try await read { db in
-            try self.page(
-                where: "?1 IS NULL OR article = ?1", [article.map { Data($0.text.utf8) }], in: db)
-        }
+    /// node learned of them. A nil `article` selects all articles.
+    public func changes(of article: ArticleID?) async throws(StorageError) -> [JournalEntry] {
+        try await access { try self.changes(of: article?.data, in: $0) }
     }
 
-    /// Returns all changes of the articles that follow `article` in the order of their bytes, up to
-    /// the article with which `StorageLimits.journalPage` changes are reached.
-    public func changes(afterArticle article: String) async throws(StorageError) -> JournalPage {
-        let start = Data(article.utf8)
-        return try await read { db in
-            let last = try Data.fetchOne(
-                db,
-                sql: "SELECT article FROM changes WHERE article > ? ORDER BY 1 LIMIT 1 OFFSET ?",
-                arguments: [start, StorageLimits.journalPage])
-            // No UTF-8 has the byte 255.
-            var page = try self.page(
-                where: "article > ? AND article <= ?", [start, last ?? Data([255])], in: db)
-            page.lastArticle = last.map { String(decoding: $0, as: UTF8.self) }
-            return page
-        }
+    func changes(of article: Data?, in db: Database) throws -> [JournalEntry] {
+        let statement = try db.cachedStatement(
+            sql: """
+                SELECT certified, learned, content, signature FROM changes
+                WHERE \(article == nil ? "? IS NULL" : "article = ?")
+                ORDER BY id DESC LIMIT \(StorageLimits.journalRead)
+                """)
+        var entries = try Array(Row.fetchCursor(statement, arguments: [article]).map(entry))
+        entries.reverse()
+        return entries
     }
 
-    private func read(
-        _ body: @escaping @Sendable (Database) throws -> JournalPage
-    ) async throws(StorageError) -> JournalPage {
+    /// Runs `body` outside a transaction, after the changes that were queued before the call.
+    func access<Value: Sendable>(
+        _ body: @escaping @Sendable (Database) throws -> Value
+    ) async throws(StorageError) -> Value {
         flush()
         do {
-            return try await queue.read(body)
+            return try await queue.writeWithoutTransaction(body)
         } catch {
-            throw .journal(path: path, reason: Journal.reason(of: error))
+            throw failure(error)
         }
     }
 
-    private func page(
-        where condition: String, _ arguments: [Data?], in db: Database
-    ) throws -> JournalPage {
-        let rows = try Row.fetchAll(
-            db,
-            sql: """
-                SELECT certified, learned, content, signature FROM changes WHERE \(condition)
-                ORDER BY id DESC LIMIT \(StorageLimits.journalRead + 1)
-                """, arguments: StatementArguments(arguments))
-        let newest = rows.prefix(StorageLimits.journalRead)
-        return JournalPage(
-            entries: try newest.reversed().map(entry), isTruncated: rows.count > newest.count,
-            begins: try Int64.fetchOne(db, sql: "SELECT min(learned) FROM changes")
-                .map { WallTime(millisecondsSinceEpoch: $0) })
+    /// Converts an error, and remembers it if it shows damage, which no later write repairs.
+    private func failure(_ error: any Error) -> StorageError {
+        switch StorageError(error, path: path) {
+        case .full: return .journalFull(path: path)
+        case .damaged(_, let reason):
+            let damage = StorageError.journal(path: path, reason: "it is damaged (\(reason))")
+            state.withLock { $0.damage = damage }
+            return damage
+        default: return .journal(path: path, reason: Journal.reason(of: error))
+        }
     }
 
     /// Writes the queued changes, waits for a running task, and closes the database.
@@ -318,16 +311,4 @@ public final class Journal: Sendable {
         default: "\(error)"
         }
     }
-}
-
-/// The result of a journal query.
-public struct JournalPage: Sendable {
-    /// The changes, in the order in which this node learned of them.
-    public let entries: [JournalEntry]
-    /// Whether older changes were omitted.
-    public let isTruncated: Bool
-    /// When the oldest change in the journal was learned, or nil if the journal is empty.
-    public let begins: WallTime?
-    /// The article after which the next page begins; nil if none follows.
-    public var lastArticle: String?
 }

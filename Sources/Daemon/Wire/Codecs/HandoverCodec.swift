@@ -1,4 +1,4 @@
-internal import NewsroomValues
+package import NewsroomValues
 internal import Replication
 
 // Earlier versions relay these fields unchecked, so an invalid value is dropped and the rest of the
@@ -31,6 +31,14 @@ extension Handover {
             if let changes { $0.changes = changes.field }
             $0.note = note?.description ?? ""
         }
+    }
+
+    /// The form in which a hand-over is stored by itself.
+    package var storedBytes: [UInt8] { field.wireBytes }
+
+    package init?(storedBytes: [UInt8]) {
+        guard let field = try? Byline_V1_Handover(wireBytes: storedBytes) else { return nil }
+        self.init(field: field)
     }
 
     init?(field: Byline_V1_Handover) {

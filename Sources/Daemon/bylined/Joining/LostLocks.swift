@@ -41,7 +41,7 @@ enum LostLocks {
         for fact in try repository.load(member: member, newsroom: home.newsroom).facts {
             if case .genesis(let genesis) = fact.body { policy = genesis.policy }
         }
-        let entries = try await journal.changes(of: nil).entries
+        let entries = try await journal.changes(of: nil)
         let held = History.tenures(of: entries, under: policy.rules)
             .filter { $0.end == nil && $0.claim.member == member }.map(\.claim)
         let now = SystemTime().now.wall

@@ -52,6 +52,7 @@ struct JournaledClaim {
         claim.status = .held
         claim.certificate = nil
         claim.past = nil
+        (claim.offer, claim.loss, claim.releasedAt, claim.context) = (nil, nil, nil, nil)
         self.claim = claim
         learned = entry.learned
         self.place = place

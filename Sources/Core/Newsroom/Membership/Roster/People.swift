@@ -90,10 +90,10 @@ public struct People: Sendable {
                 || word.utf8.count >= Self.fewestDigits && "\(id)".hasPrefix(word.lowercased())
         }.sorted()
         if named.isEmpty {
-            let lowered = word.lowercased()
+            let lowered = Self.caseless(word)
             // order-free: sorted
             named = names.filter { _, names in
-                [names.editor, names.device].contains { "\($0)".lowercased() == lowered }
+                [names.editor, names.device].contains { Self.caseless("\($0)") == lowered }
             }.keys.sorted()
         }
         guard !named.isEmpty else {
@@ -122,6 +122,12 @@ public struct People: Sendable {
         let device = names[id]?.device
         let isAlone = !others.contains { $0 != id && names[$0]?.device == device }
         return isAlone ? device?.description ?? digits(id) : digits(id)
+    }
+
+    /// Returns one form for all spellings of a name that differ in case, in any language: İpek and
+    /// ipek, IŞIK and Işık, ΝΙΚΟΣ and νικος.
+    private static func caseless(_ name: String) -> String {
+        name.uppercased().map { $0 == "İ" ? "i" : $0.lowercased() }.joined()
     }
 
     private func digits(_ id: MemberID) -> String { String("\(id)".prefix(Self.shownDigits)) }

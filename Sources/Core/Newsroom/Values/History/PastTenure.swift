@@ -13,6 +13,16 @@ public struct PastTenure: Hashable, Sendable {
     /// The tenure's end, or nil if none is known.
     public var end: End?
 
+    package init(
+        claim: Claim, first: StampID, learned: WallTime, changes: [JournalEntry], end: End?
+    ) {
+        self.claim = claim
+        self.first = first
+        self.learned = learned
+        self.changes = changes
+        self.end = end
+    }
+
     /// When the claimant got the article, by its wall clock.
     public var since: WallTime { claim.began }
 
@@ -68,7 +78,7 @@ public struct PastTenure: Hashable, Sendable {
     }
 
     /// Returns whether the tenure includes a time, according to the members' wall clocks.
-    public func covers(_ time: WallTime) -> Bool {
+    package func covers(_ time: WallTime) -> Bool {
         since <= time && (end?.at.map { time < $0 } ?? true)
     }
 }

@@ -159,4 +159,28 @@ import Testing
         #expect(first.id.lamport < forgotten.id.lamport)
         #expect(lock.id.lamport > forgotten.id.lamport)
     }
+
+    @Test func `a collection in parts keeps every lock, also one that is claimed meanwhile`() throws
+    {
+        let cluster = cluster(.advisory, 2)
+        let count = 2 * NewsroomLimits.claimsRewrittenAtOnce + 1
+        for number in 0..<count { cluster[0].claim(try ArticleID("held-\(number)")) }
+        cluster.run(.seconds(2))
+        let other = try ArticleID("other")
+        for released in [article, other] {
+            cluster[0].claim(released)
+            cluster[0].release(released)
+        }
+        let before = cluster[0].state.log.version
+        for _ in 0..<500 where cluster[0].state.log.version == before {
+            cluster.run(.milliseconds(10))
+        }
+        #expect(cluster[0].state.locking.lockTable.contests[other] != nil)
+        cluster[0].claim(article)
+        cluster.run(.seconds(2))
+        for node in cluster.nodes {
+            #expect(node.state.locking.locks.count == count + 1)
+            #expect(node.state.locking.lockTable.contests[other] == nil)
+        }
+    }
 }

@@ -32,6 +32,8 @@ public struct LockLayer: Hashable, Sendable {
     var hasInherited = false
     /// The state that was last announced to local subscribers.
     public internal(set) var lastAnnounced = LastAnnounced()
+    /// The collection of tombstones that is in progress.
+    var collection: CollectionPlan?
     var giftQuota = GiftQuota()
     private let rulebook: Rulebook
 

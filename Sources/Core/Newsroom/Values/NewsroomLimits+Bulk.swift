@@ -4,6 +4,8 @@ internal import Replication
 extension NewsroomLimits {
     /// Claims of an ending session that one action releases.
     package static let releasesAtOnce = 64
+    /// Claims that one step of a collection signs again.
+    package static let claimsRewrittenAtOnce = 96
     /// With more waits, an action other than a tick reviews only those whose article it changed.
     package static let waitsReviewedAlways = 32
     /// With more held claims, tombstones are collected only when the room is needed.

@@ -1,45 +1,96 @@
-/// Groups article ids by their letters and digits, so that a claim is compared with a few
-/// lookalikes, and not with every lock. It serves warnings only, and decides no lock.
+/// Finds the article ids that probably mean the same article as another: they differ only in letter
+/// case, word separators, `./`, extra slashes, or a file extension. It serves warnings only, and
+/// decides no lock.
 package struct LookalikeIndex: Hashable, Sendable {
-    /// The length of "markdown".
-    private static let longestExtension = 8
+    /// Each id is listed under its whole spelling, and under that spelling without its extension.
+    private var groups: [Key: Set<ArticleID>] = [:]
 
-    private var groups: [[UInt8]: Set<ArticleID>] = [:]
+    private struct Key: Hashable {
+        let spelling: String
+        let kind: Kind
+    }
+
+    private enum Kind: Hashable {
+        /// The spelling is the whole id.
+        case whole
+        /// An extension of a text format follows the spelling.
+        case text
+        /// Another extension follows it.
+        case other
+    }
+
+    /// Ids that differ only in two of these are alike, whereas `politics.tax` and `politics.vote`
+    /// are not.
+    private static let textExtensions: Set<Substring> = [
+        "adoc", "doc", "docx", "htm", "html", "icml", "idml", "indd", "json", "markdown", "md",
+        "mdx", "odt", "org", "pdf", "rst", "rtf", "tex", "txt", "typ", "xml",
+    ]
+    private static let longestExtension = 5
+    /// The most ids that one group contributes to a search.
+    private static let searched = 64
 
     package init() {}
 
-    /// The ids that differ from this one only in letter case, punctuation or extensions.
-    package subscript(article: ArticleID) -> Set<ArticleID> { groups[Self.key(of: article)] ?? [] }
+    /// The ids that look like this one, which may include itself.
+    package subscript(article: ArticleID) -> Set<ArticleID> {
+        let spelling = Self.spelling(of: article)
+        var keys = [Kind.whole, .text, .other].map { Key(spelling: spelling, kind: $0) }
+        if let stem = Self.stem(of: spelling) {
+            keys.append(Key(spelling: stem.spelling, kind: .whole))
+            if stem.kind == .text { keys.append(stem) }
+        }
+        // order-free: any of them serves as a warning
+        return Set(keys.flatMap { (groups[$0] ?? []).prefix(Self.searched) })
+    }
 
     package mutating func insert(_ article: ArticleID) {
-        groups[Self.key(of: article), default: []].insert(article)
+        for key in Self.keys(of: article) { groups[key, default: []].insert(article) }
     }
 
     package mutating func remove(_ article: ArticleID) {
-        let key = Self.key(of: article)
-        groups[key]?.remove(article)
-        if groups[key]?.isEmpty == true { groups[key] = nil }
+        for key in Self.keys(of: article) {
+            groups[key]?.remove(article)
+            if groups[key]?.isEmpty == true { groups[key] = nil }
+        }
     }
 
-    /// For example, `./Front-Page.md` has the key `frontpage`.
-    private static func key(of article: ArticleID) -> [UInt8] {
-        var key: [UInt8] = []
-        var lastDot: Int?
-        for scalar in article.description.lowercased().unicodeScalars {
-            if scalar == "." || scalar == "/" {
-                dropExtension(from: &key, at: lastDot)
-                lastDot = scalar == "." ? key.count : nil
-            } else if ("0"..."9").contains(scalar) || scalar.properties.isAlphabetic {
-                key += scalar.utf8
+    private static func keys(of article: ArticleID) -> [Key] {
+        let spelling = spelling(of: article)
+        return [Key(spelling: spelling, kind: .whole), stem(of: spelling)].compactMap(\.self)
+    }
+
+    /// The id in lower case, without `.` and empty path components, and without separators except
+    /// between digits: `1-12` is not `11-2`.
+    private static func spelling(of article: ArticleID) -> String {
+        var text = String.UnicodeScalarView()
+        for part in article.description.lowercased().unicodeScalars.split(separator: "/")
+        where !part.elementsEqual(".".unicodeScalars) {
+            if !text.isEmpty { text.append("/") }
+            for word in part.split(whereSeparator: isSeparator) {
+                if isDigit(text.last), isDigit(word.first) { text.append("-") }
+                text += word
             }
         }
-        dropExtension(from: &key, at: lastDot)
-        return key
+        return String(text)
     }
 
-    private static func dropExtension(from key: inout [UInt8], at start: Int?) {
-        guard let start, (1...longestExtension).contains(key.count - start) else { return }
-        let beginsWithLetter = (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(key[start])
-        if beginsWithLetter { key.removeSubrange(start...) }
+    private static func isSeparator(_ scalar: Unicode.Scalar) -> Bool {
+        if scalar.isASCII { return scalar == "_" || scalar == "-" || scalar == " " }
+        return scalar.properties.isWhitespace || scalar.properties.isDash
+    }
+
+    private static func isDigit(_ scalar: Unicode.Scalar?) -> Bool {
+        scalar?.properties.numericType != nil
+    }
+
+    /// Returns nil for a spelling without an extension.
+    private static func stem(of spelling: String) -> Key? {
+        guard let dot = spelling.lastIndex(of: "."), dot > spelling.startIndex else { return nil }
+        let (stem, ending) = (String(spelling[..<dot]), spelling[dot...].dropFirst())
+        if textExtensions.contains(ending) { return Key(spelling: stem, kind: .text) }
+        let isAlphanumeric = ending.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber) }
+        guard isAlphanumeric, ending.first?.isLetter == true, ending.count <= longestExtension
+        else { return nil }
+        return Key(spelling: stem, kind: .other)
     }
 }

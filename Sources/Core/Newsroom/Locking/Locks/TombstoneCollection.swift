@@ -11,37 +11,79 @@ internal import Replication
 extension LockLayer {
     /// Deletes released claims, obsolete wait requests and the related promises. Live entries are
     /// rewritten at new versions, then the presence entry raises the floor, which invalidates all
-    /// entries below it.
+    /// entries below it. With many claims, that takes several ticks.
     package mutating func collectTombstones(_ out: inout Outbox) {
+        if collection?.instance != node.instance { collection = dueCollection(&out) }
+        guard var plan = collection else { return }
+        lockTable.collect(at: moment)
+        // An article may have been claimed since the collection began.
+        var live: [Claim] = []
+        let room = isAlmostOutOfEntries ? Int.max : NewsroomLimits.claimsRewrittenAtOnce
+        while live.count < room, let article = plan.live.popFirst() {
+            if let claim = ownClaim(of: article, upTo: plan.floor) { live.append(claim) }
+        }
+        collection = plan.live.isEmpty ? nil : plan
+        var dead: Set<ArticleID> = []
+        for article in plan.live.isEmpty ? plan.dead : [] {
+            guard let release = ownClaim(of: article, upTo: plan.floor) else { continue }
+            if isStillNeeded(release) { live.append(release) } else { dead.insert(article) }
+        }
+        let records = lockTable.forget(dead, of: member)
+        // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
+        node.clock.merge(lockTable.forgotten)
+        var batch = live.map {
+            write(
+                .claim(plan.expiring.contains($0.article) ? $0.expired : $0), .claim($0.article),
+                &out)
+        }
+        if plan.live.isEmpty { batch += raiseFloor(to: plan.floor, &out) }
+        log.publish(batch, recording: records, &out)
+    }
+
+    private func ownClaim(of article: ArticleID, upTo floor: Version) -> Claim? {
+        guard let entry = log.replica.entry(member, .claim(article)), entry.version <= floor,
+            case .claim(let claim) = entry.payload.body
+        else { return nil }
+        return claim
+    }
+
+    /// Whether new claims would use up this member's entries before a collection in parts ends.
+    private var isAlmostOutOfEntries: Bool {
+        let count = log.replica.namespaces[member]?.current?.count ?? 0
+        return count + NewsroomLimits.claimsRewrittenFreely >= ReplicationLimits.entriesPerMember
+    }
+
+    /// Plans a collection if one is due, and deletes the promises that can go.
+    private mutating func dueCollection(_ out: inout Outbox) -> CollectionPlan? {
         let isCrowded = hasTooManyReleases || lockTable.hasManyPromises || waitQueue.isCrowded
         let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
-        guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return }
+        guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return nil }
         let old = oldReleases
         var dead = Set(old.filter { !isStillNeeded($0) }.map(\.article))
         let expiring = Set(old.filter { $0 != $0.expired }.map(\.article))
         let mustRewrite = !expiring.isEmpty || waitQueue.needsCollection(at: moment)
-        guard isCrowded || mustRewrite || !dead.isEmpty else { return }
+        guard isCrowded || mustRewrite || !dead.isEmpty else { return nil }
         if isCrowded {
             lockTable.collect(at: moment)
             dead.formUnion(collectableReleases)
         }
-        let records = forgetPromises() + lockTable.forget(dead, of: member)
-        // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
-        if !records.isEmpty { node.clock.merge(lockTable.forgotten) }
-        guard !records.isEmpty || mustRewrite else { return }
-        lockTable.collect(at: moment)
-        let floor = log.version
-        let live = ownClaims.filter { !dead.contains($0.article) }
-            .map { expiring.contains($0.article) ? $0.expired : $0 }
-        var batch = live.map { write(.claim($0), .claim($0.article), &out) }
-        batch += rewriteDevices(&out) + rewriteStatus(&out)
+        let records = forgetPromises()
+        guard !records.isEmpty || !dead.isEmpty || mustRewrite else { return nil }
+        out.write(records)
+        let live = ownClaims.map(\.article).filter { !dead.contains($0) }
+        return CollectionPlan(
+            instance: node.instance, floor: log.version, live: live[...],
+            dead: dead.sorted(), expiring: expiring)
+    }
+
+    private mutating func raiseFloor(to floor: Version, _ out: inout Outbox) -> [NewsroomEntry] {
+        var batch = rewriteDevices(&out) + rewriteStatus(&out)
         batch += rewriteLines(&out)
         log.rewriteActions(&out)
         let presence = Presence(
             base: log.version.next, floor: floor, forgotten: lockTable.forgotten,
             software: node.software)
-        batch.append(write(.presence(presence), .presence, &out))
-        log.publish(batch, recording: records, &out)
+        return batch + [write(.presence(presence), .presence, &out)]
     }
 
     /// Whether the number of tombstones calls for a collection.
@@ -131,6 +173,18 @@ extension LockLayer {
                 && namespace.current?.forgotten ?? .zero >= mine.id.lamport
         }
     }
+}
+
+/// A collection that has begun. Nothing is deleted before its last step, so a crash loses nothing.
+struct CollectionPlan: Hashable, Sendable {
+    let instance: Instance
+    /// The entries up to this version end with the collection.
+    let floor: Version
+    /// The articles whose claims are still to be written above the floor.
+    var live: ArraySlice<ArticleID>
+    let dead: [ArticleID]
+    /// The articles whose releases stay, but lose their details.
+    let expiring: Set<ArticleID>
 }
 
 /// Limits on retained tombstones and promises. The simulator lowers them, because its runs are much

@@ -5,14 +5,17 @@ import PackageDescription
 let wantsFuzzer = Context.environment["BYLINE_FUZZ"] != nil
 let instrumentation: [SwiftSetting] = wantsFuzzer ? [.unsafeFlags(["-sanitize=fuzzer"])] : []
 
+/// Only in CI, so that a newer Swift's deprecation cannot stop a user's build.
+let warningsAsErrors: [SwiftSetting] =
+    Context.environment["CI"] == "true" ? [.treatAllWarnings(as: .error)] : []
+
 let strict: [SwiftSetting] =
     instrumentation + [
         .swiftLanguageMode(.v6),
         .enableUpcomingFeature("ExistentialAny"),
         .enableUpcomingFeature("InternalImportsByDefault"),
         .enableUpcomingFeature("MemberImportVisibility"),
-        .treatAllWarnings(as: .error),
-    ]
+    ] + warningsAsErrors
 
 let nio: [Target.Dependency] = [
     .product(name: "NIOCore", package: "swift-nio"),

@@ -91,4 +91,18 @@ import Testing
     @Test func `the client and the core agree on an action's size limit`() {
         #expect(Limits.actionBytes == NewsroomLimits.actionPayloadBytes)
     }
+
+    @Test func `a byte order mark is skipped, and costs no digit`() throws {
+        let data = Data("\u{feff}{\"n\":0.12345678901234567890123}".utf8)
+        let fields = try APICoding.decode([String: JSONText].self, from: data)
+        #expect(fields["n"]?.description == "0.12345678901234567890123")
+    }
+
+    @Test(arguments: [#"\ud83d"#, #"\ud83d\n"#, #"\ud83d\u0041"#, #"\ude00"#])
+    func `half of a surrogate pair is named as the cause`(escape: String) {
+        let error = #expect(throws: DecodingError.self) {
+            try APICoding.decode([String: JSONText].self, from: Data("{\"a\":\"\(escape)\"}".utf8))
+        }
+        #expect(String(describing: error).contains("half of a surrogate pair"))
+    }
 }

@@ -109,4 +109,18 @@ import Testing
                 == parsed(words[1]))
         #expect(try parsed(words[1]).contains("Command("))
     }
+
+    @Test func `words that are read as one duration are reported`() throws {
+        for (limit, joined) in [
+            (["5", "minutes"], ["5 minutes"]), (["5 minutes"], []), (["5m"], []),
+        ] {
+            let typed = TypedArguments(["claim", "--wait"] + limit + ["agenda"])
+            #expect(typed.joinedDurations(in: try typed.readings()[0]) == joined)
+        }
+    }
+
+    @Test func `a duration can be given in years, up to ten`() {
+        #expect(DurationArgument.duration("1y") == .seconds(365 * 86_400))
+        #expect(DurationArgument.duration("10y") != nil && DurationArgument.duration("11y") == nil)
+    }
 }

@@ -157,4 +157,13 @@ import Testing
         #expect(try limits.signIn(from: "b", at: now) { "token" } == "token")
         #expect(try limits.signIn(from: "a", at: now + .seconds(61)) { "token" } == "token")
     }
+
+    @Test func `a certificate's end is announced 30 days ahead, and so is its replacement`() {
+        let now = Date()
+        for (path, days) in [("office.pem", 30.0), (nil, 60.0)] {
+            let settings = GatewaySettings { $0.certificate = path }
+            #expect(settings.expiryWarning(expires: now + (days + 1) * 86_400, at: now) == nil)
+            #expect(settings.expiryWarning(expires: now + (days - 1) * 86_400, at: now) != nil)
+        }
+    }
 }

@@ -88,7 +88,13 @@ struct Byline: AsyncParsableCommand {
         var firstError: (any Error)?
         for reading in try arguments.readings() {
             do {
-                return try await asyncParseAsRoot(reading)
+                let command = try await asyncParseAsRoot(reading)
+                for duration in arguments.joinedDurations(in: reading) {
+                    Output.error(
+                        "byline: read \"\(duration)\" as one duration; to name an article, put it "
+                            + "before the option")
+                }
+                return command
             } catch {
                 firstError = firstError ?? error
             }
@@ -117,7 +123,7 @@ struct Byline: AsyncParsableCommand {
     }
 
     private static func end(_ failure: Failure) -> Never {
-        if let message = failure.message { Output.error("byline: \(message)") }
+        if let message = failure.message, !failure.isPrinted { Output.error("byline: \(message)") }
         reportAsJSON(failure)
         Glibc.exit(GuardCommand.isHook ? GuardCommand.blocked.rawValue : failure.status.rawValue)
     }

@@ -49,6 +49,14 @@ struct TypedArguments {
         return joined == plain ? [plain + rest] : [joined + rest, plain + rest]
     }
 
+    /// Returns the durations that a reading has made of several words.
+    func joinedDurations(in reading: [String]) -> [String] {
+        zip(reading, reading.dropFirst()).filter { option, value in
+            Self.durationOptions.contains(option) && value.contains(" ")
+                && !(words + rest).contains { $0.hasSuffix(value) }
+        }.map(\.1)
+    }
+
     /// The parser's time grows with the square of the number of words, and it takes `-abc` for
     /// three.
     private func requireFewWords() throws(Obstacle) {

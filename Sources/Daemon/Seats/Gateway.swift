@@ -159,8 +159,13 @@ package final class Gateway: Service {
         let folder = view.status.protection.flatMap {
             $0.isAboutFolders ? "guests are not protected: " + $0.text : nil
         }
-        return [settings.addressWarning(own: addresses), settings.certificateWarning, folder]
-            .compactMap(\.self)
+        let expiry = certificate.withLock { $0?.expires }.flatMap {
+            settings.expiryWarning(expires: $0, at: Date())
+        }
+        return [
+            settings.addressWarning(own: addresses), settings.certificateWarning, expiry, folder,
+        ]
+        .compactMap(\.self)
     }
 
     private func link(to seat: SeatRegistry.Seat) async throws -> SeatLink {

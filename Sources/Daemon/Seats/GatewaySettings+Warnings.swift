@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Foundation
 internal import NIOCore
 
 /// Why the guests' links may not open.
@@ -15,6 +16,19 @@ extension GatewaySettings {
             that address again, or run `byline seats enable --url` with the new one, and then \
             `byline seats link` for each guest
             """
+    }
+
+    /// Warns from 30 days before the certificate ends, or before the gateway replaces its own.
+    func expiryWarning(expires: Date, at now: Date) -> String? {
+        let end = certificate == nil ? expires - SeatLimits.certificateMargin : expires
+        guard end <= now + SeatLimits.certificateNotice else { return nil }
+        let day = Timestamp(end).dayAndMinute
+        guard let certificate else {
+            return "the guests' certificate is replaced on \(day), and their browsers will then "
+                + "warn once; give them the new fingerprint from `byline seats list` then"
+        }
+        return "the guests' certificate \(certificate) ends on \(day), and guests cannot connect "
+            + "after that; renew it, and the gateway reads it within an hour"
     }
 
     var certificateWarning: String? {

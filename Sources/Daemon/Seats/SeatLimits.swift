@@ -62,6 +62,8 @@ enum SeatLimits {
     static let certificateLifetime: TimeInterval = 820 * 86_400
     /// Seconds before its end at which that certificate is replaced.
     static let certificateMargin: TimeInterval = 30 * 86_400
+    /// Seconds before a certificate ends or is replaced from which the host is warned.
+    static let certificateNotice: TimeInterval = 30 * 86_400
     /// The interval at which certificates are read again, because they may have been renewed.
     static let certificateCheck = Duration.seconds(3_600)
 }

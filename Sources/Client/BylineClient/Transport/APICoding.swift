@@ -16,6 +16,22 @@ public enum APICoding {
     ) throws -> Value {
         let decoder = JSONDecoder()
         if let key = JSONSource.key { decoder.userInfo[key] = JSONSource(data) }
-        return try decoder.decode(type, from: data)
+        do {
+            return try decoder.decode(type, from: data)
+        } catch  where hasLoneSurrogate(data) {
+            // Foundation blames a type for it.
+            throw DecodingError.dataCorrupted(
+                .init(
+                    codingPath: [], debugDescription: "it \(JSONText.Problem.loneSurrogate.cause)"))
+        }
+    }
+
+    private static func hasLoneSurrogate(_ data: Data) -> Bool {
+        do {
+            _ = try JSONText(checking: data)
+            return false
+        } catch {
+            return error == .loneSurrogate
+        }
     }
 }

@@ -50,7 +50,9 @@ public struct HomeLocation: Hashable, Sendable {
                 "byline/config.toml", in: configuration ?? userHome + "/.config")
             hasUnit =
                 stateHome ?? usual == usual
-                && UserUnit.isAvailable(in: userHome, runtime: environment["XDG_RUNTIME_DIR"])
+                && UserUnit.isAvailable(
+                    in: userHome, data: environment["XDG_DATA_HOME"],
+                    runtime: environment["XDG_RUNTIME_DIR"])
         }
         socket = Self.file("byline.sock", in: state)
         guard socket.utf8.count <= Limits.socketPathBytes else {

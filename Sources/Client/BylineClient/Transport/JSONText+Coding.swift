@@ -27,6 +27,7 @@ extension JSONText.Problem {
     package var cause: String {
         switch self {
         case .notJSON: "is not JSON"
+        case .loneSurrogate: "has half of a surrogate pair, as when a text is cut inside an emoji"
         case .tooDeep(let limit): "nests more than \(limit) levels deep"
         case .numberOutOfRange: "has a number that is out of range"
         case .wrongType(let field, let expected): "has a field \"\(field)\" that is not \(expected)"

@@ -9,10 +9,11 @@ public enum UserUnit {
 
     /// Returns whether the user's systemd is running and the unit is installed in a directory of
     /// systemd.unit(5).
-    static func isAvailable(in userHome: String, runtime: String?) -> Bool {
+    static func isAvailable(in userHome: String, data: String?, runtime: String?) -> Bool {
         guard let runtime, access("\(runtime)/systemd/private", F_OK) == 0 else { return false }
         let directories = [
-            "\(userHome)/.local/share", "/etc", "/usr/local/lib", "/usr/lib",
+            data ?? "\(userHome)/.local/share", "\(userHome)/.local/share", "/etc",
+            "/usr/local/lib", "/usr/lib",
         ]
         return directories.contains { access("\($0)/systemd/user/\(name)", F_OK) == 0 }
     }

@@ -49,6 +49,8 @@ struct EmitCommand: AsyncParsableCommand {
         } catch JSONText.Problem.tooDeep {
             let cause = JSONText.Problem.tooDeep(limit: VocabularyLimits.actionDepth).cause
             throw Failure(.usage, "the payload \(cause); flatten it")
+        } catch JSONText.Problem.loneSurrogate {
+            throw Failure(.usage, "the payload \(JSONText.Problem.loneSurrogate.cause); remove it")
         } catch {
             throw Failure(
                 .usage,

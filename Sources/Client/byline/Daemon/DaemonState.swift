@@ -1,5 +1,7 @@
 internal import BylineClient
 internal import EditorActions
+internal import FoundationEssentials
+internal import Glibc
 
 /// What `byline daemon status` reports.
 struct DaemonState: Encodable {
@@ -9,7 +11,28 @@ struct DaemonState: Encodable {
         let name: String
         /// `active`, `failed` or `inactive`.
         let state: String
+        /// Whether systemd starts it without being asked.
         let enabled: Bool
+
+        /// Reads the output of `systemctl show`.
+        ///
+        /// The installer links the unit into a target for all users. `systemctl is-enabled` calls
+        /// that "disabled", although the unit starts at every login.
+        init(name: String, properties: String) {
+            func value(_ key: String) -> String {
+                let line = properties.split(separator: "\n").first { $0.hasPrefix(key + "=") }
+                return String(line?.dropFirst(key.count + 1) ?? "")
+            }
+            self.name = name
+            state = ["active", "failed"].first { $0 == value("ActiveState") } ?? "inactive"
+            let isWanted = value("UnitFileState") == "enabled" || !value("WantedBy").isEmpty
+            enabled = isWanted && value("LoadState") == "loaded"
+        }
+
+        var summary: String {
+            let occasion = name == UserUnit.name ? "at login" : "with the machine"
+            return "\(name): \(state), \(enabled ? "starts" : "does not start") \(occasion)"
+        }
     }
 
     let home: String
@@ -46,13 +69,16 @@ struct DaemonState: Encodable {
     private static func unit(of home: HomeLocation) async -> Unit? {
         guard home.isAlwaysOn || home.hasUnit else { return nil }
         let name = home.isAlwaysOn ? SystemUnit.name : UserUnit.name
-        func holds(_ question: String) async -> Bool {
-            let manager = home.isAlwaysOn ? "--system" : "--user"
-            return await HelperProgram.run(["systemctl", manager, "--quiet", question, name]) == 0
-        }
-        var state = await holds("is-active") ? "active" : "inactive"
-        if await holds("is-failed") { state = "failed" }
-        return Unit(name: name, state: state, enabled: await holds("is-enabled"))
+        guard let (reader, writer) = try? DaemonProgram.pipe() else { return nil }
+        defer { close(reader) }
+        let command = [
+            "systemctl", home.isAlwaysOn ? "--system" : "--user", "show",
+            "--property=ActiveState,LoadState,UnitFileState,WantedBy", name,
+        ]
+        _ = await HelperProgram.run(command, output: writer)
+        close(writer)
+        let output = (try? Data(contentsOf: reader)) ?? Data()
+        return Unit(name: name, properties: String(decoding: output, as: UTF8.self))
     }
 
     /// - Throws: ``Failure`` with status 5 unless the daemon answers.
@@ -64,10 +90,10 @@ struct DaemonState: Encodable {
     private var rows: [[Cell]] {
         let details = [version, pid.map { "pid \($0)" }].compactMap(\.self)
         let process = ([daemon.rawValue] + details).joined(separator: ", ")
-        let managed = unit.map { "\($0.name): \($0.state), \($0.enabled ? "enabled" : "disabled")" }
+
         return [
             [Cell("daemon"), Cell(process, daemon == .running ? .good : .warning)],
-            [Cell("unit"), Cell(managed ?? "none: systemd does not manage this home")],
+            [Cell("unit"), Cell(unit?.summary ?? "none: systemd does not manage this home")],
             [Cell("home"), Cell(home, fit: .end)],
         ]
     }

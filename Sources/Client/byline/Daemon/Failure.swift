@@ -36,6 +36,8 @@ struct Failure: Error {
     let message: String?
     /// What programs branch on: the daemon's error code, or else one for the exit status.
     let code: String
+    /// Whether the message is on standard error already.
+    var isPrinted = false
 
     init(_ status: ExitStatus, _ message: String?, code: String? = nil) {
         self.status = status

@@ -10,7 +10,7 @@ internal import TimeLimits
 enum DaemonProgram {
     /// Runs `bylined` and decodes its JSON output, which must fit in a pipe's buffer.
     ///
-    /// - Throws: its exit status. It has already printed the error.
+    /// - Throws: ``Failure``, or else its exit status. It has already printed the error.
     static func ask<Answer: Decodable>(
         _ arguments: [String], with inherited: InheritedDescriptors = InheritedDescriptors()
     ) async throws -> Answer {
@@ -18,8 +18,13 @@ enum DaemonProgram {
         defer { close(reader) }
         let status = await ChildProcess.run([path] + arguments, with: inherited, output: writer)
         close(writer)
-        guard status == 0 else { throw ExitCode(status) }
-        return try APICoding.decode(Answer.self, from: Data(contentsOf: reader))
+        let output = try Data(contentsOf: reader)
+        guard status != 0 else { return try APICoding.decode(Answer.self, from: output) }
+        guard let known = ExitStatus(rawValue: status) else { throw ExitCode(status) }
+        let error = try? APICoding.decode(APIError.self, from: output)
+        var failure = Failure(known, error?.message ?? "bylined has failed; see its error output")
+        failure.isPrinted = true
+        throw failure
     }
 
     /// Runs `bylined`, and decodes its JSON output as soon as it has closed that. Unlike ``ask``,
@@ -92,7 +97,7 @@ enum DaemonProgram {
         close(writer)
     }
 
-    private static func pipe() throws(Failure) -> (reader: Int32, writer: Int32) {
+    static func pipe() throws(Failure) -> (reader: Int32, writer: Int32) {
         var ends: [Int32] = [0, 0]
         guard Glibc.pipe(&ends) == 0 else {
             throw Failure(.other, "cannot create a pipe: \(String(cString: strerror(errno)))")

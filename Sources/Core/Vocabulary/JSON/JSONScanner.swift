@@ -15,6 +15,9 @@ struct JSONScanner {
 
     static func compacted(_ input: [UInt8]) throws(JSONText.Problem) -> [UInt8] {
         var scanner = JSONScanner(input)
+        // Windows' editors and PowerShell begin a file with it (RFC 8259, section 8.1).
+        let byteOrderMark = "\u{feff}".utf8
+        if input.starts(with: byteOrderMark) { scanner.index = byteOrderMark.count }
         try scanner.copyValue(depth: 0)
         scanner.skipSpace()
         guard scanner.next == nil, String(validating: input, as: UTF8.self) != nil else {
@@ -124,11 +127,12 @@ struct JSONScanner {
         let high = try readCodeUnit()
         if let scalar = Unicode.Scalar(high) { return scalar }
         // Half of a surrogate pair is no character, and most readers refuse it.
-        guard UTF16.isLeadSurrogate(high), skip(JSONByte.backslash) else { throw .notJSON }
+        guard UTF16.isLeadSurrogate(high), skip(JSONByte.backslash), next == UInt8(ascii: "u")
+        else { throw .loneSurrogate }
         let low = try readCodeUnit()
         guard UTF16.isTrailSurrogate(low),
             let scalar = String(decoding: [high, low], as: UTF16.self).unicodeScalars.first
-        else { throw .notJSON }
+        else { throw .loneSurrogate }
         return scalar
     }
 

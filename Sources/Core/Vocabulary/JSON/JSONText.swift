@@ -6,6 +6,8 @@ package struct JSONText: Hashable, Sendable, CustomStringConvertible {
     /// Why bytes were refused.
     package enum Problem: Error, Hashable {
         case notJSON
+        /// An escape such as `\ud83d` without its other half.
+        case loneSurrogate
         case tooDeep(limit: Int)
         /// A number such as `1e400`, which a reader cannot hold as a `Double`.
         case numberOutOfRange

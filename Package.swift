@@ -22,9 +22,10 @@ let nio: [Target.Dependency] = [
     .product(name: "NIOPosix", package: "swift-nio"),
 ]
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
+let system: Target.Dependency = .product(name: "SystemPackage", package: "swift-system")
 let subprocess: [Target.Dependency] = [
     .product(name: "Subprocess", package: "swift-subprocess"),
-    .product(name: "SystemPackage", package: "swift-system"),
+    system,
 ]
 let certificates: [Target.Dependency] = [
     .product(name: "SwiftASN1", package: "swift-asn1"),
@@ -131,7 +132,8 @@ let daemon: [Target] = [
     module(
         "Daemon/LocalAPI",
         on: nio + [
-            "AcceptPause", "BylineClient", "PrivateFiles", "Web", logging, crypto, http, lifecycle,
+            "AcceptPause", "BylineClient", "DurableFiles", "PrivateFiles", "Web", logging, crypto,
+            http, lifecycle,
         ],
         exclude: ["openapi.yaml"]),
     module("Daemon/Hooks", on: subprocess + ["BylineClient", "PrivateFiles", logging]),
@@ -146,7 +148,8 @@ let daemon: [Target] = [
     module(
         "Daemon/NewsroomAPI",
         on: [
-            "BylineClient", "Hooks", "LocalAPI", "Newsroom", "Node", "Notifications", "Redux",
+            "BylineClient", "DurableFiles", "Hooks", "LocalAPI", "Newsroom", "Node",
+            "Notifications", "Redux",
             "Replication", "Storage", "TimeLimits", "Transport", "Wire", logging,
             .product(name: "NIOCore", package: "swift-nio"), lifecycle,
         ]),
@@ -159,14 +162,16 @@ let daemon: [Target] = [
     module(
         "Daemon/Seats",
         on: nio + certificates + subprocess + [
-            "BylineClient", "LocalAPI", "PrivateFiles", "QRCodes", "Vocabulary", logging, crypto,
+            "BylineClient", "DurableFiles", "LocalAPI", "PrivateFiles", "QRCodes", "Vocabulary",
+            logging, crypto,
             http,
             lifecycle, tls,
         ]),
     program(
         "Daemon/bylined",
         on: nio + subprocess + [
-            "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "Hooks", "LocalAPI",
+            "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles", "Hooks",
+            "LocalAPI",
             "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
             "Seats", "StandardStreams", "Storage", "TimeLimits", "Transport", "TypedNames", "Wire",
             argumentParser, logging,
@@ -197,7 +202,9 @@ let clients: [Target] = [
 
 let editing: [Target] = [
     module("Editing/Documents", on: ["BylineClient", "PrivateFiles"]),
-    module("Editing/DocumentIO", on: ["BylineClient", "Documents", "PrivateFiles", crypto]),
+    module(
+        "Editing/DocumentIO",
+        on: ["BylineClient", "Documents", "DurableFiles", "PrivateFiles", crypto]),
     module("Editing/Folders", on: documentShell + ["CSpawn"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC"]),
@@ -225,6 +232,7 @@ let support: [Target] = [
     module("Support/StandardStreams"),
     module("Support/TimeLimits"),
     module("Support/PrivateFiles"),
+    module("Support/DurableFiles", on: [system]),
     module("Support/QRCodes", on: ["CQREncode"]),
     // SwiftPM warns of a flag in Avahi's pkg-config files, so the header names the packages.
     .systemLibrary(name: "CAvahi", path: "Sources/Support/CAvahi"),

@@ -162,4 +162,20 @@ import Testing
             #expect(nothing.status == 400)
         }
     }
+
+    @Test func `removing an origin fails if it cannot be stored, and leaves no other file`() throws
+    {
+        try Self.withHome { home in
+            let (file, origin) = (BoardFile(home: home), "https://cms.example")
+            let keys = BoardKeys(file: file)
+            try keys.setOrigin(origin, isAllowed: true)
+            // Not even root can rename a file onto a directory.
+            try FileManager.default.removeItem(atPath: file.path)
+            mkdir(file.path, 0o700)
+            #expect(throws: (any Error).self) { try keys.setOrigin(origin, isAllowed: false) }
+            #expect(keys.addedOrigins == [origin])
+            let names = try FileManager.default.contentsOfDirectory(atPath: home)
+            #expect(names == ["board.json"])
+        }
+    }
 }

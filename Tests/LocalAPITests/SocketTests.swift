@@ -50,8 +50,8 @@ import Testing
         try files.moveItem(atPath: home, toPath: home + ".old")
         try files.createDirectory(atPath: home, withIntermediateDirectories: true)
         let new = BoardFile(home: home)
-        new.write(BoardFile.Content(port: 2))
-        old.write(BoardFile.Content(port: 1))
+        try new.write(BoardFile.Content(port: 2))
+        #expect(throws: (any Error).self) { try old.write(BoardFile.Content(port: 1)) }
         #expect(new.read().port == 2)
     }
 

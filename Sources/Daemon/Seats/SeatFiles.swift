@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import DurableFiles
 internal import Foundation
 internal import PrivateFiles
 
@@ -42,17 +43,11 @@ struct SeatFiles: Sendable {
 
     /// Replaces a file, which is on disk afterwards: a revoked token must not come back.
     func write(_ data: Data, to path: String) throws(Obstacle) {
-        let part = path + ".part"
         mkdir(directory, 0o700)
-        unlink(part)
-        let file = open(part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        let parent = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        defer { for descriptor in [file, parent] where descriptor >= 0 { close(descriptor) } }
-        guard file >= 0, Glibc.write(file, Array(data), data.count) == data.count,
-            fsync(file) == 0, rename(part, path) == 0, fsync(parent) == 0
-        else {
-            throw Obstacle(
-                "\(path) cannot be written: \(String(cString: strerror(errno))); check the disk")
+        do {
+            try DurableFile.replace(path, with: data)
+        } catch {
+            throw Obstacle(error.description)
         }
     }
 

@@ -153,7 +153,7 @@ package actor SeatHost: Service {
         if let settings {
             try files.write(json: settings, to: files.settings)
         } else {
-            unlink(files.settings)
+            try DurableFile.delete(files.settings)
         }
         await stop()
         if settings != nil { start() }

@@ -39,7 +39,11 @@ extension Board {
             throw .forbidden(
                 "\(origin) is in the setting `allow-origin`; remove it there, and restart bylined")
         }
-        keys.setOrigin(origin, isAllowed: change.allowed)
+        do {
+            try keys.setOrigin(origin, isAllowed: change.allowed)
+        } catch {
+            throw .unavailable("nothing changed, because \(error)")
+        }
         return allowedOrigins
     }
 

@@ -1,9 +1,11 @@
+internal import BylineClient
+internal import DurableFiles
 internal import Foundation
 internal import PrivateFiles
 
 /// The board's state in the home, which lets open pages keep working after a daemon restart. It
-/// holds no secrets, only digests of tokens. If it cannot be read or written, the only effect is
-/// that tabs need a new link after a restart, and that added origins are no longer allowed then.
+/// holds no secrets, only digests of tokens. If it cannot be read, tabs need a new link, and added
+/// origins are no longer allowed.
 struct BoardFile: Sendable {
     /// A token that was issued to a page.
     struct Token: Codable, Equatable {
@@ -40,14 +42,13 @@ struct BoardFile: Sendable {
 
     /// Replaces the whole file, accessible only to its owner. Writes nothing after the home was
     /// moved aside, because the path may then belong to another daemon.
-    func write(_ content: Content) {
-        guard home.isInPlace, let data = try? JSONEncoder().encode(content) else { return }
-        if !isOwn { unlink(path) }
-        _ = FileManager.default.createFile(
-            atPath: path, contents: data, attributes: [.posixPermissions: 0o600])
+    func write(_ content: Content) throws {
+        guard home.isInPlace else {
+            throw Obstacle("\(path) cannot be written: the home has moved; restart the daemon")
+        }
+        try DurableFile.replace(path, with: JSONEncoder().encode(content))
     }
 
-    /// False if another user may have planted the file, for example as a link to a file that must
-    /// not be overwritten.
+    /// False if another user may have planted the file.
     private var isOwn: Bool { (try? PrivateFile.check(path, isSecret: false)) != nil }
 }

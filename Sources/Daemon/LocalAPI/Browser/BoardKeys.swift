@@ -64,11 +64,14 @@ package final class BoardKeys: Sendable {
     /// The origins that the editor has allowed on the board.
     var addedOrigins: [String] { state.withLock { $0.kept.origins ?? [] } }
 
-    func setOrigin(_ origin: String, isAllowed: Bool) {
-        change { content in
-            var origins = (content.origins ?? []).filter { $0 != origin }
-            if isAllowed { origins.append(origin) }
-            content.origins = origins
+    /// Takes effect only once it is on disk, so that a removed origin stays removed after a restart.
+    func setOrigin(_ origin: String, isAllowed: Bool) throws {
+        try state.withLock { state in
+            var content = state.kept
+            content.origins = (content.origins ?? []).filter { $0 != origin }
+            if isAllowed { content.origins?.append(origin) }
+            try file?.write(content)
+            state.kept = content
         }
     }
 
@@ -122,15 +125,16 @@ package final class BoardKeys: Sendable {
             let isNoted = date.timeIntervalSince(token.used) < Limits.boardTokenWriteInterval
             state.kept.tokens.append(
                 isNoted ? token : BoardFile.Token(digest: token.digest, used: date))
-            if !isNoted { file?.write(state.kept) }
+            if !isNoted { try? file?.write(state.kept) }
             return true
         }
     }
 
+    /// If the write fails, a page only needs a new link after a restart.
     private func change(_ body: (inout BoardFile.Content) -> Void) {
         state.withLock { state in
             body(&state.kept)
-            file?.write(state.kept)
+            try? file?.write(state.kept)
         }
     }
 

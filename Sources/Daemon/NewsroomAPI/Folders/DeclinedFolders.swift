@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import DurableFiles
 internal import Foundation
 internal import LocalAPI
 internal import Synchronization
@@ -21,10 +22,9 @@ final class DeclinedFolders: Sendable {
         let new = Array(
             (isDeclined ? others + [name] : others).suffix(NewsroomAPILimits.declinedFolders))
         do {
-            try APICoding.encode(new).write(to: file, options: .atomic)
-            chmod(file.path, 0o600)
+            try DurableFile.replace(file.path, with: APICoding.encode(new))
         } catch {
-            throw .unavailable("\(file.path) cannot be written; check the disk")
+            throw .unavailable("\(error)")
         }
         stored.withLock { $0 = new }
     }

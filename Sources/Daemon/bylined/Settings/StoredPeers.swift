@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import DurableFiles
 internal import Foundation
 internal import Newsroom
 internal import StandardStreams
@@ -54,15 +55,14 @@ enum StoredPeers {
                 "\(target.path) is read-only or is not a regular file; make it writable, or "
                     + "change `peer` where the file comes from")
         }
-        // The replacement is a new file, which gets its mode from the mask.
-        let mask = umask(~(status.st_mode == 0 ? 0o600 : status.st_mode) & 0o777)
+        // The file keeps its mode, whatever the mask is.
+        let mask = umask(0)
         defer { umask(mask) }
         do {
-            try Data(text.utf8).write(to: target, options: .atomic)
+            let mode = status.st_mode == 0 ? 0o600 : status.st_mode & 0o777
+            try DurableFile.replace(target.path, with: text.utf8, mode: mode)
         } catch {
-            let code = ((error as? CocoaError)?.underlying as? POSIXError)?.code.rawValue
-            let cause = code.map { String(cString: strerror($0)) } ?? error.localizedDescription
-            throw Obstacle("cannot write \(target.path) (\(cause)); fix that, and try again")
+            throw Obstacle(error.description)
         }
     }
 }

@@ -1,4 +1,5 @@
 internal import Documents
+internal import DurableFiles
 internal import Glibc
 
 /// Reads and writes files with the system's own calls, which keep names byte for byte.
@@ -171,14 +172,12 @@ package enum Files {
     package static func replace(_ path: String, with bytes: [UInt8], mode: UInt32)
         throws(FolderError)
     {
-        let temporary = "\(path).\(getpid()).tmp"
-        unlink(temporary)
-        try create(temporary, mode: mode) { file in
-            bytes.withUnsafeBytes { write($0, to: file) } && fsync(file) == 0
+        do {
+            try DurableFile.replace(path, with: bytes, mode: mode)
+        } catch {
+            errno = error.code
+            throw FolderError(cannot: "write \(path)")
         }
-        guard rename(temporary, path) != 0 else { return }
-        defer { unlink(temporary) }
-        throw FolderError(cannot: "write \(path)")
     }
 
     /// Overwrites an existing file, which keeps its name all the while.

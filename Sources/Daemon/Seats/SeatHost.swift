@@ -1,4 +1,5 @@
 package import BylineClient
+internal import DurableFiles
 internal import Foundation
 package import LocalAPI
 package import Logging

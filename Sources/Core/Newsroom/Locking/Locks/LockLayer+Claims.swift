@@ -243,6 +243,11 @@ extension LockLayer {
     /// Replaces this member's claim with one at the next term and with a new stamp.
     mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
         let article = mine.article
+        var named = named
+        // A connected holder may answer any claim of this tenure, however many have followed it.
+        if mine.wasCutOff == true, !named.contains(mine.earliestOwnClaim) {
+            named.append(mine.earliestOwnClaim)
+        }
         var again = makeClaim(
             article, ClaimDetails(of: mine), naming: named, since: mine.since)
         (again.changes, again.yielded) = (mine.changes, mine.yielded)

@@ -38,10 +38,12 @@ extension LockLayer {
     /// repeat for ever.
     func connectedHolder(against mine: Claim, in contest: Contest) -> Claim? {
         guard mine.wasCutOff == true, !mine.isTakeover, !mine.isEstablished else { return nil }
-        let tenure = [mine.id] + mine.supersedes.filter { $0.member == member }
+        let first = mine.earliestOwnClaim
         // order-free: a minimum
         return contest.contenders.values.map(\.claim).filter { rival in
-            rival.isHeld && rival.wasCutOff != true && tenure.contains(where: rival.answers)
+            let named = rival.supersedes.filter { $0.member == member && $0 >= first }
+            return rival.member != member && rival.isHeld && rival.wasCutOff != true
+                && named.contains(where: rival.answers)
         }.min { $0.id < $1.id }
     }
 
@@ -69,6 +71,9 @@ extension LockLayer {
 }
 
 extension Claim {
+    /// The earliest claim of its own member that it names, or else itself.
+    var earliestOwnClaim: StampID { supersedes.filter { $0.member == member }.min() ?? id }
+
     /// Returns whether its claimant held the article all along, and claimed again against `rival`.
     func answers(_ rival: StampID) -> Bool {
         supersedes.contains(rival) && supersedes.contains { $0.member == member }

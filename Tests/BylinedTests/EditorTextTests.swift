@@ -88,4 +88,14 @@ import Testing
         #expect(larger.text(of: event)?.hasPrefix("Grace on host-2 would like News/a.md.") == true)
         #expect(wording.text(of: LockAnswer(.free, "", lock: nil)) == "a.md is free.")
     }
+
+    @Test(arguments: ["ნინო", "de Vries"])
+    func `a name keeps its case at the beginning of a sentence`(editor: String) {
+        let wording = Wording(about: "a.md", members: [(editor, "desk")])
+        #expect(wording.join(["\(editor) has it", "wait"]) == "\(editor) has it. Wait.")
+    }
+
+    @Test func `a Georgian word gets no capital`() {
+        #expect("ნინო has it".asSentence == "ნინო has it.")
+    }
 }

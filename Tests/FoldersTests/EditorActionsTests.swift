@@ -175,4 +175,26 @@ import Testing
         notes.removeAbandonedFiles()
         #expect(Files.isMissing(temporary))
     }
+
+    @Test func `a file whose id has replaced characters is listed with its real name`() async throws
+    {
+        let name = "Articles/Budget\u{A0}: le vote.md"
+        try scratch.write(name)
+        let list = try await DocumentList(in: home)
+        let id = try #require(list.articles.first(where: { $0 != article }))
+        #expect(list.fullNames == [id: name])
+    }
+
+    @Test func `a directory whose name no folder may have is added under a derived name`() throws {
+        let long = String(repeating: "ก", count: 24)
+        var names: [String] = []
+        for directory in ["原稿\u{3000}２０２７\u{200E}", long + "1", long + "2"] {
+            try scratch.write(directory + "/a.md")
+            let folder = request(directory, mode: .share)
+            try WatchedFolders(in: home).add(folder, among: [])
+            names.append(try Folder.at(folder.path)?.name ?? "")
+        }
+        #expect(names[0] == "原稿 ２０２７")
+        #expect(names[1].hasPrefix("กกก") && names[1] != names[2])
+    }
 }

@@ -47,4 +47,11 @@ import Vocabulary
         let mail = String(repeating: "I will send you the code tomorrow. ", count: 20)
         #expect(throws: CodeError.notFound) { try CodeText.find(in: mail, as: .join) }
     }
+
+    @Test func `a code may be typed in full-width letters`() throws {
+        let scalars = Self.code.unicodeScalars.compactMap { Unicode.Scalar($0.value + 0xFEE0) }
+        let wide = String(String.UnicodeScalarView(scalars))
+        #expect(try CodeText.find(in: "コード：\(wide)。", as: .join) == Self.secret)
+        #expect(try CodeText.decode(wide.lowercased(), as: .join) == Self.secret)
+    }
 }

@@ -323,7 +323,7 @@ paths:
       description: The routes under /v1/documents and /v1/machine serve only the board's own origin and the Unix socket. The daemon runs a helper process for each request.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The articles, content: { application/json: { schema: { type: object, required: [articles, isCut], properties: { articles: { type: array, items: { type: string } }, isCut: { type: boolean, description: 'Whether a folder has 50,000 documents or more, or does not answer' } } } } } }
+        '200': { description: The articles, content: { application/json: { schema: { type: object, required: [articles, isCut], properties: { articles: { type: array, items: { type: string } }, fullNames: { type: object, additionalProperties: { type: string }, description: 'For each id that is shortened or has replaced characters, the name of the folder and the real path. Since 0.13.0' }, isCut: { type: boolean, description: 'Whether a folder has 50,000 documents or more, or does not answer' } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/open:
     parameters: [{ $ref: '#/components/parameters/article' }]
@@ -1195,7 +1195,7 @@ components:
         mode: { type: string, examples: [share, copy] }
         state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
-        files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, modified: { $ref: '#/components/schemas/Time' } } } }
+        files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }
         warnings: { type: array, items: { type: string } }
         conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
@@ -1683,7 +1683,7 @@ components:
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }
-        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost: how the lock was lost. Since 0.11.0 also given: `unanswered` if the holder did not answer' }
+        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost: how the lock was lost. Since 0.11.0 also given: `unanswered` if the holder did not answer, and since 0.13.0 `takenOver` if this member ended its wait with a take-over' }
         why: { type: [string, 'null'], description: 'lost, removed, rekeyed: the reason given by the member who took the article over or removed the member; unverified: the cause and what to do' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the new holder got the article' }
         answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: the holder''s answer, or `expired` if the request timed out. In that case `by` is the current holder, or this member if there is none' }

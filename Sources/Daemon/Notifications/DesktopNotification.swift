@@ -18,13 +18,18 @@ struct DesktopNotification: Hashable, Sendable {
 
     var isRequest: Bool { if case .request = cause { true } else { false } }
 
+    private static let rightToLeft: ClosedRange<UInt32> = 0x0590...0x08FF
+
     private static let alarms: Set<EventName> = [
         .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned, .unprotected,
     ]
 
     init(_ text: String, about article: String?) {
         summary = Self.truncated(article ?? "Byline")
-        body = Self.truncated(text.hasSuffix(".") ? text : text.asSentence)
+        let sentence = text.hasSuffix(".") ? text : text.asSentence
+        // Desktops take a text's direction from its first letter, which may be a Hebrew name's.
+        let first: UInt32 = text.unicodeScalars.first(where: \.properties.isAlphabetic)?.value ?? 0
+        body = Self.truncated(Self.rightToLeft.contains(first) ? "\u{200E}" + sentence : sentence)
     }
 
     /// Creates the notification for an event, or returns nil if the event needs no attention.

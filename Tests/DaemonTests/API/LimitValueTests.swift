@@ -200,4 +200,12 @@ import Testing
         let lock = try await grace.lock(of: "deep")
         #expect(lock?.title == "Deep" && lock?.context == nil)
     }
+
+    @Test func `an editor is told how many characters to cut from a headline`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let title = String(repeating: "क", count: 100)
+        let response = try await ada.http(
+            "POST /v1/locks/a/claim", body: "{\"title\":\"\(title)\"}")
+        #expect(response.contains("The headline is too long. Shorten it by about 15 characters."))
+    }
 }

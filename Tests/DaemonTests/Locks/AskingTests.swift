@@ -118,4 +118,17 @@ import Testing
         try await ada.byline("history --editor \(key)", saying: "Grace")
         try await ada.byline("give story \(key.prefix(7))", exits: 1)
     }
+
+    @Test func `an editor who asks and then takes over is not told that it is her turn`()
+        async throws
+    {
+        try await grace.perform(.ask, "story")
+        try await grace.takeNow("story")
+        try await office.agree(that: "Grace", holds: "story")
+        let gift = try #require(grace.events(.given).first)
+        #expect(gift.editorText?.hasPrefix("You took over story.") == true)
+        // A time would be in the daemon's zone, and the board shows this beside its own times.
+        let explanation = try await grace.client.explain("story")
+        #expect(explanation.editorText?.hasPrefix("You hold story. ") == true)
+    }
 }

@@ -116,6 +116,7 @@ def scripts(ada, grace):
     page.call("Emulation.setTimezoneOverride", timezoneId="Asia/Kathmandu")
     page.call("Emulation.setLocaleOverride", locale="da")
     page.reload()
+    page.sees(".row .name", "Budget : le vote.md")
     page.click("[data-key^='Articles/Budget'] [data-verb=open]")
     eventually("her program gets the file", lambda: opened.exists() and file_name in opened.read_text())
 

@@ -131,7 +131,7 @@ def clicks(*machines):
         page.check("setup-welcome")
         page.paste(message)
         page.click("#welcome [type=submit]")
-        ada.page.sees("#outcome", "Root has joined the newsroom")
+        ada.page.sees("#outcome", "root has joined the newsroom")
         page.sees(
             "dialog", "Your colleagues work in Articles", "in Documents, synced by Syncthing", ".stignore"
         )

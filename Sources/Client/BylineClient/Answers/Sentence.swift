@@ -1,7 +1,13 @@
 extension String {
     /// The text with an initial capital and a final period. Events and responses omit both, so that
     /// a caller can embed their text in a longer sentence.
-    public var asSentence: String { prefix(1).uppercased() + dropFirst() + "." }
+    public var asSentence: String {
+        // Georgian has capitals, but begins no word with one.
+        guard unicodeScalars.first?.properties.changesWhenTitlecased == true else {
+            return self + "."
+        }
+        return prefix(1).uppercased() + dropFirst() + "."
+    }
 
     /// The text with control characters and directional overrides (UAX #9) replaced by U+FFFD.
     /// Names and notes are untrusted input, and these characters could control a terminal or

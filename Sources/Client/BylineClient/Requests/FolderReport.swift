@@ -28,6 +28,8 @@ public struct FolderReport: Codable, Hashable, Sendable {
         public let article: String
         /// When the file was last written.
         public let modified: Timestamp
+        /// The folder's name and the file's real path, if its id differs from them.
+        public var fullName: String?
 
         /// Creates an entry.
         public init(article: String, modified: Timestamp) {

@@ -12,7 +12,7 @@ extension Wording {
         let waiters = lock.line.map { name($0.who) }.joined(separator: ", ")
         let losers = explanation.lost.map { "the claim by \(name($0.holder)) has ended" }
         let facts: [String?] = [
-            "\(holding(lock)), claimed at \(time(lock.since))",
+            holding(lock),
             explanation.rule == .takeover ? "it was taken over" + saying(lock.reason) : nil,
             lock.changes?.state.isUnsaved == true ? unsavedChanges(in: lock) : nil,
             lock.state == .orphaned ? "the holder is gone" : nil,

@@ -69,6 +69,7 @@ extension Wording {
     }
 
     private func gift(_ event: Event) -> String {
+        if event.reason == .takenOver { return "you took over \(article)" }
         guard let giver = event.by else { return "you waited for \(article), and it is your turn" }
         return event.reason == .unanswered
             ? "\(name(giver)) did not answer, so \(article) is yours"

@@ -54,13 +54,28 @@ package struct Wording: Sendable {
     /// Makes one message of clauses that have no initial capital and no final period.
     package func join(_ clauses: [String?]) -> String {
         let clauses = clauses.compactMap(\.self)
-        guard editors != nil else { return clauses.joined(separator: "; ") }
-        // A file's name keeps its case.
+        guard let editors else { return clauses.joined(separator: "; ") }
+        // The name of a file or an editor keeps its case.
+        let names: [String] = [article] + Array(editors.values)
+        let openings = names.flatMap { name -> [String] in ["\(name) ", "\(name):", "\(name)'"] }
         return clauses.map { clause in
-            let beginsWithName = [" ", ":"].contains { clause.hasPrefix(article + $0) }
+            let beginsWithName = openings.contains { clause.hasPrefix($0) }
             return beginsWithName ? clause + "." : clause.asSentence
         }
         .joined(separator: " ").withoutControls
+    }
+
+    /// Tells an editor how much to cut from a request's field; nil if it fits into `limit` bytes.
+    package static func excess(of text: String, in field: String, over limit: Int) -> String? {
+        var (bytes, count) = (0, 0)
+        for scalar in text.unicodeScalars {
+            bytes += UTF8.width(scalar)
+            if bytes > limit { count += 1 }
+        }
+        guard count > 0 else { return nil }
+        let name = field == "title" ? "headline" : field
+        let amount = count == 1 ? "one character" : "about \(count) characters"
+        return "The \(name) is too long. Shorten it by \(amount)."
     }
 
     /// Formats a duration, such as "30 s", "20 min" or "2 h".

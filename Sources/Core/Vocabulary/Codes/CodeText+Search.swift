@@ -10,6 +10,7 @@ extension CodeText {
     /// - Throws: `several` if there are different valid codes. If there is none, the error for the
     ///   part that most resembles a code.
     public static func find(in text: String, as kind: Kind) throws(CodeError) -> [UInt8] {
+        let text = narrowed(text)
         var secrets: [[UInt8]] = []
         var likeliestError: CodeError?
         for words in candidates(in: text) {

@@ -32,9 +32,9 @@ public enum CodeText {
         return grouped(digits.map { letters[$0] }).joined(separator: "-")
     }
 
-    /// Returns the secret in a code. Ignores case, whitespace and hyphens.
+    /// Returns the secret in a code. Ignores case, width, whitespace and hyphens.
     public static func decode(_ text: String, as kind: Kind) throws(CodeError) -> [UInt8] {
-        let typed = text.uppercased().split {
+        let typed = narrowed(text).uppercased().split {
             $0.isWhitespace || "-\u{2010}\u{2011}–—".contains($0)
         }
         let marks = typed.joined()
@@ -63,6 +63,18 @@ public enum CodeText {
         return stride(from: 1, to: halves.count, by: 2).map {
             UInt8(halves[$0] << 4 | halves[$0 + 1])
         }
+    }
+
+    /// Replaces the full-width letters, digits and hyphens of East Asian keyboards with ASCII.
+    static func narrowed(_ text: String) -> String {
+        let scalars = text.unicodeScalars.map { scalar -> Unicode.Scalar in
+            switch scalar.value {
+            case 0xFF01...0xFF5E: return Unicode.Scalar(UInt8(scalar.value - 0xFEE0))
+            case 0x2212, 0x30FC, 0xFF70: return "-"
+            default: return scalar
+            }
+        }
+        return String(String.UnicodeScalarView(scalars))
     }
 
     private static func error(for kind: Int) -> CodeError {

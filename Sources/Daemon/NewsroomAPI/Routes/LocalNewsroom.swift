@@ -313,7 +313,9 @@ public struct LocalNewsroom: Sendable {
         do {
             return try Text(value.normalFormC, limit: limit)
         } catch {
-            throw .badRequest("the \(field) \(error)", field: field)
+            var problem = APIError.badRequest("the \(field) \(error)", field: field)
+            problem.editorText = Wording.excess(of: value.normalFormC, in: field, over: limit)
+            throw problem
         }
     }
 

@@ -187,6 +187,11 @@ extension Views {
     }
 
     private func gift(_ claim: Claim, by giver: MemberID?) -> Event {
+        // A take-over also ends her wait, and the programs that wait must hear of it.
+        if giver == nil, claim.isTakeover {
+            let text = "you took over \(claim.article)" + handoverRemark(claim)
+            return event(.given, text, of: claim) { $0.reason = .takenOver }
+        }
         let contenders = state.locking.lockTable.contests[claim.article]?.contenders
         let isUnanswered = giver.flatMap { contenders?[$0] }?.claim.loss?.reason == .unanswered
         let text = giver.map {

@@ -8,6 +8,8 @@ struct JoinProblem: Encodable {
     var needsAddress = false
 
     private static let askAgain = "Ask your colleague for a new invitation."
+    /// A text whose length differs from a code's by more than this was not typed as one.
+    private static let typingSlips = 3
 
     init(_ error: any Error) {
         switch error {
@@ -33,6 +35,10 @@ struct JoinProblem: Encodable {
         case .recovery:
             "This is the newsroom's recovery sheet, not an invitation. Keep it secret, and ask "
                 + "your colleague for an invitation."
+        case .length(let count, let needed, let group?):
+            "The code has \(count) letters and digits instead of \(needed). Check \(group)."
+        case .length(let count, let needed, nil) where abs(count - needed) <= Self.typingSlips:
+            "The code has \(count) letters and digits instead of \(needed). Check each group."
         case .notFound, .length, .invite:
             "This is not a whole invitation. Copy all of your colleague's message, and paste it."
         case .typo, .checksum, .newer, .several: "\(error)".asSentence

@@ -75,6 +75,11 @@ public struct Folder: Hashable, Sendable {
         return "\(name)/\(ellipsis)\(String(end.reversed()))~\(hash)".normalFormC
     }
 
+    /// `NAME/relative/path` for an editor to read; nil if that is the file's id.
+    package func fullName(of relativePath: String, withID article: String) -> String? {
+        Self.mayBeShortened(article) ? "\(name)/\(relativePath)".normalFormC : nil
+    }
+
     /// Where an article's file is, as far as its id tells; nil for an article elsewhere.
     public func path(ofArticle article: String) -> String? {
         remainder(of: article).map { Path.resolved(absolute($0)) }

@@ -1,4 +1,5 @@
 public import BylineClient
+internal import Crypto
 
 /// The rules for a folder's name, and the format of `.byline`.
 public enum FolderName {
@@ -19,6 +20,25 @@ public enum FolderName {
                     + "control or invisible characters")
         }
         return name
+    }
+
+    /// A directory's name with ordinary blanks, and without invisible characters. One that is too
+    /// long keeps its beginning and gets a hash, so that two directories do not get one name.
+    package static func derived(from directoryName: String) -> String {
+        if let name = try? validated(directoryName) { return name }
+        var visible = ""
+        for character in directoryName {
+            if character.isWhitespace {
+                visible += " "
+            } else if (try? ArticleName.normalized("/\(character)/")) != nil {
+                visible.append(character)
+            }
+        }
+        var name = visible.trimmed.normalFormC
+        guard name.utf8.count > FolderLimits.nameBytes else { return name }
+        let hash = SHA256.hash(data: Array(name.utf8)).prefix(3).hexadecimal
+        while "\(name)~\(hash)".utf8.count > FolderLimits.nameBytes { name.removeLast() }
+        return "\(name)~\(hash)"
     }
 
     /// The name in a `.byline`: its first line that is neither empty nor a comment. The file may be

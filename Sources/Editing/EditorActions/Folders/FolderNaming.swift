@@ -36,13 +36,15 @@ package struct FolderNaming {
 
     /// - Parameter given: the name that the editor has chosen.
     func choose(given: String?, in dialogue: Dialogue) throws -> String {
-        let given = try given.map(FolderName.validated)
+        let own = FolderName.derived(from: candidate.directoryName)
+        // The board chooses a new folder by giving the directory's name.
+        let chosen: String? = given == candidate.directoryName ? own : given
+        let wanted = try chosen.map(FolderName.validated)
         if let existing = candidate.existing {
-            guard given ?? existing.name != existing.name else { return existing.name }
+            guard wanted ?? existing.name != existing.name else { return existing.name }
             throw Problem(.hasOtherName, existing.root, detail: existing.name)
         }
-        let own = candidate.directoryName
-        if let name = given
+        if let name = wanted
             ?? offers.first(where: { $0.name.lowercased() == own.lowercased() })?.name
         {
             return name

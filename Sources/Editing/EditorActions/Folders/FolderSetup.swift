@@ -65,7 +65,8 @@ package struct FolderSetup: Sendable {
             return !staysWatched && isUnused(outer, above: root) ? outer : nil
         }
         var plan = Plan(candidate: try FolderCandidate(directory, ignoring: unused?.root))
-        let name = plan.candidate.existing?.name ?? givenName ?? plan.candidate.directoryName
+        let chosen = FolderName.derived(from: givenName ?? plan.candidate.directoryName)
+        let name = plan.candidate.existing?.name ?? chosen
         plan.replaced = settings.folders.first {
             $0.path != root && $0.name == name && ($0.path == mistaken?.root || $0.isGone)
         }

@@ -5,13 +5,19 @@ internal import Documents
 /// The articles of all watched folders, for the board's search. It reads only directories.
 package struct DocumentList: Encodable {
     private(set) var articles: [String] = []
+    /// The real names of the files whose ids are shortened, by id.
+    private(set) var fullNames: [String: String] = [:]
     /// Whether a folder has too many files, or does not answer.
     private(set) var isCut = false
 
     package init(in home: HomeLocation) async throws {
         for folder in try await home.watchedFolders() {
             let listing = unlessHung(after: ActionLimits.documentListing) { folder.documents() }
-            articles += (listing?.files ?? []).map(\.article)
+            for file in listing?.files ?? [] {
+                let article = file.article
+                articles.append(article)
+                fullNames[article] = folder.fullName(of: file.relativePath, withID: article)
+            }
             if listing?.isCut != false { isCut = true }
         }
     }

@@ -14,10 +14,12 @@ extension WatchedFolder {
             let newest = tree.recent.newest.filter {
                 FileName.original(ofConflict: Path.split($0.path).name) == nil
             }
-            let files = newest.prefix(FolderLimits.listedFiles).map {
-                FolderReport.File(
-                    article: folder.article(of: $0.path),
-                    modified: Timestamp(since1970: $0.modified))
+            let files = newest.prefix(FolderLimits.listedFiles).map { recent -> FolderReport.File in
+                let article = folder.article(of: recent.path)
+                var file = FolderReport.File(
+                    article: article, modified: Timestamp(since1970: recent.modified))
+                file.fullName = folder.fullName(of: recent.path, withID: article)
+                return file
             }
             listed = (tree.recent.version, files)
         }

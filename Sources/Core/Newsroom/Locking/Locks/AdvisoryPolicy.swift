@@ -83,6 +83,8 @@ public enum AdvisoryPolicy {
         // A winner that also supersedes its own earlier claim held the article all along.
         let isOlder = winner.supersedes.contains { $0.member == winner.member }
         if winner.supersedes.contains(mine.id) { return isOlder ? .tie : .takenOver }
-        return winner.term > mine.term ? .away : .tie
+        // The winner of a tie may claim again before the loser has heard of its first claim.
+        let hasWonTie = isOlder && winner.term == mine.term.next
+        return winner.term == mine.term || hasWonTie ? .tie : .away
     }
 }

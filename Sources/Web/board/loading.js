@@ -49,7 +49,7 @@ export class Loader {
     if (start >= this.#historyStart) return;
     this.#historyStart = start;
     // Without a journal there is none, and the daemon's warnings say why.
-    request(start > 0 ? `/v1/history?since=${new Date(start).toISOString()}` : "/v1/history").then(
+    request(start > 0 ? `/v1/history?since=${new Date(start).toISOString()}&limit=300` : "/v1/history").then(
       ({ tenures }) => this.#dispatch("board/historyLoaded", tenures),
       () => {},
     );

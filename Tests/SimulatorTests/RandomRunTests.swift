@@ -41,10 +41,10 @@ import Testing
         play(options)
     }
 
-    @Test(arguments: [PlantedBug.offerIgnored, .turnForgotten])
-    func `a bug that is planted in the line's rules is detected within 30 seeds`(bug: PlantedBug) {
+    @Test(arguments: [PlantedBug.offerIgnored, .exclusiveClaimShared])
+    func `a bug that is planted in a node's input is detected within 30 seeds`(bug: PlantedBug) {
         let found = PlantedSearch.find(bug, seeds: 1...30)
-        #expect(found?.violation.invariant == .lines)
+        #expect(found?.violation.invariant == bug.invariant)
     }
 
     @Test(arguments: Seeds.of(1...2), [LockPolicy.advisory, .quorum])

@@ -5,10 +5,10 @@ import Simulator
 /// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
     .restampForgotten: 21, .quorumUnnamedTenure: 268, .quorumOpenPromiseIgnored: 187,
-    .quorumAckOfAnyVoters: 22, .instanceNotCompared: 32, .relaysRunOpened: 47,
-    .relaysOmissionBelieved: 584, .relayedEntriesDropped: 112, .removedMemberKept: 23,
-    .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 275, .clockUnbounded: 21,
-    .factsUnbounded: 10, .orphanJudgedFromOwnHearingOnly: 580, .suspendUnnoticed: 11,
+    .instanceNotCompared: 32, .relaysRunOpened: 47,
+    .relaysOmissionBelieved: 584, .relayedEntriesDropped: 112,
+    .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 275,
+    .orphanJudgedFromOwnHearingOnly: 580, .suspendUnnoticed: 11,
     .cutOffShownAsHeld: 14,
 ]
 

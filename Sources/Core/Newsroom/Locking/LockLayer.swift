@@ -68,7 +68,6 @@ public struct LockLayer: Hashable, Sendable {
 
     /// The rules of the newsroom's lock policy.
     package var rules: LockRules { rulebook.lockRules(of: policy) }
-    package var common: CommonRules { rulebook.common }
 
     /// Signs, stores and indexes one of this member's entries. The caller sends it.
     mutating func write(

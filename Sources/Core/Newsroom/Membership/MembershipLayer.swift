@@ -67,24 +67,13 @@ public struct MembershipLayer: Hashable, Sendable {
     /// Advances the clock towards a greeting's stamp. A newcomer has no clock yet, so it adopts the
     /// newsroom's, which may be years ahead, from the first peer that greets it.
     package mutating func advanceClockOnGreeting(
-        _ stamp: LamportStamp, from other: MemberID, under rule: ClockRule
+        _ stamp: LamportStamp, from other: MemberID
     ) {
         let isNewcomer = keyring.newsroomKey == nil
         if isNewcomer, stamp <= node.clock.now.advanced(by: NewsroomLimits.firstClockAdvance) {
             node.clock.merge(stamp)
         } else {
-            node.advanceClock(stamp, from: other, under: rule)
+            node.advanceClock(stamp, from: other)
         }
     }
-}
-
-/// The rules of this layer that the simulator can replace.
-package struct MembershipRules: Sendable {
-    package var surplusFacts: @Sendable (FactSet) -> [FactID] = { $0.surplus() }
-    /// Returns whether a roster change must be written to disk before it takes effect.
-    package var needsStaging: @Sendable ([Fact], FactSet) -> Bool = { !$1.holds($0) }
-    /// Returns whether a member's entries are discarded.
-    package var isForgotten: @Sendable (MemberID, Roster) -> Bool = { !$1.includes($0) }
-
-    package init() {}
 }

@@ -15,7 +15,7 @@ extension NewsroomState {
         let isNext = !log.gate.defersCommands && out.deferred.isEmpty
         let awaitsFacts = membership.isStaging && command.signsFacts
         guard
-            isNext && !awaitsFacts && locking.common.hasRoomForStamps(node.clock, stampsOfACommand)
+            isNext && !awaitsFacts && node.clock.hasRoom(for: stampsOfACommand)
         else {
             if let ceiling = node.clock.reserve(for: stampsOfACommand) {
                 out.write([.ceiling(ceiling)])

@@ -26,7 +26,7 @@ extension NewsroomState {
         let knew = roster
         let voted = facts.voters.current?.id
         let wasOutsider = membership.isOutsider
-        if let added = membership.merge(new, stranger: stranger, locking.common.membership, &out) {
+        if let added = membership.merge(new, stranger: stranger, &out) {
             log.countUnknown(added)
             peers.followRoster()
             // Send before closing links, so that a removed member learns the reason.
@@ -70,7 +70,7 @@ extension NewsroomState {
         }
         out.touchedMembers.formUnion(roster.orderedIDs)
         for other in log.replica.namespaces.keys.sorted()
-        where locking.common.membership.isForgotten(other, roster) {
+        where !roster.includes(other) {
             // This node may only lack the facts that admit it. It would then resume its run with a
             // gap in its log, which nobody can fill.
             guard other != member || membership.isOutsider else { continue }
@@ -100,7 +100,7 @@ extension NewsroomState {
     mutating func stage(_ new: [Fact], _ out: inout Outbox) {
         guard !new.isEmpty,
             let immediate = membership.stage(
-                new, inWrite: log.gate.issued + 1, locking.common.membership, &out)
+                new, inWrite: log.gate.issued + 1, &out)
         else { return }
         adopt(immediate, from: nil, &out)
         out.answer(.adopted, barrier: .onAllWrites)

@@ -111,7 +111,7 @@ extension NewsroomState {
     // MARK: Connectivity
 
     mutating func updateConnectivity(_ out: inout Outbox) {
-        if let changes = peers.updateConnectivity(locking.common.connectivity) {
+        if let changes = peers.updateConnectivity() {
             out.touched.formUnion(locking.lockTable.contests.keys)
             locking.follow(changes, &out)
         }

@@ -10,7 +10,7 @@ public struct NewsroomReducer: Reducer {
 
     /// Applies an action to `state`, and returns the effects in the order in which to perform them.
     public func reduce(_ state: inout NewsroomState, _ timed: TimedAction) -> [Effect] {
-        var out = Outbox(signing: signing, clockRule: state.locking.common.advanceClock)
+        var out = Outbox(signing: signing)
         state.apply(timed, &out)
         return state.log.release(
             holdsClaimsBack: state.locking.rules.persistsClaimsBeforeSending, &out)
@@ -75,7 +75,7 @@ extension NewsroomState {
         case .networkChanged: changeNetwork(&out)
         case .networkSurveyed(let survey): peers.endSurvey(with: survey)
         case .networkIdentified(let network):
-            peers.learnNetwork(network, locking.common.connectivity, &out)
+            peers.learnNetwork(network, &out)
         case .sleeping: announceSleep(&out)
         // After a longer sleep, the gap in time has already triggered the resume.
         case .woke: if peers.sleepAnnounced != nil { resume(after: .zero, &out) }
@@ -148,7 +148,7 @@ extension NewsroomState {
     /// member keeps, and its window of application actions follows.
     private mutating func start(_ boot: Boot, _ out: inout Outbox) {
         node.restore(boot)
-        membership.restore(boot, locking.common.membership, &out)
+        membership.restore(boot, &out)
         peers.restore(boot, &out)
         log.restore(boot)
         let kept = locking.restore(boot, &out)

@@ -9,21 +9,18 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     // Lock rules.
     case highestStampWins, establishedEvictedByLowerStamp, withdrawalForgotten, restampForgotten
     case tokenAloneCompared
-    case ackTwiceInATerm, ackCountsAcrossRosters
-    case quorumPendingCounts, quorumMinorityCertifies, quorumUnnamedTenure, quorumOpenPromiseIgnored
-    // Voters.
-    case quorumAckOfAnyVoters
+    case ackTwiceInATerm
+    case quorumPendingCounts, quorumUnnamedTenure, quorumOpenPromiseIgnored
     // Replication.
     case instanceNotCompared, tombstoneFloorIgnored, lamportNotMerged, digestOffByOne
     case relaysRunOpened, relaysOmissionBelieved, relayedEntriesDropped, unverifiedEntries
-    case removedMemberKept
     // Durability.
     case promiseNotDurable, promiseRecordedAfterItsAck, ceilingNotReserved
     case quorumWordBeforeItsDisk, doneAnsweredAsRefused, rosterChangedBeforeItsDisk
     // Notifications.
     case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice
     // Limits on a single member.
-    case clockUnbounded, factsUnbounded, giftsUnbounded
+    case clockUnbounded
     // Failure detection.
     case beaconReplayAccepted, unprovenInstanceHeard, orphanJudgedFromOwnHearingOnly
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
@@ -31,11 +28,11 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case hearingTakenForBeingHeard, knownNetworksIgnored, revisionsNotStored
     case firewallTakenForCrash, hotspotTakenForOffice
     // Unsaved changes.
-    case unsavedOrphanClaimed, silenceTakenForSave
+    case unsavedOrphanClaimed, failureTakenForSave
     // The wait line.
-    case offerIgnored, turnForgotten, turnTakenTooSoon
+    case offerIgnored
     // Sessions.
-    case newestSessionAlone
+    case oneSessionEndsClaim
     // Agents.
     case exclusiveClaimShared, agentAskTakenForPerson
 
@@ -47,12 +44,12 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     public var policy: LockPolicy { row.policy }
     /// Whether the bug appears only when editors wait in line.
     var needsLines: Bool {
-        self == .offerIgnored || self == .turnForgotten || self == .turnTakenTooSoon
+        self == .offerIgnored
     }
     /// Whether the bug appears only when programs open and close sessions.
-    var needsSessions: Bool { self == .newestSessionAlone }
+    var needsSessions: Bool { self == .oneSessionEndsClaim }
     /// Whether the bug appears only when editors report changes.
-    var needsWriters: Bool { self == .unsavedOrphanClaimed || self == .silenceTakenForSave }
+    var needsWriters: Bool { self == .unsavedOrphanClaimed || self == .failureTakenForSave }
     /// Whether the bug appears only when agents work beside the editors.
     var needsAgents: Bool { self == .exclusiveClaimShared || self == .agentAskTakenForPerson }
     /// Whether the search uses the working-week scenario.
@@ -74,33 +71,19 @@ extension PlantedBug {
     var row: Row {
         switch self {
         case .highestStampWins, .establishedEvictedByLowerStamp, .withdrawalForgotten,
-            .restampForgotten, .tokenAloneCompared, .ackTwiceInATerm, .ackCountsAcrossRosters,
-            .quorumPendingCounts,
-            .quorumMinorityCertifies, .quorumUnnamedTenure, .quorumOpenPromiseIgnored:
+            .restampForgotten, .tokenAloneCompared, .ackTwiceInATerm,
+            .quorumPendingCounts, .quorumUnnamedTenure, .quorumOpenPromiseIgnored:
             lockRow
         case .instanceNotCompared, .tombstoneFloorIgnored, .lamportNotMerged, .digestOffByOne,
-            .relaysRunOpened, .relaysOmissionBelieved, .relayedEntriesDropped, .unverifiedEntries,
-            .removedMemberKept:
+            .relaysRunOpened, .relaysOmissionBelieved, .relayedEntriesDropped, .unverifiedEntries:
             replicationRow
-        case .quorumAckOfAnyVoters:
-            Row(
-                summary: "acks from different voter configurations are counted together",
-                invariant: .oracle, policy: .quorum, faults: .none)
         case .offerIgnored:
             Row(
                 summary: "anyone can claim an offered article", invariant: .lines,
                 faults: .network)
         case .clockUnbounded:
             Row(
-                summary: "one message can advance a clock without limit", invariant: .caps,
-                faults: .byzantine)
-        case .factsUnbounded:
-            Row(
-                summary: "a member's roster facts are stored without limit", invariant: .caps,
-                faults: .byzantine)
-        case .giftsUnbounded:
-            Row(
-                summary: "one member can give another unlimited articles", invariant: .caps,
+                summary: "a clock starts years ahead", invariant: .caps,
                 faults: .byzantine)
         case .rosterChangedBeforeItsDisk:
             Row(
@@ -110,25 +93,18 @@ extension PlantedBug {
             Row(
                 summary: "reports of a key that runs on two machines are ignored",
                 invariant: .clones, faults: .identity)
-        case .turnForgotten:
+        case .oneSessionEndsClaim:
             Row(
-                summary: "a waiter does not claim at its turn", invariant: .lines, faults: .none)
-        case .turnTakenTooSoon:
-            Row(
-                summary: "a waiter that has just started claims before it has synced",
-                invariant: .lines, faults: .process)
-        case .newestSessionAlone:
-            Row(
-                summary: "an article is released when only its newest session has ended",
+                summary: "an article is released when only one of its sessions has ended",
                 invariant: .sessions, faults: .none)
         case .hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored: weekRow
         case .unsavedOrphanClaimed:
             Row(
                 summary: "an ordinary claim takes an orphan with unsaved changes",
                 invariant: .unsavedLocks, faults: .process)
-        case .silenceTakenForSave:
+        case .failureTakenForSave:
             Row(
-                summary: "an unanswered yield counts as a save", invariant: .reportedSaves,
+                summary: "a failed save counts as a save", invariant: .reportedSaves,
                 faults: .none)
         case .exclusiveClaimShared, .agentAskTakenForPerson: agentRow
         default: otherRow
@@ -186,17 +162,9 @@ extension PlantedBug {
             Row(
                 summary: "a second claim of a term is also acknowledged", invariant: .honesty,
                 faults: .network)
-        case .ackCountsAcrossRosters:
-            Row(
-                summary: "acks from different rosters are counted together", invariant: .oracle,
-                policy: .quorum, faults: .network)
         case .quorumPendingCounts:
             Row(
                 summary: "a pending claim decides", invariant: .oracle, policy: .quorum,
-                faults: .network)
-        case .quorumMinorityCertifies:
-            Row(
-                summary: "half of the roster is a majority", invariant: .oracle, policy: .quorum,
                 faults: .network)
         case .quorumUnnamedTenure:
             Row(
@@ -239,10 +207,6 @@ extension PlantedBug {
             Row(
                 summary: "relayed entries are dropped", invariant: .liveness,
                 faults: .network)
-        case .removedMemberKept:
-            Row(
-                summary: "a removed member's entries are kept", invariant: .strangers,
-                faults: .network)
         default:
             Row(
                 summary: "signatures of statements are not verified", invariant: .strangers,
@@ -266,7 +230,7 @@ extension PlantedBug {
                 invariant: .certificates, policy: .quorum, faults: [.process, .disk])
         case .doneAnsweredAsRefused:
             Row(
-                summary: "a command runs before its stamps are on disk, then reports failure",
+                summary: "a claim takes effect, and is reported as failed",
                 invariant: .refused, faults: [.process, .disk])
         case .ceilingNotReserved:
             Row(

@@ -3,7 +3,7 @@ internal import Replication
 
 extension PlantedBug {
     /// The production rules, with a replacement if this bug is a wrong rule.
-    var rulebook: Rulebook { Rulebook(common: commonRules, lockRules: lockRules) }
+    var rulebook: Rulebook { Rulebook(lockRules: lockRules) }
 
     private func lockRules(of policy: LockPolicy) -> LockRules {
         var rules = policy.rules
@@ -33,66 +33,10 @@ extension PlantedBug {
         return rules
     }
 
-    private var commonRules: CommonRules {
-        var rules = CommonRules()
-        switch self {
-        case .ackCountsAcrossRosters, .quorumAckOfAnyVoters:
-            rules.isCurrent = { _, _ in true }
-            weakenCertificates(&rules) { voters, size in voters * 2 > size }
-        case .quorumMinorityCertifies:
-            weakenCertificates(&rules) { voters, size in voters * 2 >= size }
-        case .hotspotTakenForOffice: rules.connectivity.probation = .zero
-        case .doneAnsweredAsRefused: rules.hasRoomForStamps = { _, _ in true }
-        case .rosterChangedBeforeItsDisk: rules.membership.needsStaging = { _, _ in false }
-        case .removedMemberKept: rules.membership.isForgotten = { _, _ in false }
-        case .clockUnbounded:
-            rules.advanceClock = { _, clock, stamp, _, _ in
-                clock.merge(stamp)
-                return true
-            }
-        case .factsUnbounded: rules.membership.surplusFacts = { _ in [] }
-        case .giftsUnbounded: rules.acceptsGift = { _, _ in true }
-        case .hearingTakenForBeingHeard: rules.connectivity.isHeard = { _ in true }
-        case .knownNetworksIgnored: rules.connectivity.networkObstacle = { _, _ in .hearsNobody }
-        case .unsavedOrphanClaimed: rules.needsTakeover = { _ in false }
-        case .silenceTakenForSave:
-            let lockAfterYield = rules.lockAfterYield
-            rules.lockAfterYield = { state, lock, started in
-                var after = lockAfterYield(state, lock, started)
-                if state.now.monotonic - started >= NewsroomLimits.yieldDeadline {
-                    after?.changes = Changes(.saved, since: state.now.wall)
-                }
-                return after
-            }
-        case .offerIgnored: rules.rivalHeir = { _, _ in nil }
-        case .turnForgotten: rules.mayTakeTurns = { _ in false }
-        case .turnTakenTooSoon: rules.isHolderUnknown = { _, _ in false }
-        case .newestSessionAlone:
-            let endsClaim = rules.endsClaim
-            rules.endsClaim = { endsClaim($0, $1) || $1 }
-        case .exclusiveClaimShared: rules.isHeldExclusively = { _, _ in false }
-        case .agentAskTakenForPerson: rules.isAgentRequest = { _, _ in false }
-        default: break
-        }
-        return rules
-    }
-
     /// Returns the claims of the highest term.
     private static func newest(_ contenders: [Contender]) -> [Contender] {
         let term = contenders.map(\.claim.term).max()
         return contenders.filter { $0.claim.term == term }
-    }
-
-    /// Makes the rules accept invalid certificates for which `isEnough` returns true.
-    private func weakenCertificates(
-        _ rules: inout CommonRules, _ isEnough: @escaping @Sendable (Int, Int) -> Bool
-    ) {
-        let establishes = rules.establishes
-        rules.establishes = { certificate, claim, facts in
-            let voters = Set(certificate.acks.filter { $0.acknowledges(claim) }.map(\.member))
-            return establishes(certificate, claim, facts)
-                || certificate.acks.first.map { isEnough(voters.count, $0.rosterSize) } ?? false
-        }
     }
 
     /// Makes voters ignore conflicting claims: the certified held ones if `tenures` is true,
@@ -128,6 +72,8 @@ extension Simulation {
         switch state.locking.check(article, isTokenAlone ? lock : claim, revision: copy) {
         case .current: return true
         case .unverified(let lock?, .cutOff(.hearsNobody)) where bug == .cutOffShownAsHeld:
+            return lock.claim.id == claim && copy == nil && state.peers.detector.isVerified
+        case .unverified(let lock?, .cutOff(.unheard)) where bug == .hearingTakenForBeingHeard:
             return lock.claim.id == claim && copy == nil && state.peers.detector.isVerified
         default: return false
         }

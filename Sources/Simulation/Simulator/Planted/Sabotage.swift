@@ -10,16 +10,22 @@ extension Simulation {
     func sabotage(of host: Host) -> [Sabotage] {
         switch bug {
         case .ackTwiceInATerm: [Simulation.acknowledgingAll]
-        case .promiseRecordedAfterItsAck: [Simulation.trustingTheDisk()]
+        case .promiseRecordedAfterItsAck:
+            [Simulation.trustingTheDisk { if case .promise = $0 { true } else { false } }]
+        case .rosterChangedBeforeItsDisk:
+            [Simulation.trustingTheDisk { if case .fact = $0 { true } else { false } }]
         case .suspendUnnoticed: [Simulation.sleepingClock()]
         case .noticeSentTwice: [Simulation.transformingEffects { $0.isLoss ? [$0, $0] : [$0] }]
-        case .doneAnsweredAsRefused: [Simulation.transformingEffects { [$0.deniedIfRefused] }]
+        case .doneAnsweredAsRefused: [Simulation.transformingEffects { [$0.deniedIfHeld] }]
         case .revisionsNotStored: [Simulation.transformingEffects { [$0.withoutRevisions] }]
         case .noticeNotSent: [Simulation.transformingEffects { $0.isLoss ? [] : [$0] }]
         case .actionTwice: [Simulation.transformingEffects { $0.isAction ? [$0, $0] : [$0] }]
         case .actionOutOfOrder: [Simulation.reversingActions]
         case .digestOffByOne: [Simulation.droppingFirstDeltaEntry]
-        default: incomingSabotage.map { [Simulation.transformingInput($0)] } ?? []
+        default:
+            incomingSabotage.map { [Simulation.transformingInput($0)] } ?? bug.map {
+                [$0.changingActions]
+            } ?? []
         }
     }
 
@@ -56,8 +62,8 @@ extension Simulation {
         }
     }
 
-    /// Treats a promise as durable as soon as its write is submitted.
-    private static func trustingTheDisk() -> Sabotage {
+    /// Treats a record as durable as soon as its write is submitted.
+    private static func trustingTheDisk(with isTrusted: @escaping (Record) -> Bool) -> Sabotage {
         let disk = TrustedDisk()
         return { _, timed, next in
             switch timed.action {
@@ -68,8 +74,7 @@ extension Simulation {
             var effects = next(timed)
             for case .write(let write, let records) in effects {
                 disk.pending += records
-                let hasPromise = records.contains { if case .promise = $0 { true } else { false } }
-                guard hasPromise else { continue }
+                guard records.contains(where: isTrusted) else { continue }
                 disk.trusted = write
                 effects += next(TimedAction(at: timed.time, .written(write, disk.pending)))
                 disk.pending = []
@@ -158,9 +163,9 @@ extension Effect {
         return .write(write, kept.isEmpty ? [.memory(.savesImported)] : kept)
     }
 
-    /// The effect, with a disk error changed to report that the command had no effect.
-    fileprivate var deniedIfRefused: Effect {
-        guard case .answer(let request, .diskRefused) = self else { return self }
+    /// The effect, with a successful claim's answer changed to report that it had no effect.
+    fileprivate var deniedIfHeld: Effect {
+        guard case .answer(let request, .held) = self else { return self }
         return .answer(request, .diskRefused(isDone: false))
     }
 }

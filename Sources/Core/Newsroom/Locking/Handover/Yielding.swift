@@ -132,7 +132,7 @@ extension LockLayer {
     private mutating func endYieldIfDue(of article: ArticleID, _ out: inout Outbox) {
         guard let yield = handovers.yields[article] else { return }
         if let lock = lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
-            guard let after = common.lockAfterYield(self, lock, yield.started) else { return }
+            guard let after = lockAfterYield(of: lock, since: yield.started) else { return }
             if after != lock { amend(after, &out) }
         }
         handovers.yields[article] = nil

@@ -69,7 +69,7 @@ extension LockLayer {
             return Contender(claim: claim, isEstablished: claim.isEstablished)
         }
         let isCertified =
-            claim.certificate.map { common.establishes($0, claim.certified, facts) } ?? false
+            claim.certificate.map { facts.certifies($0, claim.certified) } ?? false
         return Contender(
             claim: claim, isEstablished: isCertified && claim.past == nil,
             isPastEstablished: isCertified && claim.past != nil)

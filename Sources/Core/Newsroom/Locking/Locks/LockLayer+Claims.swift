@@ -214,7 +214,7 @@ extension LockLayer {
         else { return }
         // A pending claim's target may turn out to be an orphan with unsaved changes.
         if !mine.isTakeover, let lock = contest.lock?.claim, lock.member != member,
-            common.needsTakeover(lock), contest.pending.contains(mine)
+            lock.isUnsaved, contest.pending.contains(mine)
         {
             return lose(mine, to: lock, .outvoted, &out)
         }

@@ -130,7 +130,7 @@ extension LockLayer {
         // Refusals are unsigned, so the stamp is attributed to the link's peer. A multicast refusal
         // has no verified sender; the refuser's next beacon delivers its clock instead.
         if let sender = source.flatMap({ peers.linkTable.links[$0]?.member }) {
-            node.advanceClock(refusal.lamport, from: sender, under: out.clockRule)
+            node.advanceClock(refusal.lamport, from: sender)
         }
         return true
     }

@@ -114,7 +114,7 @@ extension LockLayer {
     /// Republishes this member's claim with a certificate, if the acks are sufficient.
     mutating func certify(_ mine: Claim, by tally: AckTally, _ out: inout Outbox) {
         let acks = tally.acks.keys.sorted().compactMap { tally.acks[$0] }.filter {
-            common.isCurrent($0, facts)
+            facts.isCurrent($0)
         }
         // Choose exactly a majority, including this member's own ack if it is valid.
         let own = acks.filter { $0.member == member }
@@ -122,7 +122,7 @@ extension LockLayer {
             facts.voters.current?.configuration.majority ?? roster.members.count / 2 + 1
         let chosen = own + acks.filter { $0.member != member }.prefix(majority - own.count)
         let certificate = Certificate(chosen.sorted { $0.member < $1.member })
-        guard common.establishes(certificate, mine, facts) else { return }
+        guard facts.certifies(certificate, mine) else { return }
         var claim = mine
         claim.certificate = certificate
         claim.past = nil

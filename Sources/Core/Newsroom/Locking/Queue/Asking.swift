@@ -199,7 +199,7 @@ extension LockLayer {
                 // The asker should have withdrawn by now. It is still asking, so restart the timer.
                 waitQueue.restart(question.ask, of: wish, at: moment)
                 out.add(.notify(.asked(wish)))
-            } else if common.isAgentRequest(self, wish) && !isAgentClaim(lock)
+            } else if isAgentRequest(wish) && !isAgentClaim(lock)
                 || isFileClaimedByHand(lock, askedBy: wish.member)
                 || sessionTable.lastActivity > question.since
                 || moment - sessionTable.lastActivity < NewsroomLimits.activeFor

@@ -75,7 +75,7 @@ extension LockLayer {
         of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool
     ) -> Availability {
         guard let lock = lockTable.lock(of: article) else {
-            if let heir = common.rivalHeir(self, article) { return .kept(for: heir) }
+            if let heir = rivalHeir(of: article) { return .kept(for: heir) }
             // Supersede a free article's last claim, so that its holder is not treated as a rival
             // if it has not learned of the release yet.
             return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
@@ -87,8 +87,8 @@ extension LockLayer {
         guard isDirect || isOrphaned(lock) else {
             return .held(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
-        if common.needsTakeover(lock) { return .held(lock, .unsaved) }
-        if !isDirect, let heir = common.rivalHeir(self, article) { return .kept(for: heir) }
+        if lock.isUnsaved { return .held(lock, .unsaved) }
+        if !isDirect, let heir = rivalHeir(of: article) { return .kept(for: heir) }
         return .free(naming: [lock.id])
     }
 }

@@ -21,7 +21,7 @@ extension LockLayer {
             open(article, in: claiming.session, &out)
             return out.answer(.held(lock))
         }
-        let isUnknown = common.isHolderUnknown(self, article)
+        let isUnknown = isHolderUnknown(of: article)
         if case .free(let names) = availability, pendingRival(of: article) == nil, !isUnknown {
             return createClaim(article, claiming, naming: names, &out)
         }
@@ -189,7 +189,7 @@ extension LockLayer {
 
     /// Returns whether this member accepts another gift from the member that released the article.
     private func hasRoom(for gift: Vacancy) -> Bool {
-        gift.claim.map { common.acceptsGift(self, $0.member) } ?? true
+        gift.claim.map { giftQuota.hasRoom(forGiftOf: $0.member, in: lockTable) } ?? true
     }
 
     /// Counts an unrequested article against its giver's quota while this member has it. After a
@@ -236,7 +236,7 @@ extension LockLayer {
         {
             wait = nil
         }
-        guard common.mayTakeTurns(self),
+        guard mayTakeTurns,
             ownPending(article) == nil, pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false),
             wait != nil || heir(of: article) == member

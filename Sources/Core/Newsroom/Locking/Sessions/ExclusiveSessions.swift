@@ -52,7 +52,7 @@ extension LockLayer {
         let isExclusive = sessionTable.isExclusive(details.session)
         if let mine = heldClaim(of: article) {
             guard !sessionTable.sessions(with: article).contains(where: { $0 == details.session }),
-                isExclusive || common.isHeldExclusively(self, mine)
+                isExclusive || isHeldExclusively(mine)
             else { return nil }
             return .refused(mine, .exclusive)
         }

@@ -81,7 +81,7 @@ extension LockLayer {
     ) -> Bool {
         guard let sessions = sessionTable.claimOwners[article]?.sessions, sessions.contains(id)
         else { return false }
-        let owners = sessionTable.leave(article, by: id, endingIf: common.endsClaim)
+        let owners = sessionTable.leave(article, by: id)
         if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
             let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
             if owners == nil {

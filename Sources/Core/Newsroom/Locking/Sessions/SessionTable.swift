@@ -163,13 +163,12 @@ public struct SessionTable: Hashable, Sendable {
     /// Removes a session from a claim's owners. Returns the remaining owners; nil if the claim
     /// ends.
     mutating func leave(
-        _ article: ArticleID, by id: SessionID, endingIf isOver: (ClaimOwners, Bool) -> Bool
+        _ article: ArticleID, by id: SessionID
     ) -> ClaimOwners? {
         guard var owners = claimOwners[article] else { return nil }
-        let isNewest = owners.sessions.last == id
         owners.remove(id)
         sessions[id]?.leases[article] = nil
-        claimOwners[article] = isOver(owners, isNewest) ? nil : owners
+        claimOwners[article] = owners.isEmpty ? nil : owners
         return claimOwners[article]
     }
 

@@ -5,7 +5,7 @@ extension LogLayer {
     /// Merges a pushed entry. Returns nil if it is known, or may not be merged now.
     package mutating func merge(_ entry: NewsroomEntry, _ out: inout Outbox) -> Set<EntryKey>? {
         detectEquivocation(by: entry, &out)
-        guard !replica.knows(entry), admits(entry, under: out.clockRule) else { return nil }
+        guard !replica.knows(entry), admits(entry) else { return nil }
         let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
         return noting(changed, of: entry.member, &out)
     }
@@ -14,7 +14,7 @@ extension LogLayer {
     package mutating func merge(
         _ delta: NewsroomDelta, on source: LinkID, fresh: inout [NewsroomEntry], _ out: inout Outbox
     ) -> Set<EntryKey> {
-        let delta = admitted(delta, under: out.clockRule)
+        let delta = admitted(delta)
         for entry in delta.entries {
             detectEquivocation(by: entry, &out)
             if !replica.knows(entry) { fresh.append(entry) }

@@ -71,12 +71,12 @@ public struct FactSet: Hashable, Sendable {
     ///   facts that were dropped.
     package mutating func mergeWithinQuotas(
         _ new: [Fact], for own: MemberID,
-        surplus findSurplus: (FactSet) -> [FactID] = { $0.surplus() },
+
         hash: ([UInt8]) -> Bytes32
     ) -> (added: [Fact], left: [FactID]) {
         let unknown = merge(withoutUnknownAuthors(new), hash: hash)
         guard !unknown.isEmpty, roster.genesis != nil else { return (unknown, []) }
-        let surplus = findSurplus(self).filter { roster.includes(own) || !hasJoinedWith(own, $0) }
+        let surplus = surplus().filter { roster.includes(own) || !hasJoinedWith(own, $0) }
         guard !surplus.isEmpty else { return (unknown, []) }
         let dropped = surplus.compactMap { facts.removeValue(forKey: $0) }
         evaluate(after: dropped, hash: hash)

@@ -2,11 +2,11 @@ package import Replication
 
 /// Adds facts to the set.
 extension MembershipLayer {
-    package mutating func restore(_ boot: Boot, _ rules: MembershipRules, _ out: inout Outbox) {
+    package mutating func restore(_ boot: Boot, _ out: inout Outbox) {
         keyring = Keyring(newsroomKey: boot.newsroomKey)
         (invitation, adminHeard) = (boot.invitation, boot.adminHeard)
         _ = facts.mergeWithinQuotas(
-            boot.facts, for: member, surplus: rules.surplusFacts, hash: out.signing.hash)
+            boot.facts, for: member, hash: out.signing.hash)
         // A crash may have come between storing a fact and deleting the one that it displaced. No
         // peer would accept that one again, so the fact sets would differ for good.
         let surplus = boot.facts.filter { facts.facts[$0.id] == nil }
@@ -18,11 +18,11 @@ extension MembershipLayer {
     ///
     /// - Parameter stranger: the sender, or nil if it is a member or this machine.
     package mutating func merge(
-        _ new: [Fact], stranger: MemberID?, _ rules: MembershipRules, _ out: inout Outbox
+        _ new: [Fact], stranger: MemberID?, _ out: inout Outbox
     ) -> [Fact]? {
         let credible = stranger.map { facts.acceptableFacts(new, from: $0) } ?? new
         let (added, left) = facts.mergeWithinQuotas(
-            credible, for: member, surplus: rules.surplusFacts, hash: out.signing.hash)
+            credible, for: member, hash: out.signing.hash)
         // Facts about a change of voters are obsolete once it is decided, so they are not counted.
         for fact in credible where facts.facts[fact.id] == nil && fact.succeeding == nil {
             node.drop(.factQuota)
@@ -31,7 +31,7 @@ extension MembershipLayer {
         // No fact is rejected for its stamp: facts are evaluated as a set, and no claim has to
         // exceed their stamps.
         for fact in added where roster.includes(fact.author) {
-            node.advanceClock(fact.lamport, from: fact.author, under: out.clockRule)
+            node.advanceClock(fact.lamport, from: fact.author)
         }
         node.clock.merge(facts.voters.current?.configuration.floor ?? .zero)
         let unwritten = added.filter { !stagedFacts.contains($0) }

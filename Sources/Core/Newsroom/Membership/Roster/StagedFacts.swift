@@ -31,18 +31,18 @@ extension MembershipLayer {
     ///
     /// - Returns: the facts to apply at once, if the change needs no write.
     package mutating func stage(
-        _ new: [Fact], inWrite write: UInt64, _ rules: MembershipRules, _ out: inout Outbox
+        _ new: [Fact], inWrite write: UInt64, _ out: inout Outbox
     ) -> [Fact]? {
         precondition(staged == nil, "another roster change is already staged")
         var trial = facts
         _ = trial.mergeWithinQuotas(
-            new, for: member, surplus: rules.surplusFacts, hash: out.signing.hash)
+            new, for: member, hash: out.signing.hash)
         if let refusal = trial.quotaRefusal(of: new) {
             out.answer(refusal)
             return nil
         }
         let unknown = new.filter { facts.facts[$0.id] == nil }
-        guard rules.needsStaging(new, facts) else { return unknown }
+        guard !unknown.isEmpty else { return unknown }
         out.write(unknown.map { .fact($0) })
         staged = StagedFacts(facts: unknown, request: out.request, write: write)
         return nil
@@ -82,7 +82,6 @@ extension MembershipLayer {
 }
 
 extension FactSet {
-    func holds(_ all: [Fact]) -> Bool { all.allSatisfy { facts[$0.id] != nil } }
 
     /// Returns the reply for a change of which a fact was not kept, with the quota of that fact's
     /// author; nil if all were kept.

@@ -114,8 +114,8 @@ struct KnownNetworks: Hashable, Sendable {
     /// store.
     ///
     /// The first network is known at once. A later one may be a phone's hotspot, and is known only
-    /// after `probation` of connection there.
-    mutating func learn(_ network: NetworkID, probation: Span, at now: Moment) -> Bool {
+    /// after its probation of connection there.
+    mutating func learn(_ network: NetworkID, at now: Moment) -> Bool {
         identificationPause = NewsroomLimits.identificationPauseMax
         meetingPlaces.insert(network)
         if networks.contains(network) || isEmpty {
@@ -128,9 +128,9 @@ struct KnownNetworks: Hashable, Sendable {
         let gap = identified.updateValue(now, forKey: network).map { now - $0 } ?? .zero
         let added = gap <= NewsroomLimits.identificationPauseMax * 2 ? gap : .zero
         let total = Span.milliseconds((before ?? .zero).milliseconds + added.milliseconds)
-        set(network, isKnown: total >= probation, connected: total)
+        set(network, isKnown: total >= NewsroomLimits.probation, connected: total)
         let step = NewsroomLimits.probationStep.milliseconds
-        return total >= probation
+        return total >= NewsroomLimits.probation
             || before.map { $0.milliseconds / step } != total.milliseconds / step
     }
 

@@ -1,16 +1,5 @@
 package import Replication
 
-/// The rules of this layer that the simulator can replace.
-package struct ConnectivityRules: Sendable {
-    package var isHeard: @Sendable (ConnectivityMonitor) -> Bool = { $0.acknowledgements.isHeard }
-    package var probation = NewsroomLimits.probation
-    package var networkObstacle: @Sendable (ConnectivityMonitor, Moment) -> CutOffReason? = {
-        $0.networks.obstacle(lastHeard: $0.lastHeard, at: $1)
-    }
-
-    package init() {}
-}
-
 /// Decides whether this node is connected, alone or cut off, and gathers the evidence for it.
 extension PeerLayer {
     /// Whether this node can know who holds an article.
@@ -68,13 +57,12 @@ extension PeerLayer {
     // MARK: The state
 
     /// Evaluates the state. Returns nil if it stays as it is.
-    package mutating func updateConnectivity(_ rules: ConnectivityRules) -> FailureDetector.Changes?
-    {
+    package mutating func updateConnectivity() -> FailureDetector.Changes? {
         if detector.hearsNobody && monitor.suspectsPartition == nil {
             monitor.assessSilence(of: detector.peers.filter { !roster.isSeat($0.key) })
             if monitor.suspectsPartition == true { node.mark(.partitionSuspected) }
         }
-        let next = needsMajority ? quorumConnectivity() : advisoryConnectivity(rules)
+        let next = needsMajority ? quorumConnectivity() : advisoryConnectivity()
         defer { if monitor.state != .connected { monitor.networks.pauseProbation() } }
         guard monitor.enter(next, at: moment) else { return nil }
         guard monitor.state == .alone else { return FailureDetector.Changes() }
@@ -103,24 +91,24 @@ extension PeerLayer {
         return .cutOff(detector.watch.hereCount == 0 ? .hearsNobody : reason)
     }
 
-    private func advisoryConnectivity(_ rules: ConnectivityRules) -> ConnectivityState {
+    private func advisoryConnectivity() -> ConnectivityState {
         guard roster.hasPeers(of: member) else { return .alone }
         if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
         guard detector.hearsNobody || detector.accountsForAll(roster) else {
-            guard rules.isHeard(monitor) else { return silentOr(.unheard) }
+            guard monitor.acknowledgements.isHeard else { return silentOr(.unheard) }
             return detector.isSynced ? .connected : .cutOff(.syncing)
         }
-        guard let obstacle = obstacleToAlone(rules) else { return .alone }
+        guard let obstacle = obstacleToAlone() else { return .alone }
         let isRecent = monitor.acknowledgements.isHeard && detector.isSynced
         return isRecent ? .connected : .cutOff(obstacle)
     }
 
     /// Returns the reason why a node that hears nobody cannot conclude that it is alone, if any.
-    private func obstacleToAlone(_ rules: ConnectivityRules) -> CutOffReason? {
+    private func obstacleToAlone() -> CutOffReason? {
         if isListening { return .listening }
         if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
         if haveAllLeft { return nil }
-        let obstacle = rules.networkObstacle(monitor, moment)
+        let obstacle = monitor.networks.obstacle(lastHeard: monitor.lastHeard, at: moment)
         if obstacle == .hearsNobody { return .hearsNobody }
         return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
     }
@@ -196,10 +184,10 @@ extension PeerLayer {
     }
 
     package mutating func learnNetwork(
-        _ network: NetworkID, _ rules: ConnectivityRules, _ out: inout Outbox
+        _ network: NetworkID, _ out: inout Outbox
     ) {
         guard monitor.state == .connected, !detector.hasNetworkChanged,
-            monitor.networks.learn(network, probation: rules.probation, at: moment)
+            monitor.networks.learn(network, at: moment)
         else { return }
         if !monitor.networks.networks.contains(network) { node.mark(.networkOnProbation) }
         out.write(monitor.networks.records)

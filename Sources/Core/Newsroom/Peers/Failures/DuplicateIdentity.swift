@@ -71,7 +71,7 @@ extension PeerLayer {
         _ out: inout Outbox
     ) -> Bool {
         guard !node.isStopping, !cloneWatch.isOwn(beacon.instance) else { return false }
-        node.advanceClock(beacon.lamport, from: member, under: out.clockRule)
+        node.advanceClock(beacon.lamport, from: member)
         takeRank()
         let isUnseen = !detector.echoes.holds(beacon.mark)
         let date = detector.logDuplicateBeacon(
@@ -95,7 +95,7 @@ extension PeerLayer {
     package mutating func handleDuplicate(
         _ run: Instance, _ content: BeaconContent, _ out: inout Outbox
     ) {
-        node.advanceClock(run.start, from: member, under: out.clockRule)
+        node.advanceClock(run.start, from: member)
         // Report the instance immediately. If it is alive, it will answer.
         if !node.isStopping && cloneWatch.meet(run, at: moment) { sendBeacon(content, &out) }
     }

@@ -59,7 +59,7 @@ extension PeerLayer {
             node.drop(.staleBeacon)
             return false
         }
-        node.advanceClock(beacon.lamport, from: beacon.member, under: out.clockRule)
+        node.advanceClock(beacon.lamport, from: beacon.member)
         takeRank()
         return true
     }

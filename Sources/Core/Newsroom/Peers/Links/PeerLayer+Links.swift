@@ -143,7 +143,7 @@ extension PeerLayer {
             roster.includes(link.member)
         else { return nil }
         linkTable.greet(id, at: moment)
-        membership.advanceClockOnGreeting(hello.lamport, from: link.member, under: out.clockRule)
+        membership.advanceClockOnGreeting(hello.lamport, from: link.member)
         takeRank()
         if link.isDialled { out.write([.peer(link.member, link.endpoint)]) }
         introduce(on: id, &out)

@@ -1,10 +1,5 @@
 public import Replication
 
-/// Advances a clock towards a member's stamp, and returns whether it has reached it.
-package typealias ClockRule =
-    @Sendable (inout ClockAdvanceBudgets, inout LamportClock, LamportStamp, MemberID, Moment) ->
-    Bool
-
 /// Limits every stamp and term that comes from another machine. If the stamp range were exhausted,
 /// tokens could never rise again.
 ///
@@ -18,9 +13,9 @@ extension LocalNode {
     /// member's budget.
     @discardableResult
     package mutating func advanceClock(
-        _ stamp: LamportStamp, from other: MemberID, under rule: ClockRule
+        _ stamp: LamportStamp, from other: MemberID
     ) -> Bool {
-        guard rule(&clockPushes, &clock, stamp, other, moment) else {
+        guard clockPushes.push(&clock, to: stamp, by: other, at: moment) else {
             drop(.farAhead)
             return false
         }

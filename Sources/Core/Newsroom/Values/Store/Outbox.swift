@@ -12,7 +12,6 @@ package struct Outbox {
     }
 
     package let signing: any Signing
-    package let clockRule: ClockRule
     package private(set) var effects: [(Effect, DurabilityBarrier)] = []
     /// Effects whose writes have become durable. They are performed before all others.
     package private(set) var released: [Effect] = []
@@ -35,8 +34,8 @@ package struct Outbox {
     /// The touched articles, sorted. Most actions touch none, and even an empty sort has a cost.
     package var touchedInOrder: [ArticleID] { touched.isEmpty ? [] : touched.sorted() }
 
-    package init(signing: any Signing, clockRule: @escaping ClockRule) {
-        (self.signing, self.clockRule) = (signing, clockRule)
+    package init(signing: any Signing) {
+        self.signing = signing
     }
 
     package mutating func add(_ effect: Effect, barrier: DurabilityBarrier = .onNothing) {

@@ -283,7 +283,10 @@ import Wire
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 9_000)
         #expect(words(pair) == [.declined])
-        let heard = try #require(pair.asker.state.locking.inbox.answers.values.first)
+        let answers = pair.asker.state.locking.inbox.notices.values.compactMap {
+            if case .answered(let heard) = $0.announcement { heard } else { nil }
+        }
+        let heard = try #require(answers.first)
         #expect(heard.by == pair.holder.state.member && heard.answer.word == .declined)
         #expect(pair.asker.state.locking.unseen == [.answered(heard)])
         #expect(pair.written[1].contains(.answerHeard(heard)))

@@ -16,10 +16,8 @@ public struct LockLayer: Hashable, Sendable {
     var ackRetries = AckRetries()
     /// What this node may have missed while it was away.
     var verification = ClaimVerification()
-    /// The latest saves of every article.
-    var revisions = RevisionLedger()
-    /// The revisions that this member's editor works from.
-    var workingCopies: [ArticleID: WorkingCopy] = [:]
+    /// The latest saves of every article, and the revisions that this member's editor works from.
+    var revisions = RevisionState()
     /// Unsaved changes in this member's articles, and the locks that are about to move.
     var handovers = Handovers()
     /// This editor's away note.

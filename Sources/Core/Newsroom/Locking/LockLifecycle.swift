@@ -40,8 +40,8 @@ extension LockLayer {
         (hasInherited, ownAway) = (boot.hasInherited, boot.away)
         lockTable.restore(boot)
         verification = ClaimVerification(boot.memory.departure)
-        revisions = RevisionLedger(boot.memory.saves)
-        inbox = Inbox(notices: boot.notices, answers: boot.answers, seenFacts: boot.seenFacts)
+        revisions = RevisionState(boot.memory.saves)
+        inbox = Inbox(boot)
         if needsMajority {
             for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
                 node.clock.merge(promised.lamport)

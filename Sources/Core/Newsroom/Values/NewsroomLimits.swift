@@ -152,8 +152,10 @@ public enum NewsroomLimits {
     /// Claims and releases lost in a crash of which a member is reminded. Only a program makes more
     /// in the short time before they are durable.
     public static let reminders = 64
-    /// Undelivered notices. The oldest are dropped first.
+    /// Stored notices of one kind. The oldest are dropped first.
     public static let notices = 1_024
+    /// The same for losses and answers together.
+    package static let unseenNotices = 2 * notices
 
     /// Marks that identify journal changes in one message: about 7 KiB.
     public static let historyMarks = 512

@@ -123,7 +123,7 @@ extension LocalNewsroom {
             $0.articles = articles.map(\.description)
             $0.unverified = unverified.map(\.description)
         }
-        let losses = state.locking.unseenNotices.filter {
+        let losses = state.locking.unseenLosses.filter {
             state.locking.sessionTable.sessions(thatLost: $0.claim).contains(id)
         }
         // A colleague's flood costs none of these events, and must not close the session.

@@ -33,7 +33,7 @@ final class Caps: Checker {
             process.state.peers.linkTable.addresses.addresses.count, NewsroomLimits.addresses,
             "addresses"
         )
-        check(process.state.locking.inbox.notices.count, NewsroomLimits.notices, "notices")
+        check(process.state.locking.inbox.notices.count, NewsroomLimits.unseenNotices, "notices")
         if exchange(&facts[host.index], with: process.state.facts.digest)
             != process.state.facts.digest
         {

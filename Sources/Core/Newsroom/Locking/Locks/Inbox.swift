@@ -1,53 +1,96 @@
 public import Replication
 
-/// The notices that this member's editor has not yet marked as seen.
+/// The stored notices that this member's editor has not yet marked as seen.
 public struct Inbox: Hashable, Sendable {
-    /// Losses that the editor has not seen.
-    public private(set) var notices: [StampID: Notice] = [:]
-    /// Answers that the editor has not seen, by the ask's stamp.
-    public private(set) var answers: [LamportStamp: ReceivedAnswer] = [:]
+    /// The notices that have a record of their own.
+    public private(set) var notices: [StampID: UnseenNotice] = [:]
     /// Facts about this member that the editor has seen.
     private(set) var seenFacts: Set<FactID> = []
 
-    init(notices: [Notice] = [], answers: [ReceivedAnswer] = [], seenFacts: [FactID] = []) {
-        self.seenFacts = Set(seenFacts)
-        for notice in notices { self.notices[notice.claim] = notice }
-        for heard in answers { self.answers[heard.answer.ask] = heard }
+    init() {}
+
+    init(_ boot: Boot) {
+        seenFacts = Set(boot.seenFacts)
+        let stored = boot.notices.map(Announcement.lost) + boot.answers.map(Announcement.answered)
+        for notice in stored.compactMap(UnseenNotice.init) { notices[notice.id] = notice }
     }
 
-    mutating func store(_ notice: Notice) { Self.store(notice, as: notice.claim, in: &notices) }
-
-    mutating func store(_ heard: ReceivedAnswer) {
-        Self.store(heard, as: heard.answer.ask, in: &answers)
-    }
-
-    /// Stores a notice. At the limit, the oldest is dropped.
-    private static func store<ID: Hashable & Comparable, News>(
-        _ news: News, as id: ID, in kept: inout [ID: News]
-    ) {
-        if kept.count >= NewsroomLimits.notices, let oldest = kept.keys.min() {
-            kept[oldest] = nil
+    /// Keeps a notice, and returns the records to write. At the limit, the oldest is dropped.
+    mutating func store(_ announcement: Announcement) -> [Record] {
+        guard let notice = UnseenNotice(announcement), let record = notice.record else { return [] }
+        if notices.count >= NewsroomLimits.unseenNotices, let oldest = notices.keys.min() {
+            notices[oldest] = nil
         }
-        kept[id] = news
+        notices[notice.id] = notice
+        return [record]
     }
 
-    mutating func markSeen(lossOf claim: StampID) -> Bool {
-        notices.removeValue(forKey: claim) != nil
+    mutating func markSeen(_ notice: UnseenNotice) {
+        notices[notice.id] = nil
+        if case .factSeen(let fact)? = notice.seenRecord { seenFacts.insert(fact) }
     }
 
-    mutating func markSeen(_ fact: FactID) { seenFacts.insert(fact) }
-
-    mutating func markSeen(answerTo ask: LamportStamp) -> Bool {
-        answers.removeValue(forKey: ask) != nil
+    func answer(to ask: StampID) -> ReceivedAnswer? {
+        if case .answered(let heard)? = notices[ask]?.announcement { heard } else { nil }
     }
 
     /// Returns the notice for the loss of this member's claim. One action can renew a claim and
     /// then lose it, so the notice may name a later claim than the one that subscribers know.
     func loss(of mine: Claim, at now: WallTime) -> Notice? {
-        if let notice = notices[mine.id] { return notice }
+        if let loss = notices[mine.id]?.announcement.loss { return loss }
         // order-free: a minimum
-        return notices.values.filter {
-            $0.article == mine.article && $0.claim > mine.id && $0.at == now
-        }.min { $0.claim < $1.claim }
+        return notices.values.filter { $0.at == now && $0.id > mine.id }
+            .compactMap(\.announcement.loss).filter { $0.article == mine.article }
+            .min { $0.claim < $1.claim }
+    }
+}
+
+extension Announcement {
+    fileprivate var loss: Notice? { if case .lost(let notice) = self { notice } else { nil } }
+}
+
+extension LockLayer {
+    /// The stored notices, and those that follow from the facts, the peers and the saves.
+    private var notices: [UnseenNotice] {
+        let changes = [facts.removal(of: member), facts.grant(to: member)].compactMap(\.self)
+            .filter { $0.author != member && !inbox.seenFacts.contains($0.id) }
+        var derived = changes.map { Announcement.membership(member, $0) }
+        derived += peers.cloneWatch.unseen.map(Announcement.cloned)
+        derived += revisions.ledger.unseenForks(for: member).map(Announcement.revisionForked)
+        // order-free: callers sort them, or look one up
+        return Array(inbox.notices.values) + derived.compactMap(UnseenNotice.init)
+    }
+
+    private func announced(_ notices: [UnseenNotice]) -> [Announcement] {
+        let unannounced = log.gate.heldNotices
+        return notices.filter { !unannounced.contains($0.id) }
+            .sorted { ($0.at ?? .unknown, $0.id) < ($1.at ?? .unknown, $1.id) }.map(\.announcement)
+    }
+
+    /// The unseen notices that have been announced, oldest first.
+    public var unseen: [Announcement] { announced(notices) }
+
+    /// The losses among them.
+    public var unseenLosses: [Notice] {
+        // order-free: sorted
+        announced(Array(inbox.notices.values)).compactMap(\.loss)
+    }
+
+    /// Marks notices as seen. Replies once that is durable, so that no later run shows them again.
+    package mutating func markNoticesSeen(_ ids: [StampID], _ out: inout Outbox) {
+        var open = Dictionary(notices.map { ($0.id, $0) }) { stored, _ in stored }
+        let seen = ids.compactMap { open.removeValue(forKey: $0) }
+        for notice in seen {
+            inbox.markSeen(notice)
+            if let record = notice.seenRecord { out.write([record]) }
+            switch notice.announcement {
+            case .lost: sessionTable.markLossSeen(of: notice.id)
+            case .revisionForked(let fork): revisions.reduce(.forkSeen(fork))
+            case .cloned: peers.markCloneSeen(notice.id, &out)
+            default: continue
+            }
+        }
+        out.answer(.seen(seen.map(\.id)), barrier: .onAllWrites)
+        if !seen.isEmpty { out.add(.notify(.seen(seen.map(\.id))), barrier: .onAllWrites) }
     }
 }

@@ -33,8 +33,7 @@ extension LockLayer {
                 let after = judged(claim)
                 journal(
                     entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
-                learnSave(from: entry, &out)
-                correctSave(from: entry, &out)
+                learnSave(from: entry, isNewest: true, &out)
                 contender = after
             }
             let lock = lockTable.lock(of: article)

@@ -130,7 +130,7 @@ extension LockLayer {
         assumeGuestChanges(in: &claim, session: details.session)
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
         verification.beginTenure(of: article, at: moment)
-        workingCopies[article] = nil
+        revisions.reduce(.tenureChanged(article))
         recordWorkingCopy(details.revision, of: article)
         answerNewClaim(claim, &out)
         commitClaim(claim, entry, &out)
@@ -155,7 +155,8 @@ extension LockLayer {
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime
     ) -> Claim {
         let known = max(
-            lockTable.contests[article]?.highestTerm ?? .zero, revisions.highestTerm(of: article))
+            lockTable.contests[article]?.highestTerm ?? .zero,
+            revisions.ledger.highestTerm(of: article))
         let promised = lockTable.promises[article]?.keys.max() ?? .zero
         // The current voters may not know the promises of earlier voters.
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
@@ -285,7 +286,7 @@ extension LockLayer {
 
     mutating func endTenure(of article: ArticleID) {
         verification.endTenure(of: article)
-        workingCopies[article] = nil
+        revisions.reduce(.tenureChanged(article))
         handovers.trackers[article] = nil
     }
 

@@ -81,7 +81,9 @@ public struct Acquisition: Hashable, Sendable {
             return .end(refusal)
         }
         if let lock { return .end(.held(lock)) }
-        let heard = question.flatMap { state.inbox.answers[$0.lamport] }
+        let heard = question.flatMap {
+            state.inbox.answer(to: StampID(lamport: $0.lamport, member: state.member))
+        }
         if let heard, !heard.isExpiry {
             question = nil
             return heard.answer.isRefusal ? .end(.heard(heard)) : .progress(.heard(heard))

@@ -68,8 +68,7 @@ extension LockLayer {
     }
 
     mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
-        inbox.store(heard)
-        out.write([.answerHeard(heard)])
+        out.write(inbox.store(.answered(heard)))
         out.add(.notify(.answered(heard)), barrier: .onAllWrites)
     }
 

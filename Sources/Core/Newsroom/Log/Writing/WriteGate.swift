@@ -39,16 +39,12 @@ package struct WriteGate: Hashable, Sendable {
     /// Whether commands are waiting for stamps. Later commands must queue behind them.
     package var defersCommands: Bool { !commands.isEmpty }
 
-    /// The losses, answers and revision forks that will be announced once they are durable.
+    /// The notices that will be announced once they are durable.
     package var heldNotices: Set<StampID> {
         Set(
             held.compactMap { waiting in
-                switch waiting.effect {
-                case .notify(.lost(let notice)): notice.claim
-                case .notify(.answered(let heard)): heard.id
-                case .notify(.revisionForked(let fork)): fork.own.id
-                default: nil
-                }
+                guard case .notify(let announcement) = waiting.effect else { return nil }
+                return UnseenNotice(announcement)?.id
             })
     }
 

@@ -117,8 +117,3 @@ extension FactSet {
         return fact
     }
 }
-
-extension Fact {
-    /// The id of the notice that this fact represents for the affected member.
-    public var notice: StampID { StampID(lamport: lamport, member: author) }
-}

@@ -118,7 +118,9 @@ extension PeerLayer {
     package mutating func forgetDuplicate() { cloneWatch.forgetDuplicate(below: node.instance) }
 
     /// Marks the notice of a duplicate key as seen. Returns false if there is none with this id.
-    package mutating func markCloneSeen(_ id: StampID) -> Bool { cloneWatch.see(id) }
+    package mutating func markCloneSeen(_ id: StampID, _ out: inout Outbox) {
+        if cloneWatch.see(id) { updateCloneNotice(of: id.member, &out) }
+    }
 }
 
 extension Roster {

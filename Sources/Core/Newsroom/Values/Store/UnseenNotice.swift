@@ -1,0 +1,48 @@
+public import Replication
+
+/// An announcement that is repeated until the editor marks it as seen.
+public struct UnseenNotice: Hashable, Sendable {
+    /// The id with which `Command.see` names it.
+    public let id: StampID
+    /// What the editor is told.
+    public let announcement: Announcement
+    /// When it arose. Nil sorts first.
+    package let at: WallTime?
+    /// What to write when it arises; nil if it follows from other records.
+    package let record: Record?
+    /// What to write once it is seen; nil if it does not outlast this run.
+    package let seenRecord: Record?
+
+    /// Returns nil for an announcement that is told only once. Every kind of notice is declared
+    /// here.
+    package init?(_ announcement: Announcement) {
+        self.announcement = announcement
+        switch announcement {
+        case .lost(let loss):
+            (id, at) = (loss.claim, loss.at)
+            (record, seenRecord) = (.notice(loss), .noticeSeen(loss.claim))
+        case .answered(let heard):
+            (id, at) = (heard.id, heard.at)
+            (record, seenRecord) = (.answerHeard(heard), .answerSeen(heard.answer.ask))
+        case .revisionForked(let fork):
+            (id, at) = (fork.own.id, fork.at)
+            (record, seenRecord) = (nil, .memory(.forkSeen(fork.own.article, fork.own.id)))
+        case .membership(_, let fact):
+            (id, at) = (fact.notice, nil)
+            (record, seenRecord) = (nil, .factSeen(fact.id))
+        case .cloned(let clone):
+            (id, at) = (clone.id, clone.at)
+            (record, seenRecord) = (nil, nil)
+        case .claimed, .released, .uncertified, .offered, .given, .asked, .line, .taken, .amended,
+            .yield, .blocked, .pending, .withdrawn, .seen, .forked, .inviteOverused, .unverified,
+            .verified, .caughtUp, .moved, .orphaned, .restored, .renamed, .memberHere, .memberGone,
+            .action:
+            return nil
+        }
+    }
+}
+
+extension Fact {
+    /// The id of the notice that this fact represents for the affected member.
+    public var notice: StampID { StampID(lamport: lamport, member: author) }
+}

@@ -56,7 +56,7 @@ extension LocalNewsroom {
         _ article: String, _ request: LockRequest
     ) async throws(APIError) -> LockAnswer {
         var details = try details(request)
-        (details.desk, details.title) = (nil, nil)
+        (details.metadata.desk, details.metadata.title) = (nil, nil)
         details.reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
         if let holder = request.from { details.from = try await member(called: holder) }
         (details.skipsYield, details.takesBack) = (request.now, request.undo)

@@ -16,7 +16,8 @@ final class ActionLog: Sendable {
     private let logger: Logger
 
     /// Increment the version whenever the encoding of an action changes.
-    private static let format = RecordFormat(name: "byline run", version: 1)
+    private static let format = RecordFormat(name: "byline run", version: 2)
+    private static let firstFormat = RecordFormat(name: "byline run", version: 1)
 
     /// Starts recording a member's run in a new file.
     static func recorder(
@@ -65,13 +66,35 @@ final class ActionLog: Sendable {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Obstacle("cannot read \(path); specify a file written by --record")
         }
-        let decoder = JSONDecoder()
+        let (decoder, lines) = (JSONDecoder(), data.split(separator: UInt8(ascii: "\n")))
+        let header = lines.first.flatMap { try? JSONText(checking: $0) }
+        let isFirstFormat = header?.description.contains(/"version":1[,}]/) == true
         do {
-            return try RecordedRun(data.split(separator: UInt8(ascii: "\n")), in: format) {
-                try decoder.decode(RecordLine<TimedAction, KeyUse>.self, from: $0)
+            return try RecordedRun(lines, in: isFirstFormat ? firstFormat : format) { line in
+                let json =
+                    isFirstFormat ? Data(try JSONText(checking: line).nestingMetadata.bytes) : line
+                return try decoder.decode(RecordLine<TimedAction, KeyUse>.self, from: json)
             }
         } catch {
             throw Obstacle("cannot replay \(path): \(error)")
         }
+    }
+}
+
+extension JSONText {
+    /// Converts a line of format 1, in which a claim's metadata stood among its other fields.
+    fileprivate var nestingMetadata: JSONText {
+        if kind == .array {
+            let parts = elements.map(\.nestingMetadata.bytes).joined(separator: ",".utf8)
+            return JSONText(checked: Array("[".utf8) + parts + "]".utf8)
+        }
+        guard kind == .object else { return self }
+        var fields = members.map { (key: $0.key, value: $0.value.nestingMetadata) }
+        // Claims and requests have the first key, and waits the second. Other values ignore it.
+        if fields.contains(where: { ["isTakeover", "article"].contains($0.key) }) {
+            let metadata = fields.filter { ["desk", "title", "note", "agent"].contains($0.key) }
+            fields.append((key: "metadata", value: JSONText(object: metadata)))
+        }
+        return JSONText(object: fields)
     }
 }

@@ -114,7 +114,8 @@ extension LockLayer {
         }
         let last = lastClaim(of: article)
         var all = details
-        (all.desk, all.title) = (details.desk ?? last?.desk, details.title ?? last?.title)
+        all.metadata.desk = details.desk ?? last?.desk
+        all.metadata.title = details.title ?? last?.title
         // Also a take-over: an editor continues on another device, or claims while cut off.
         all.isTakeover =
             details.isTakeover

@@ -210,7 +210,7 @@ public struct SessionTable: Hashable, Sendable {
     /// Returns the details with `agent` defaulting to the session's agent.
     package func attributed(_ details: ClaimDetails) -> ClaimDetails {
         var details = details
-        details.agent = details.agent ?? details.session.flatMap { sessions[$0]?.agent }
+        details.metadata.agent = details.agent ?? details.session.flatMap { sessions[$0]?.agent }
         return details
     }
 }

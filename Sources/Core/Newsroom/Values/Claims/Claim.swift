@@ -63,20 +63,14 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     public var past: PastClaim?
     /// The next holder, if the release named one.
     public var offer: Offer?
-    /// The article's desk, such as `sports`.
-    public package(set) var desk: Text?
-    /// The article's title.
-    public package(set) var title: Text?
-    /// A note for colleagues.
-    public package(set) var note: Text?
+    /// What colleagues are told about the claim.
+    public package(set) var metadata: ClaimMetadata
     /// When the claimant got the article, by its wall clock then. It identifies the tenure.
     public let since: WallTime
     /// How far the claimant's clock has been set forward since.
     public var clockCorrection: Span?
     /// The reason for a take-over, shown to the previous holder.
     public let reason: Text?
-    /// The name of the claiming program, such as a linter; nil for a person.
-    public package(set) var agent: Text?
     /// The last known save of the article, by an earlier holder or under this claim.
     public var revision: Revision?
     /// Whether the tenure began by taking the article from a holder who may have been active. Any

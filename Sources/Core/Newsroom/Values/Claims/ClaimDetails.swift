@@ -2,20 +2,14 @@ public import Replication
 
 /// The parameters of a claim request, other than the article.
 public struct ClaimDetails: Hashable, Sendable, Codable, HasClaimMetadata {
-    /// The article's desk.
-    public var desk: Text?
-    /// The article's title.
-    public var title: Text?
-    /// A note for colleagues.
-    public var note: Text?
+    /// What colleagues are told about the claim.
+    public var metadata: ClaimMetadata
     /// The open session with which the claim ends; nil for a claim outside a session.
     public var session: SessionID?
     /// The reason for a take-over.
     public var reason: Text?
     /// The holder from whom the caller has confirmed the take-over; nil for any holder.
     public var from: MemberID?
-    /// The requesting program; nil for a person, or to use the session's program.
-    public var agent: Text?
     /// When a wait in line ends; nil for no time limit.
     public var waitDeadline: WallTime?
     /// True if the wait takes the place of this editor's ask, which then ends with it.

@@ -1,6 +1,6 @@
 /// What colleagues are told about a claim. It passes from the request to the wait line and to the
 /// claim as one value.
-public struct ClaimMetadata: Hashable, Sendable {
+public struct ClaimMetadata: Hashable, Sendable, Codable {
     /// The article's desk, such as `sports`.
     public var desk: Text?
     /// The article's title.
@@ -16,18 +16,15 @@ public struct ClaimMetadata: Hashable, Sendable {
     }
 }
 
-/// A value with the fields of ``ClaimMetadata``. It stores them one by one, because that is their
-/// form in recordings.
-package protocol HasClaimMetadata {
-    var desk: Text? { get set }
-    var title: Text? { get set }
-    var note: Text? { get set }
-    var agent: Text? { get set }
+/// A value whose ``ClaimMetadata`` can be read field by field, as in `claim.title`.
+@dynamicMemberLookup public protocol HasClaimMetadata {
+    var metadata: ClaimMetadata { get }
 }
 
 extension HasClaimMetadata {
-    package var metadata: ClaimMetadata {
-        get { ClaimMetadata(desk: desk, title: title, note: note, agent: agent) }
-        set(new) { (desk, title, note, agent) = (new.desk, new.title, new.note, new.agent) }
+    /// A field of the metadata.
+    @inlinable public subscript<Value>(dynamicMember field: KeyPath<ClaimMetadata, Value>) -> Value
+    {
+        metadata[keyPath: field]
     }
 }

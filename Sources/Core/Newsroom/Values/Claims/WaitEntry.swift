@@ -8,14 +8,8 @@ public struct WaitEntry: Hashable, Sendable, Codable, HasClaimMetadata {
     public let lamport: LamportStamp
     /// The waiting member.
     public let member: MemberID
-    /// The desk for the resulting claim.
-    public package(set) var desk: Text?
-    /// The title for the resulting claim.
-    public package(set) var title: Text?
-    /// A note for colleagues, shown while waiting and with the resulting claim.
-    public package(set) var note: Text?
-    /// The agent that waits on the member's machine; nil for its editor.
-    public package(set) var agent: Text?
+    /// What colleagues are told about the claim.
+    public package(set) var metadata: ClaimMetadata
     /// The ask to the holder, until it is answered.
     public package(set) var ask: Ask?
 

@@ -26,9 +26,9 @@ package struct TestServer {
     private static func stubs(_ hub: EventHub) -> [Route] {
         [
             Route(.get, "/v1/status") { _ in Sample.status },
-            Route(.get, "/v1/locks") { _ in [Lock]() },
+            Route(.get, "/v1/locks", openTo: .writers) { _ in [Lock]() },
             Route(.claim) { _, _ in LockAnswer(.held, "you hold it", lock: nil) },
-            Route(streaming: .get, "/v1/events") { _ in
+            Route(streaming: .get, "/v1/events", openTo: .writers) { _ in
                 Feed(hub.subscribe(startingWith: [Sample.snapshot([], [])]))
             },
         ]

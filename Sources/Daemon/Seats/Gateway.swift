@@ -23,7 +23,8 @@ package final class Gateway: Service {
 
     /// Reads the gateway's files in the host's home.
     package init(
-        of home: HomeLocation, allowing origins: [WebOrigin], interfaces: [String], logger: Logger
+        of home: HomeLocation, allowing origins: [WebOrigin],
+        forwarding forwarded: [ForwardedRoute], interfaces: [String], logger: Logger
     ) throws {
         files = SeatFiles(of: home)
         guard let settings = try files.read(GatewaySettings.self, at: files.settings),
@@ -35,7 +36,7 @@ package final class Gateway: Service {
         certificate = Mutex(isPlain ? nil : try GatewayCertificate(for: settings, in: files))
         table = try SeatTable(of: home, interfaces: interfaces, logger: logger)
         guests = GuestRoutes(
-            table: table, clients: ClientLimits(), url: url,
+            forwarded: forwarded, table: table, clients: ClientLimits(), url: url,
             origins: Set(origins.map(\.description)), isBehindProxy: isPlain)
     }
 

@@ -10,23 +10,8 @@ struct GuestRoutes: PageGate {
     private struct Seen: Decodable { let article: String }
     private struct LinkRequest: Decodable { let origin: String? }
 
-    /// The routes that go to the guest's own daemon. None of them concerns a membership, a file's
-    /// contents or a program.
-    private static let forwarded: [(Route.Method, [String])] = [
-        (.get, ["events", "presence", "members", "history", "notices", "actions", "locks"]),
-        (.get, ["", "/why", "/revisions"].map { "locks/{article}" + $0 }),
-        (
-            .post,
-            [
-                "claim", "release", "take", "wait", "unwait", "give", "ask", "answer", "check",
-                "saved", "changes",
-            ].map { "locks/{article}/" + $0 }
-        ),
-        (.post, ["batch/claim", "batch/release", "presence/away", "notices/seen", "actions"]),
-        (.post, ["sessions", "sessions/{session}/activity"]),
-        (.delete, ["sessions/{session}"]),
-    ]
-
+    /// The routes that go to the guest's own daemon.
+    let forwarded: [ForwardedRoute]
     let table: SeatTable
     let clients: ClientLimits
     /// The gateway's own origin.
@@ -36,18 +21,18 @@ struct GuestRoutes: PageGate {
     let isBehindProxy: Bool
 
     var all: [Route] {
-        let forwarding = Self.forwarded.flatMap { method, paths in
-            paths.map { Route(method, "/v1/" + $0, for: .all) { try await forward($0) } }
+        let forwarding = forwarded.map { route in
+            Route(route.method, route.path, for: route.callers) { try await forward($0) }
         }
         return forwarding + Route.page(isSeat: true) + [
-            Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
+            Route(.post, "/v1/board/token", for: .anyPage) { call in
                 try .json([
                     "token": attempt(call) { code in
                         try table.store.change { $0.redeem(code, at: Date()) }
                     }
                 ])
             },
-            Route(.post, "/v1/seat/name", for: .boardBeforeToken) { call in
+            Route(.post, "/v1/seat/name", for: .anyPage) { call in
                 try .json(["name": attempt(call) { table.store.registry.name(for: $0, at: Date()) }]
                 )
             },

@@ -16,7 +16,7 @@ package actor SeatHost: Service {
     private let home: HomeLocation
     private let files: SeatFiles
     /// The daemon's options that apply to the gateway.
-    private let arguments: [String]
+    private var arguments: [String]
     private let ownAddress: @Sendable () -> String?
     private let logger: Logger
     private let gateway: DaemonClient
@@ -41,6 +41,9 @@ package actor SeatHost: Service {
         problem.withLock { $0 }.map { "guests cannot use their seats: \($0)" }
     }
 
+    /// Opens those of the daemon's routes to guests that are declared so. Call it before `run`.
+    package func forward(_ routes: [Route]) { arguments += ForwardedRoute.arguments(for: routes) }
+
     package func run() async throws {
         if access(files.settings, F_OK) == 0 { start() }
         try? await gracefulShutdown()
@@ -54,7 +57,7 @@ package actor SeatHost: Service {
             passing("add", for: SeatLink.self), passing("link", for: SeatLink.self),
             passing("remove", for: SeatList.self),
             Route(.get, "/v1/seats") { _ in try await self.list() },
-            Route(socketOnly: .post, "/v1/seats/alerts") { [gateway] call in
+            Route(.post, "/v1/seats/alerts", openTo: .socket) { [gateway] call in
                 let request = try call.decode(GuestAlert.self)
                 guard (try? await gateway.alert(request.alert, toGuest: request.member)) != nil
                 else {
@@ -62,10 +65,11 @@ package actor SeatHost: Service {
                 }
                 return EmptyResult()
             },
-            Route(socketOnly: .post, "/v1/seats/enable") { call in
+            Route(.post, "/v1/seats/enable", openTo: .socket) { call in
                 try await self.change(to: call.decode(GatewaySettings.self))
             },
-            Route(socketOnly: .post, "/v1/seats/disable") { _ in try await self.change(to: nil) },
+            Route(.post, "/v1/seats/disable", openTo: .socket) { _ in try await self.change(to: nil)
+            },
         ]
     }
 

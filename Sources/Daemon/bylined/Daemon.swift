@@ -92,6 +92,7 @@ struct Daemon {
             node: node, identity: home.identity, events: events, board: board, history: history,
             home: location, discovery: { discoveryService.backend },
             portWarnings: portWarnings(listeningOn: port, discoveryService, metrics, seats))
+        await seats?.forward(newsroom.routes)
         let machineRoutes = settings.map {
             [$0.route(at: location, of: node)] + PageRoutes(home: location).all(of: newsroom)
         }

@@ -62,7 +62,8 @@ extension TestDaemon {
         let (calls, log) = AsyncStream<Call>.makeStream()
         let loop = world.network.loop
         let logged = try routes.map { route in
-            Route(route.method, "/" + route.path.joined(separator: "/"), for: route.use) { call in
+            Route(route.method, "/" + route.path.joined(separator: "/"), for: route.callers) {
+                call in
                 log.yield(call)
                 let promise = loop.makePromise(of: Response.self)
                 loop.submit { try route.answer(call, promise) }.cascadeFailure(to: promise)

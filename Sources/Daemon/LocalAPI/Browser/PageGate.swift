@@ -13,15 +13,17 @@ package protocol PageGate: Gate {
 }
 
 extension PageGate {
-    package func serves(_ route: Route) -> Bool { route.use != .socketOnly }
+    package func serves(_ route: Route) -> Bool {
+        !route.callers.isDisjoint(with: [.board, .anyPage])
+    }
 
     package func authorize(_ request: Request, for route: Route?) throws(APIError) {
         if route != nil { try checkType(of: request) }
         let isOfTheAPI = request.path.split(separator: "/").first == "v1"
-        if route.map({ $0.use == .boardBeforeToken }) ?? !isOfTheAPI { return }
+        if route.map({ $0.callers.contains(.anyPage) }) ?? !isOfTheAPI { return }
         try authorize(token: request.token)
         guard let route, let origin = request.field("origin"), allows(origin),
-            !route.allowsCrossOrigin
+            !route.callers.contains(.site)
         else { return }
         throw .forbidden(
             "pages of \(origin) may use locks, presence, events, sessions and actions only; do "

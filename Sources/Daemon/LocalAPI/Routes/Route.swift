@@ -18,21 +18,36 @@ public struct Route: Sendable {
         var accepted: [String] { self == .get ? [rawValue, "HEAD"] : [rawValue] }
     }
 
-    /// Who may use a route.
-    package enum Audience {
-        /// This user's programs, and pages with a token.
-        case all
-        /// Only this user's programs.
-        case socketOnly
-        /// Only pages, including those that have no token yet.
-        case boardBeforeToken
+    /// Who may call a route.
+    public struct Callers: OptionSet, Sendable {
+        /// One bit for each kind of caller.
+        public let rawValue: Int
+
+        /// Creates a set from its bits.
+        public init(rawValue: Int) { self.rawValue = rawValue }
+
+        /// This user's programs, over the Unix socket.
+        public static let socket = Callers(rawValue: 1)
+        /// The board, with its token.
+        public static let board = Callers(rawValue: 2)
+        /// A page of an allowed origin. It may edit articles, but not otherwise act for the editor.
+        public static let site = Callers(rawValue: 4)
+        /// A guest, in her own seat. She may not change memberships, read files or run programs.
+        public static let guest = Callers(rawValue: 8)
+        /// Any page, even before it has a token.
+        package static let anyPage = Callers(rawValue: 16)
+
+        /// This machine's editor.
+        public static let editor: Callers = [.socket, .board]
+        /// Everybody who edits articles.
+        public static let writers: Callers = [.editor, .site, .guest]
     }
 
     let method: Method
     /// The path's segments. `{article}` and `{session}` match any segment, and `{file}` matches the
     /// files of the board's page.
     let path: [String]
-    package let use: Audience
+    package let callers: Callers
     /// The handler, called on the API's event loop. It either throws or completes the promise.
     let answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
 
@@ -41,10 +56,10 @@ public struct Route: Sendable {
     ///
     /// - Parameter pattern: a path in which `{article}` or `{session}` matches any segment.
     public init<Answer: Encodable & Sendable>(
-        _ method: Method, _ pattern: String,
+        _ method: Method, _ pattern: String, openTo callers: Callers = .editor,
         _ body: @escaping @Sendable (Call) async throws -> Answer
     ) {
-        self.init(method, pattern, for: .all) { call in
+        self.init(method, pattern, for: callers) { call in
             let answer = try await body(call)
             guard method == .get else { return try .json(answer) }
             // A GET response can be large, so encode it off the event loop, which may be shared.
@@ -54,19 +69,11 @@ public struct Route: Sendable {
         }
     }
 
-    /// Creates a JSON route that only the Unix socket serves. A browser's token is not enough.
-    public init<Answer: Encodable & Sendable>(
-        socketOnly method: Method, _ pattern: String,
-        _ body: @escaping @Sendable (Call) async throws -> Answer
-    ) {
-        self.init(method, pattern, for: .socketOnly) { try .json(await body($0)) }
-    }
-
     /// Creates a route that responds with the result of `body` as plain text.
     public init(
         text pattern: String, _ body: @escaping @Sendable (Call) async throws -> String
     ) {
-        self.init(.get, pattern, for: .all) { call in
+        self.init(.get, pattern, for: .editor) { call in
             Response(
                 headers: ["Content-Type": "text/plain; version=0.0.4; charset=utf-8"],
                 body: .bytes(ByteBuffer(string: try await body(call))))
@@ -78,7 +85,7 @@ public struct Route: Sendable {
         _ verb: LockRequest.Verb,
         _ body: @escaping @Sendable (_ article: String, LockRequest) async throws -> Answer
     ) {
-        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)") { call in
+        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", openTo: .writers) { call in
             try await body(call.article, call.decode(LockRequest.self))
         }
     }
@@ -94,7 +101,7 @@ public struct Route: Sendable {
         _ body:
             @escaping @Sendable (_ article: String, LockRequest, @escaping Respond) throws -> Void
     ) {
-        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", .all) { call, promise in
+        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", .writers) { call, promise in
             try body(call.article, call.decode(LockRequest.self)) { answer in
                 promise.completeWith(Result { try .json(answer.get()) })
             }
@@ -113,10 +120,10 @@ public struct Route: Sendable {
 
     /// Creates a route that responds with a stream of server-sent events.
     public init(
-        streaming method: Method, _ pattern: String,
+        streaming method: Method, _ pattern: String, openTo callers: Callers,
         _ body: @escaping @Sendable (Call) async throws -> Feed
     ) {
-        self.init(method, pattern, for: .all) { call in
+        self.init(method, pattern, for: callers) { call in
             try await call.api.streams.response { try await body(call) }
         }
     }
@@ -129,7 +136,7 @@ public struct Route: Sendable {
         streaming:
             @escaping @Sendable (_ article: String, LockRequest) async throws -> Feed
     ) {
-        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", for: .all) { call in
+        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", for: .writers) { call in
             let request = try call.decode(LockRequest.self)
             guard call.request.field("accept")?.contains("text/event-stream") == true else {
                 return try .json(await body(call.article, request))
@@ -141,10 +148,10 @@ public struct Route: Sendable {
     }
 
     package init(
-        _ method: Method, _ pattern: String, for use: Audience,
+        _ method: Method, _ pattern: String, for callers: Callers,
         answer: @escaping @Sendable (Call) async throws -> Response
     ) {
-        self.init(method, pattern, use) { call, promise in
+        self.init(method, pattern, callers) { call, promise in
             Task(executorPreference: call.api.executor) {
                 do {
                     promise.succeed(try await answer(call))
@@ -156,40 +163,33 @@ public struct Route: Sendable {
     }
 
     private init(
-        _ method: Method, _ pattern: String, _ use: Audience,
+        _ method: Method, _ pattern: String, _ callers: Callers,
         answer: @escaping @Sendable (Call, EventLoopPromise<Response>) throws -> Void
     ) {
         self.method = method
-        self.use = use
+        self.callers = callers
         self.answer = answer
         path = Self.segments(of: pattern[...])
     }
 
-    /// Whether pages of explicitly allowed origins may use the route. They may edit articles, but
-    /// not admit members or otherwise act for the editor.
-    package var allowsCrossOrigin: Bool {
-        path.count > 1 && Self.crossOriginResources.contains(path[1])
-    }
-
-    private static let crossOriginResources: Set<String> = [
-        "locks", "presence", "events", "sessions", "actions", "batch",
-    ]
+    /// The method and the path, such as `GET /v1/locks`.
+    package var name: String { "\(method.rawValue) /\(path.joined(separator: "/"))" }
 
     /// The routes that the board needs in addition to the daemon's.
     static let board: [Route] =
         [
-            Route(.post, "/v1/board/links", for: .socketOnly) { try .json($0.api.board.link()) },
-            Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
+            Route(.post, "/v1/board/links", for: .socket) { try .json($0.api.board.link()) },
+            Route(.post, "/v1/board/token", for: .anyPage) { call in
                 try .json(call.api.board.token(call.decode(BoardTokenRequest.self)))
             },
         ] + originRoutes + page(isSeat: false)
 
     private static let originRoutes: [Route] = [
-        Route(.get, "/v1/board/origins", for: .all) { try .json($0.api.board.allowedOrigins) },
-        Route(.post, "/v1/board/origins", for: .all) { call in
+        Route(.get, "/v1/board/origins", for: .editor) { try .json($0.api.board.allowedOrigins) },
+        Route(.post, "/v1/board/origins", for: .editor) { call in
             try .json(call.api.board.apply(call.decode(OriginChange.self)))
         },
-        Route(.post, "/v1/board/codes", for: .all) { call in
+        Route(.post, "/v1/board/codes", for: .editor) { call in
             try .json(call.api.board.code(for: call.decode(OriginCodeRequest.self)))
         },
     ]
@@ -197,14 +197,13 @@ public struct Route: Sendable {
     /// Returns the routes of the board's files, for this machine's editor or for a guest.
     package static func page(isSeat: Bool) -> [Route] {
         ["/", "/{file}"].map { pattern in
-            Route(.get, pattern, for: .boardBeforeToken) { BoardPage.file(for: $0, isSeat: isSeat) }
+            Route(.get, pattern, for: .anyPage) { BoardPage.file(for: $0, isSeat: isSeat) }
         }
     }
 
     /// Returns a list of the routes for the error message about an unknown route.
     static func listing(of routes: [Route]) -> String {
-        routes.map { "\($0.method.rawValue) /\($0.path.joined(separator: "/"))" }
-            .joined(separator: ", ")
+        routes.map(\.name).joined(separator: ", ")
     }
 
     /// Splits a path into its segments. The path `/` has one empty segment.

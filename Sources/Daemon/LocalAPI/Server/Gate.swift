@@ -33,7 +33,7 @@ struct SocketGate: Gate {
             "this socket does not serve web pages: send the request without Origin and Referer")
     }
 
-    func serves(_ route: Route) -> Bool { route.use != .boardBeforeToken }
+    func serves(_ route: Route) -> Bool { route.callers.contains(.socket) }
 
     func authorize(_ request: Request, for route: Route?) throws(APIError) {}
 

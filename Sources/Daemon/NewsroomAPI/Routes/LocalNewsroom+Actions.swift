@@ -8,11 +8,11 @@ extension LocalNewsroom {
     /// The routes for actions that applications broadcast to each other.
     var actionRoutes: [Route] {
         [
-            Route(.get, "/v1/actions") { call in
+            Route(.get, "/v1/actions", openTo: .writers) { call in
                 let filter = EventFilter(type: try call.actionType())
                 return await read { $0.emitted(filter) }
             },
-            Route(.post, "/v1/actions") {
+            Route(.post, "/v1/actions", openTo: .writers) {
                 try await emit($0.decode(OpaqueActionRequest.self))
             },
         ]

@@ -12,7 +12,7 @@ extension LocalNewsroom {
             Route(.post, "/v1/folders") { try await report($0.decode(FoldersRequest.self)) },
             Route(.post, "/v1/folders/declined") { try await choose($0.decode(FolderChoice.self)) },
             Route(.post, "/v1/folders/alerts") { try await show($0.decode(FileAlert.self)) },
-            Route(.get, "/v1/locks/{article}/revisions") { call in
+            Route(.get, "/v1/locks/{article}/revisions", openTo: .writers) { call in
                 let article = try id(call.article)
                 return await node.read { Views(state: $0).revisions(of: article) }
             },

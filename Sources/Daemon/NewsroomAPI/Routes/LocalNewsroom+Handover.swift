@@ -7,26 +7,30 @@ extension LocalNewsroom {
     /// The routes for unsaved changes, batch requests, away notes and explanations.
     var handoverRoutes: [Route] {
         [
-            Route(.post, "/v1/locks/{article}/saved") {
+            Route(.post, "/v1/locks/{article}/saved", openTo: .writers) {
                 try await saved($0.article, $0.decode(LockRequest.self))
             },
-            Route(.post, "/v1/locks/{article}/changes") { call in
+            Route(.post, "/v1/locks/{article}/changes", openTo: .writers) { call in
                 let request = try call.decode(LockRequest.self)
                 let report = try changeReport(
                     request, allowing: [.unsaved, .possiblyUnsaved, .unchanged])
                 return try await perform(.reportChanges(try id(call.article), report))
             },
-            Route(.get, "/v1/locks/{article}/why") { call in
+            Route(.get, "/v1/locks/{article}/why", openTo: .writers) { call in
                 let article = try id(call.article)
                 return await node.read { Views(state: $0).explanation(of: article) }
             },
-            Route(.post, "/v1/batch/claim") { try await claimAll($0.decode(BatchRequest.self)) },
-            Route(.post, "/v1/batch/release") { call in
+            Route(.post, "/v1/batch/claim", openTo: .writers) {
+                try await claimAll($0.decode(BatchRequest.self))
+            },
+            Route(.post, "/v1/batch/release", openTo: .writers) { call in
                 let request = try call.decode(BatchRequest.self)
                 return try await performBatch(
                     .releaseAll(articles(of: request), note: note(request.note)))
             },
-            Route(.post, "/v1/presence/away") { try await setAway($0.decode(AwayRequest.self)) },
+            Route(.post, "/v1/presence/away", openTo: .writers) {
+                try await setAway($0.decode(AwayRequest.self))
+            },
         ]
     }
 

@@ -10,7 +10,9 @@ internal import Wire
 extension LocalNewsroom {
     var memberRoutes: [Route] {
         [
-            Route(.get, "/v1/members") { _ in await node.read { Views(state: $0).members } },
+            Route(.get, "/v1/members", openTo: [.editor, .guest]) { _ in
+                await node.read { Views(state: $0).members }
+            },
             Route(.get, "/v1/members/former") { _ in
                 let state = await node.read { $0 }
                 return await runOffLoop { Views(state: state).formerMembers }

@@ -9,7 +9,7 @@ extension LocalNewsroom {
     var networkRoutes: [Route] {
         [
             Route(.get, "/v1/networks") { _ in await networkList() },
-            Route(socketOnly: .post, "/v1/networks") { call in
+            Route(.post, "/v1/networks", openTo: .socket) { call in
                 try await setNetwork(call.decode(NetworkRequest.self))
             },
         ]

@@ -9,7 +9,7 @@ extension LocalNewsroom {
     var peerRoutes: [Route] {
         [
             Route(.get, "/v1/peers") { _ in await node.read { Views(state: $0).configuredPeers } },
-            Route(socketOnly: .post, "/v1/peers") { call in
+            Route(.post, "/v1/peers", openTo: .socket) { call in
                 try await setPeers(call.decode(PeersRequest.self).peers)
             },
         ]

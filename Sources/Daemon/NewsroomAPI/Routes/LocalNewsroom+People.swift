@@ -12,8 +12,10 @@ extension LocalNewsroom {
         [
             Route(.get, "/v1/devices") { _ in await node.read { Views(state: $0).devices } },
             Route(.post, "/v1/devices") { try await linkDevice($0.decode(DeviceRequest.self)) },
-            Route(.get, "/v1/notices") { _ in await read { $0.unseen } },
-            Route(.post, "/v1/notices/seen") { try await markSeen($0.decode(SeenRequest.self)) },
+            Route(.get, "/v1/notices", openTo: [.editor, .guest]) { _ in await read { $0.unseen } },
+            Route(.post, "/v1/notices/seen", openTo: [.editor, .guest]) {
+                try await markSeen($0.decode(SeenRequest.self))
+            },
         ] + peerRoutes + networkRoutes
     }
 

@@ -10,7 +10,7 @@ extension LocalNewsroom {
     /// The routes for sessions, which tie claims to programs that may exit without warning.
     var sessionRoutes: [Route] {
         [
-            Route(streaming: .post, "/v1/sessions") { call in
+            Route(streaming: .post, "/v1/sessions", openTo: .writers) { call in
                 let request = try call.decode(SessionRequest.self)
                 let id = try sessionID(request.session) ?? .random
                 let cursor = try await open(
@@ -21,10 +21,12 @@ extension LocalNewsroom {
                 }
                 return Feed(cursor) { close(id) }
             },
-            Route(.post, "/v1/sessions/{session}/activity") { call in
+            Route(.post, "/v1/sessions/{session}/activity", openTo: .writers) { call in
                 try await report(call.session, call.decode(ActivityRequest.self))
             },
-            Route(.delete, "/v1/sessions/{session}") { try await endSession($0.session) },
+            Route(.delete, "/v1/sessions/{session}", openTo: .writers) {
+                try await endSession($0.session)
+            },
         ]
     }
 

@@ -60,27 +60,27 @@ public struct LocalNewsroom: Sendable {
     private var readingRoutes: [Route] {
         [
             Route(.get, "/v1/status") { _ in try await runOffLoop(status) },
-            Route(.get, "/v1/presence") { call in
+            Route(.get, "/v1/presence", openTo: .writers) { call in
                 let desk = try call.desk()
                 return await read { $0.presence(desk: desk) }
             },
-            Route(.get, "/v1/locks") { call in
+            Route(.get, "/v1/locks", openTo: .writers) { call in
                 let desk = try call.desk()
                 return await read { $0.locks(desk: desk) }
             },
-            Route(.get, "/v1/locks/{article}") { call in
+            Route(.get, "/v1/locks/{article}", openTo: .writers) { call in
                 let article = try id(call.article)
                 let lock = await node.read { Views(state: $0).lockOrPending(of: article) }
                 guard let lock else { throw APIError.free(call.article) }
                 return lock
             },
             Route(.get, "/v1/devtools") { _ in events.recent.steps },
-            Route(.get, "/v1/history") { call in
+            Route(.get, "/v1/history", openTo: [.editor, .guest]) { call in
                 let query = try call.historyQuery()
                 return try await runOffLoop { () async throws(APIError) in try await history(query)
                 }
             },
-            Route(streaming: .get, "/v1/events") { call in
+            Route(streaming: .get, "/v1/events", openTo: .writers) { call in
                 let query = try call.eventQuery()
                 let close = try await open(query.sessions)
                 let cursor = await subscribe(query)

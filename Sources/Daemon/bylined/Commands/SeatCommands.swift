@@ -13,11 +13,16 @@ struct GatewayCommand: AsyncParsableCommand {
         shouldDisplay: false)
 
     @ParentCommand var daemon: Bylined
+    @Argument(help: "The routes that are open to guests.") var routes: [String] = []
 
     func run() async throws {
         try await runAsChild { logger in
+            guard !routes.isEmpty else {
+                throw Obstacle("the running daemon is older than its program; restart it")
+            }
             let gateway = try Gateway(
                 of: HomeLocation(home: daemon.home), allowing: daemon.allowedOrigins,
+                forwarding: routes.compactMap(ForwardedRoute.init),
                 interfaces: daemon.network.interfaces, logger: logger)
             try await ServiceGroup(
                 services: [gateway], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger

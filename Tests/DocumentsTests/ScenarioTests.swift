@@ -208,4 +208,17 @@ import Testing
         let shortest = DocumentRun.shrink(Scenario(.git, [.vim, .vim], steps), bug: .noFalseAlarm)
         #expect(shortest.steps.map(\.act) == [.open, .checkOut])
     }
+
+    @Test func `a script's text stays in the conflict when it runs again after a save`() {
+        let result = play(
+            .nfs, [.vim, .neovim], grace(.agentWaits),
+            ada(.open, .sed, .typeOver, .saveAnyway, .sed))
+        #expect(result.texts(of: 0).count { $0.contains("overwritten on this machine") } == 2)
+    }
+
+    @Test func `a save just before a colleague's claim is reported as the conflict that it is`() {
+        let run = DocumentRun(Scenario(seed: 54_264_090))
+        #expect(run.violation?.text == nil)
+        #expect(run.result.texts(of: 0).contains { $0.contains("but it is held by") })
+    }
 }

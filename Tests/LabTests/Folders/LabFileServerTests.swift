@@ -139,7 +139,7 @@ extension GuestSuite {
                 // The message calls it her save only where a marker shows that.
                 try await eventually("Ada is told who holds \(name)", within: .seconds(25)) {
                     try ada.alerts("fileChanged").contains {
-                        $0.contains("you saved Articles/\(name) although it is held by Grace")
+                        $0.contains("you saved Articles/\(name), but it is held by Grace")
                             || $0.contains("\(name) was overwritten on this machine while Grace")
                     }
                 }

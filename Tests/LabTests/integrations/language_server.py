@@ -176,7 +176,7 @@ def takeover(ada, grace):
     assert ada.kept_text() == "é one\r\ntwo\r\n".encode()
     assert ada.story.read_bytes() == "😀 one\r\ntwo\r\n".encode()
     editor.save("é one\ntwo\n")
-    eventually("the overwrite is reported", lambda: editor.messages("although it is held by Grace"))
+    eventually("the overwrite is reported", lambda: editor.messages("but it is held by Grace"))
     grace.byline("release", STORY)
     steadily("the loser does not claim it again", lambda: not ada.lock(), 1.5)
 

@@ -109,17 +109,11 @@ package struct ConflictView: Sendable {
         let rivalLine = [rival.key] + rival.ancestors.prefix { !fileLine.contains($0) }
         // Resolving the last rival also resolves every other listed text.
         let rest = others.filter { remaining.isEmpty && !rivalLine.contains($0.key) }
-        var ended = rivalLine + rest.filter { $0.file != nil }.map(\.key)
-        var continued =
+        let ended = rivalLine + rest.filter { $0.file != nil }.map(\.key)
+        let continued =
             fileLine + rest.map(\.key).filter { !fileLine.contains($0) }
             + rivalLine.filter { $0 == result }
-        // A conflict closes when one text is left. So if the file's text is not listed yet, it
-        // takes this rival's place beside the remaining ones.
-        let isFileListed = fileLine.contains { lists($0) && !remaining.contains($0) }
-        if !remaining.isEmpty, !isFileListed, rival.file == nil, result != nil {
-            ended.removeAll { $0 == rival.key }
-            continued.append(rival.key)
-        }
+
         return Resolution(
             article: article, ended: ended.filter { !remaining.contains($0) && $0 != result },
             continued: continued.filter { !remaining.contains($0) }, result: result, at: time,

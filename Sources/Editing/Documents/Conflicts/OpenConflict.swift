@@ -173,6 +173,12 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         guard oneSource == otherSource else { return false }
         let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)
         if last.ancestors.contains(first.key) { return true }
+        // A script has written both, and somebody has saved over its first text in between.
+        let wasOverwritten = texts.contains {
+            !$0.ancestors.isEmpty && !$0.ancestors.contains(first.key) && isEarlier(first, than: $0)
+        }
+        let hasUnknownOrigin = last.ancestors.isEmpty && last.author == nil
+        if hasUnknownOrigin, wasOverwritten { return false }
         let hasDifferentBase = last.ancestors.contains { revision in
             first.ancestors.contains(revision) || texts.contains { $0.key == revision }
         }
@@ -255,7 +261,9 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             }
         }
         forget(resolution.continued)
-        closeUnlessDisputed()
+        var file = ConflictText(resolution.result, author: author, at: resolution.at)
+        file.lineage = resolution.continued.filter { $0 != resolution.result }
+        closeUnlessDisputed(with: file)
     }
 
     /// After a rename, moves the texts to the conflict stored under the article's new name.
@@ -277,7 +285,14 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         close()
     }
 
-    private mutating func closeUnlessDisputed() {
+    /// - Parameter file: the article's text, which counts even if it is not listed yet. For example,
+    ///   Ada discards the first of two rivals. The second one still competes with her file.
+    private mutating func closeUnlessDisputed(with file: ConflictText? = nil) {
+        if let file, file.revision != nil, texts.count == 1, texts[0].key != file.key,
+            !texts[0].isOnlyTheFile, !texts[0].ancestors.contains(file.key)
+        {
+            texts.append(file)
+        }
         let lines = texts.filter { text in
             !text.isOnlyTheFile && !texts.contains { hasLed(text, to: $0) }
         }

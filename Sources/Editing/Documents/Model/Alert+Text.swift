@@ -102,7 +102,7 @@ extension Wording {
     fileprivate func saveWithoutLock(of holder: Holder, isHolderTold: Bool) -> [String?] {
         if isHolderTold || holder.isSelf {
             return [
-                "you saved \(article) although it is held by \(name(holder))", "merge your texts",
+                "you saved \(article), but it is held by \(name(holder))", "merge your texts",
             ]
         }
         return [

@@ -61,9 +61,13 @@ extension Office {
         let wasDisturbed =
             record.lastDisturbance.map { $0 > write.at - .seconds(15) } == true || !isUndisturbed
         // Two editors may begin at the same moment, and one of them then loses.
+        let rival = machines[write.machine].lock(of: write.name).flatMap {
+            $0.holder.isSelf ? nil : $0
+        }
+        // The race ends with the rival's claim, however much later the alarm comes.
+        let written = clock.wall - (now - write.at)
         let wasContested =
-            machines[write.machine].lock(of: write.name)?.holder.isSelf == false
-            && now - write.at < .seconds(2)
+            rival.map { .milliseconds($0.since.milliseconds) - written < .seconds(2) } ?? false
         return write.author != .script && write.isLegitimate && !wasDisturbed && !wasContested
     }
 

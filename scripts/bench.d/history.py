@@ -22,7 +22,7 @@ EDITORS = 10
 # An answer without a page has at most this many tenures.
 ANSWER_LIMIT = 1000
 # The most that Sources/Web/board/loading.js asks for. Keep the two alike.
-BOARD_QUERY: dict[str, str] = {}
+BOARD_QUERY = {"limit": "300"}
 REST_S = 3
 # A daemon that uses a smaller share of a core is at rest.
 REST_SHARE = 0.02

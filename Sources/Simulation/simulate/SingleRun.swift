@@ -41,7 +41,7 @@ struct SingleRun {
             throw ValidationError("--shrink: the run passes, so there is nothing to shrink")
         }
         guard let script = outcome.script else {
-            throw ValidationError("--shrink: a working week has no script; use --trace")
+            throw ValidationError("--shrink: --week and --year have no script; use --trace")
         }
         guard var shrinker = Shrinker(script, bug: bug) else {
             Output.lines([script.description])

@@ -183,7 +183,7 @@ extension Claim {
             term: term ?? self.term, supersedes: supersedes, status: status,
             certificate: certificate,
             metadata: ClaimMetadata(
-                desk: desk, title: title,
+                desk: metadata.desk, title: metadata.title,
                 note: note.flatMap { try? Text($0, limit: NewsroomLimits.noteBytes) } ?? self.note),
             since: since)
         changed.isEstablished = isEstablished

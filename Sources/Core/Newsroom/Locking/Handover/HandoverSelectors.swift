@@ -10,7 +10,7 @@ extension Claim {
         let handover = Handover(endOf: self)
         guard handover.note == nil else { return handover }
         // A note is for the next person, whatever agents have held the article in between.
-        if agent != nil, !isUnsaved, self.handover?.note != nil { return self.handover }
+        if metadata.agent != nil, !isUnsaved, self.handover?.note != nil { return self.handover }
         guard member != successor else { return nil }
         let isOffered = offer?.member == successor
         // An ordinary release to the first in line is reported only if it has a change report.

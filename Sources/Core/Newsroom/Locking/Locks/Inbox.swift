@@ -1,4 +1,4 @@
-public import Replication
+internal import Replication
 
 /// The stored notices that this member's editor has not yet marked as seen.
 public struct Inbox: Hashable, Sendable {

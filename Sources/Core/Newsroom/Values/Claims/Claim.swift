@@ -165,7 +165,7 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// holder.
     package var expired: Claim {
         var bare = self
-        bare.metadata = ClaimMetadata(agent: agent)
+        bare.metadata = ClaimMetadata(agent: metadata.agent)
         (bare.offer, bare.changes, bare.handover, bare.handoverNote) = (nil, nil, nil, nil)
         return bare
     }

@@ -1,4 +1,4 @@
-public import Replication
+internal import Replication
 
 /// An announcement that is repeated until the editor marks it as seen.
 public struct UnseenNotice: Hashable, Sendable {

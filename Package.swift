@@ -170,7 +170,8 @@ let daemon: [Target] = [
     program(
         "Daemon/bylined",
         on: nio + subprocess + [
-            "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles", "Hooks",
+            "BylineClient", "CMalloc", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles",
+            "Hooks",
             "LocalAPI",
             "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
             "Seats", "StandardStreams", "Storage", "TimeLimits", "Transport", "TypedNames", "Wire",
@@ -238,6 +239,7 @@ let support: [Target] = [
     .systemLibrary(name: "CAvahi", path: "Sources/Support/CAvahi"),
     systemLibrary("CDBus", "dbus-1", from: "libdbus-1-dev"),
     systemLibrary("CQREncode", "libqrencode", from: "libqrencode-dev"),
+    .systemLibrary(name: "CMalloc", path: "Sources/Support/CMalloc"),
     .systemLibrary(name: "CSpawn", path: "Sources/Support/CSpawn"),
     .target(name: "CStartup", path: "Sources/Support/CStartup", publicHeadersPath: "."),
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Support/EmbedFiles"),

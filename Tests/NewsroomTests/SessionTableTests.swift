@@ -23,9 +23,9 @@ import Testing
         #expect(shared?.before == outer)
         let again = sessionTable.share(article, with: inner)
         #expect(again == nil, "nothing new")
-        let left = sessionTable.leave(article, by: inner) { owners, _ in owners.isEmpty }
+        let left = sessionTable.leave(article, by: inner)
         #expect(left == ClaimOwners(isLasting: false, sessions: [outer]))
-        let over = sessionTable.leave(article, by: outer) { owners, _ in owners.isEmpty }
+        let over = sessionTable.leave(article, by: outer)
         #expect(over == nil)
         #expect(sessionTable == SessionTable(at: start))
     }

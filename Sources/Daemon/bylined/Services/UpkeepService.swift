@@ -1,4 +1,4 @@
-internal import Glibc
+internal import CMalloc
 internal import NewsroomAPI
 internal import ServiceLifecycle
 

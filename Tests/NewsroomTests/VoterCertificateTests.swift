@@ -6,7 +6,7 @@ import Wire
 @testable import NewsroomLocking
 @testable import NewsroomMembership
 
-@Suite struct CertificateTests {
+@Suite struct VoterCertificateTests {
     @Test func `only a majority of acks under the current voters certifies a claim`() throws {
         let founding = Founding.quorum
         let signers = founding.identities.map { Signer(identity: $0, newsroom: founding.newsroom) }

@@ -1,0 +1,2 @@
+// Swift's Glibc module lacks mallopt and malloc_trim.
+#include <malloc.h>

@@ -224,7 +224,7 @@ export interface EditingDetails {
   revision?: Revision;
   /** Names the component. Only a stop with the same owner undoes this start, and repeating it counts once. */
   owner?: string;
-  /** Records `revision` as the newest. Only for a text that was loaded while this tab held the article. */
+  /** Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the article. */
   latest?: boolean;
   /** The editor has just asked for the article, which verifies a lock while the daemon is alone. */
   confirmed?: boolean;
@@ -329,8 +329,13 @@ export interface BylineClient<Root = any> extends Byline<Root> {
   // Declared twice like `RequestCreator`, so that callers get `text`, and a mock need not give it.
   save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
   save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
-  /** The token of a lock that this tab holds, at once and without asking the daemon; else null. */
+  /** At once and without asking the daemon; null unless this tab may save. It outdates the text in other tabs. */
   permit(article: string | number): Permit | null;
+  /**
+   * `(article: string | number, revision: Revision) => ExplainedAnswer`: reports a save that was made with `permit`.
+   * It is always there, and typed like `matchers.isByline`.
+   */
+  saved?: any;
   /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
   defineElements(): void;
 }
@@ -346,7 +351,12 @@ export interface LockElement extends HTMLElement {
 /** The attributes of `<byline-holder>`. */
 export interface HolderAttributes { article?: string | number | null; class?: string }
 /** The attributes of `<byline-lock>`. */
-export interface LockAttributes extends HolderAttributes { headline?: string; revision?: Revision | null }
+export interface LockAttributes extends HolderAttributes {
+  headline?: string;
+  revision?: Revision | null;
+  /** Adds `byline_token`, `byline_claim` and `byline_base` to the form's data. */
+  fields?: true | "";
+}
 /** The elements for `JSX.IntrinsicElements`. `Common` is what your framework allows on every element. */
 export interface BylineElements<Common = { children?: unknown }> {
   "byline-lock": Common & LockAttributes;

@@ -143,8 +143,12 @@ class Relay {
   /** @type {(name: string, data: unknown) => void} */
   startOrStop(name, data) { this.#store.dispatch({ type: prefix + name, payload: data }); }
 
+  /** The app may start them again on a new socket, with the text that it has now. */
   stopAll() {
-    for (const article of this.#state.editing.ids) this.#store.dispatch(stopEditingArticle(article, { owner }));
+    for (const article of this.#state.editing.ids) {
+      const { type, payload } = stopEditingArticle(article, { owner });
+      this.#store.dispatch({ type, payload: { ...payload, keepsText: true } });
+    }
   }
 
   /** @type {(event: string, values: unknown[], sender: {id: string, number: number}) => Promise<void>} */

@@ -7,7 +7,8 @@
  * @param options.grace a tab's articles are released so many milliseconds after its stream closed
  */
 export function createTestNewsroom({ grace = 10_000 } = {}) {
-  const newsroom = { grace, members: [], locks: new Map(), lastClaims: new Map(), revisions: new Map(), stamp: 0 };
+  const newsroom = { grace, members: [], locks: new Map(), lastClaims: new Map(), revisions: new Map(), stamp: 0,
+    terms: new Map() };
   return {
     /** A colleague, who is here from now on. */
     join: (editor) => new Member(newsroom, editor),
@@ -53,6 +54,7 @@ class Member {
     const stamp = ++this.#newsroom.stamp;
     const lock = { article, title, desk, context, member: this, stamp, since: new Date(), sessions: new Set() };
     this.#newsroom.lastClaims.set(article, `${stamp}-${this.id}`);
+    this.#newsroom.terms.set(article, (this.#newsroom.terms.get(article) ?? 0) + 1);
     if (session) lock.sessions.add(session);
     locks.set(article, lock);
     this.#tellAll("claimed", `claimed ${article}`, { article });
@@ -130,8 +132,11 @@ class Member {
     }
   }
 
-  #record(article, revision) {
-    this.#newsroom.revisions.set(article, { revision: String(revision), member: this, at: new Date() });
+  #known(article) { return this.#newsroom.revisions.get(article)?.known ?? []; }
+
+  #record(article, revision, base) {
+    const known = [...new Set([...this.#known(article), String(base ?? revision), String(revision)])];
+    this.#newsroom.revisions.set(article, { revision: String(revision), member: this, at: new Date(), known });
     this.#refresh(article);
   }
 
@@ -172,8 +177,9 @@ class Member {
     const saved = this.#newsroom.revisions.get(article);
     const lastRevision = saved
       ? { revision: saved.revision, by: this.#holder(saved.member), at: saved.at.toISOString() } : null;
+    const term = this.#newsroom.terms.get(article);
     const count = this.#newsroom.members.length;
-    return { article, title, desk, state: "held", holder: this.#holder(lock.member), term: 1, token: stamp,
+    return { article, title, desk, state: "held", holder: this.#holder(lock.member), term, token: stamp,
       claim: `${stamp}-${lock.member.id}`, since: since.toISOString(), established: true,
       seenBy: { count, of: count }, line: [], context, changes, lastRevision };
   }
@@ -201,6 +207,7 @@ class Member {
     if (subject === "sessions" && verb === "activity") return json(200, asked);
     if (subject === "locks" && verb === "claim") return this.#answer(name, asked);
     if (subject === "locks" && verb === "check") return this.#check(name, asked);
+    if (subject === "locks" && verb === "revisions") return json(200, { known: this.#known(name) });
     if (subject === "locks" && verb === "saved") return this.#report(name, "saved", asked);
     if (subject === "locks" && verb === "changes") return this.#report(name, "reported", asked);
     if (subject === "locks" && verb === "take") {
@@ -233,12 +240,12 @@ class Member {
     return json(200, { outcome: "held", lock, text: `you hold ${article}` });
   }
 
-  #report(article, outcome, { revision, changes = "saved" }) {
+  #report(article, outcome, { revision, base, changes = "saved" }) {
     const lock = this.#newsroom.locks.get(article);
     if (lock?.member === this && (changes !== "unchanged" || lock.changes?.state !== "saved")) {
       lock.changes = { state: changes, since: new Date().toISOString() };
     }
-    if (revision !== undefined) this.#record(article, revision);
+    if (revision !== undefined) this.#record(article, revision, base);
     else this.#refresh(article);
     return json(200, { outcome, lock: this.#lock(article), text: `${article}: ${changes}` });
   }

@@ -19,7 +19,7 @@ test("with real daemons", async (context) => {
     await run("a tab keeps its claim, and records its save, across a crash of the daemon", crashDuringSave);
     await run("a tab follows its claim to a higher token", risingToken);
     await run("a save that ends after a take-over makes the new holder's copy stale", lateSave);
-    await run("a revision that Byline has not seen can be declared the newest", unknownRevision);
+    await run("a loaded revision that Byline has not seen is current, and an earlier one can be declared so", unknownRevision);
     await run("a release on the command line is not undone", releaseElsewhere);
     await run("a tab that cannot save ends the yield, and takes the article back", failedYield);
     await run("the original app's actions follow the locks", originalActions);
@@ -92,10 +92,13 @@ async function unknownRevision() {
   await eventually("Ada's daemon knows the save", async () =>
     (await ada.get("/v1/history?article=imported")).tenures[0].end);
   await store.dispatch(startEditingArticle("imported", { revision: 5 }));
-  assert.equal((await store.byline.save("imported", () => 6)).outcome, "staleCopy");
+  assert.equal((await store.byline.save("imported", () => 6)).outcome, "saved");
+  await store.dispatch(stopEditingArticle("imported"));
+  await store.dispatch(startEditingArticle("imported", { revision: 5 }));
+  assert.equal((await store.byline.save("imported", () => 7)).outcome, "staleCopy");
   store.dispatch(stopEditingArticle("imported"));
   await store.dispatch(startEditingArticle("imported", { revision: 5, latest: true }));
-  assert.equal((await store.byline.save("imported", () => 6)).outcome, "saved");
+  assert.equal((await store.byline.save("imported", () => 7)).outcome, "saved");
 }
 
 async function releaseElsewhere() {

@@ -1,14 +1,30 @@
-// Tab hand-over in Firefox.
+// Tab hand-over, and restored forms, in Firefox.
 /* global app */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Firefox, serveSite, siteURL } from "./browsers.mjs";
-import { ada, grace, isFree } from "./newsroom.mjs";
+import { Firefox, pageURL, serveSite, siteURL } from "./browsers.mjs";
+import { ada, eventually, grace, isFree } from "./newsroom.mjs";
 
 const leaders = async () => (await navigator.locks.query()).held.filter(({ name }) => name.includes(" stream ")).length;
 
-test("in Firefox, the next tab leads when the leading tab closes or leaves the page", async () => {
+async function restoredEditsAreOutdated(tab) {
+  const shows = (...expected) => tab.until(`the form is ${expected}`, (state, text) =>
+    document.querySelector(`byline-lock[state=${state}] textarea`).value === text, ...expected);
+  await tab.goTo(pageURL({}, "form.html"));
+  await shows("editing", "Stored");
+  await tab.run(() => { document.forms[0].text.value = "Her edit"; });
+  await grace.take("form");
+  await shows("lost", "Her edit");
+  await grace.ask("release", "form");
+  await eventually("Ada's daemon knows", async () => !await ada.holderOf("form"));
+  await tab.run(() => { setTimeout(() => location.reload()); });
+  await shows("outdated", "Her edit");
+  await tab.run(() => document.querySelector("byline-lock").shadowRoot.querySelector("[data-verb=load]").click());
+  await shows("editing", "Stored");
+}
+
+test("in Firefox, the next tab leads when the leading tab closes or leaves the page", async (context) => {
   await ada.start([siteURL]);
   const browser = await new Firefox().start();
   try {
@@ -28,6 +44,7 @@ test("in Firefox, the next tab leads when the leading tab closes or leaves the p
     await last.until("one stream is left", `async () => await (${leaders})() === 1`);
     await grace.take("third");
     await last.until("the loss arrives", () => app.editing("third") === "lost" && !app.isMine("third"));
+    await context.test("a reload that restores her edits is no fresh load", () => restoredEditsAreOutdated(last));
   } finally {
     await browser.end();
     await ada.stop();

@@ -68,6 +68,13 @@ class ModelTab {
     this.promises.push(this.store.dispatch(stopEditingArticle(article)));
   }
 
+  /** If a claim's answer was lost, a late claim cannot tell that the term before it was this tab's own. */
+  reloadIfInDoubt(article) {
+    if (!this.editing(article)?.text?.includes("a colleague may have saved")) return;
+    this.store.dispatch(stopEditingArticle(article));
+    this.store.dispatch(startEditingArticle(article, { latest: true }));
+  }
+
   editing(article) { return this.byline.selectors.editingOf(this.store.getState(), article); }
 
   isMine(article) { return this.byline.selectors.isMine(this.store.getState(), article); }
@@ -131,6 +138,7 @@ async function checkAtRest(seed, tabs, saved) {
     assert.deepEqual(locks.map(({ article }) => article), wanted);
     for (const tab of tabs) {
       for (const article of tab.articles) {
+        tab.reloadIfInDoubt(article);
         const isWanted = wanted.includes(article);
         assert.equal(tab.isMine(article), isWanted, `isMine of ${article}: ${JSON.stringify(tab.editing(article))}`);
         assert.equal(tab.editing(article)?.status, isWanted ? "held" : undefined, article);

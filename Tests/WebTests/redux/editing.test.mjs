@@ -245,6 +245,8 @@ test("a yield stops the typing, and calls onYield only for unsaved changes", asy
   await eventually("it is lost", () => statusIn(tab) === "lost");
   assert.deepEqual(requests, [["Grace", false, "yielding"]]);
   assert.ok((await tab.dispatch(start("budget", { undo: true }))).isDone);
+  assert.equal(statusIn(tab), "stale", "Grace may have saved with a permit");
+  await Promise.all([stop("budget"), start("budget", { revision: 2 })].map(tab.dispatch));
   assert.ok(isMine(tab));
 });
 
@@ -255,7 +257,7 @@ test("a component that was refused does not free the article under another", asy
   grace.release("budget");
   await tab.dispatch(start("budget", { owner: "body" }));
   await tab.dispatch(stop("budget", { owner: "title" }));
-  assert.ok(isMine(tab));
+  assert.ok(!grace.claim("budget"));
   await tab.dispatch(stop("budget", { owner: "body" }));
   assert.ok(grace.claim("budget"));
 });

@@ -63,6 +63,24 @@ test("io() after disconnect() is a fresh socket, without the old one's listeners
     [undefined, "string", false, true]);
 });
 
+test("a start that a fresh socket repeats gets no permit after a colleague's tenure, until the app reopens it", async () => {
+  const [{ io, socket, byline }, grace] = [await open(newsroom.join("Ada")), newsroom.join("Grace")];
+  socket.emit("start", { article: "budget" });
+  await eventually("she holds it", () => byline.permit("budget"));
+  socket.close();
+  const fresh = io();
+  await has(record(fresh, "connect"), 1);
+  await eventually("Grace gets it", () => grace.claim("budget"));
+  grace.release("budget");
+  fresh.emit("start", { article: "budget" });
+  assert.equal((await byline.save("budget", () => {})).outcome, "staleCopy");
+  fresh.emit("stop", { article: "budget" });
+  await has(record(fresh, "stop"), 1);
+  await new Promise(setImmediate);
+  fresh.emit("start", { article: "budget" });
+  await eventually("she may save", () => byline.permit("budget"));
+});
+
 test("a late first io() gets connect and the locks, and connect() gets what has changed", async () => {
   const [io, grace, heard] = [await newPage(), newsroom.join("Grace"), []];
   grace.claim("budget");

@@ -10,11 +10,13 @@ import { ClaimState } from "./claim-state.js";
 import { Demand } from "./demand.js";
 import { warnDeveloper } from "./details.js";
 import { Refused, causeOf, codeOf, isPermanent, notDone } from "./errors.js";
+import { FormBase, revisionName } from "./form-base.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
 import { StepLoop } from "./step-loop.js";
-import { WorkingCopy, revisionName } from "./working-copy.js";
 
 /** @import { ExplainedAnswer as Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
+/** @import { BaseMemory } from "./base-memory.js" */
+/** @import { Load, SaveReport } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
 
@@ -22,10 +24,16 @@ import { WorkingCopy, revisionName } from "./working-copy.js";
  * @typedef {object} ArticleContext
  * @property {HTTPClient} http
  * @property {Link} link
+ * @property {BaseMemory} memory
  * @property {() => boolean} isStarted
  * @property {(article: string) => Lock | undefined} lockOf this editor's pending claim, else the lock
  * @property {(article: Article) => void} onChange
  * @property {(answer: Answer, lostClaim: string | null) => void} onRefusal once for each refusal or loss
+ *
+ * @typedef {object} StopDetails
+ * @property {unknown} [revision] what the app saved last
+ * @property {string} [owner]
+ * @property {boolean} [keepsText] the stop is not the app's, so its next start may be a repeated one
  */
 
 /** Milliseconds that a caller waits for a daemon that is already known to be away. */
@@ -42,7 +50,6 @@ export class Article {
    * @type {string | null}
    */
   loss = null;
-  copy = new WorkingCopy();
   changes = new UnsavedChanges();
   #context;
   #demand = new Demand();
@@ -73,9 +80,12 @@ export class Article {
   /**
    * @param {string} id
    * @param {ArticleContext} context
+   * @param {FormBase} [base] of a text that the app still has
    */
-  constructor(id, context) {
+  constructor(id, context, base) {
     this.id = id;
+    this.memory = context.memory;
+    this.base = base ?? new FormBase(this.memory.open(id));
     this.#context = context;
   }
 
@@ -91,38 +101,48 @@ export class Article {
 
   /** Whether nothing is left to do or to remember. */
   get isFinished() {
-    return !this.#loop.isRunning && !this.isWanted && this.#saves === 0 && this.copy.unrecorded.length === 0
+    return !this.#loop.isRunning && !this.isWanted && this.#saves === 0 && this.base.unrecorded.length === 0
       && !this.#demand.isSuspended;
   }
 
   /** @returns {Editing} */
   get state() {
-    const { id: article, claim, copy } = this;
-    const state = { article, claim, revision: copy.base ?? null, text: null };
+    const { id: article, claim, base } = this;
+    const state = { article, claim, revision: base.revision ?? null, text: null };
     if (this.isFinished) return { ...state, status: "closed" };
     if (this.loss && !this.isOpen) return { ...state, status: "lost", text: this.loss };
     if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal };
     if (!this.isWanted) return { ...state, status: "closing" };
-    if (this.#lock?.state === "pending") return { ...state, status: "pending" };
-    if (!this.#claim.grant || !copy.isChecked) return { ...state, status: "claiming" };
+    if (this.lock?.state === "pending") return { ...state, status: "pending" };
+    if (!this.#claim.grant || !base.isChecked) return { ...state, status: "claiming" };
     if (this.changes.isYielding) return { ...state, status: "yielding" };
-    return { ...state, status: copy.staleness ? "stale" : "held", text: copy.staleness };
+    return { ...state, status: base.staleness ? "stale" : "held", text: base.staleness };
   }
 
   /** This tab's lock: from the store, or from the grant until the store has it. */
-  get #lock() {
+  get lock() {
+    if (!this.#claim.grant) return undefined;
     const lock = this.#context.lockOf(this.id);
-    return lock?.claim === this.claim ? lock : this.#claim.grant?.lock;
+    return lock?.claim === this.claim ? lock : this.#claim.grant.lock;
   }
 
   // MARK: What the app asks for
 
-  /** @param {EditingDetails & {context?: unknown}} details */
-  start({ revision, owner, ...details }) {
+  /** Describes a load that begins now. */
+  beginLoad() { return this.memory.load(this.id, this.lock); }
+
+  /**
+   * @param {EditingDetails & {context?: unknown}} details
+   * @param {Load} [load] given if the text is known to have been loaded
+   */
+  start({ revision, owner, ...details }, load) {
     // A take-over is wanted only for as long as its start waits.
     if (this.#starts.isEmpty || !this.isOpen) this.#claim.addDetails({ take: false, undo: false });
     this.#claim.addDetails(details);
-    if (this.copy.load(revisionName(revision)) && this.changes.state) this.changes.set(false);
+    const name = revisionName(revision);
+    if (load) this.base.replaceText(name, load);
+    const isReplaced = load !== undefined || this.base.start({ revision: name, latest: details.latest }, this.beginLoad());
+    if (isReplaced && this.changes.state) this.changes.set(false);
     this.#demand.start(owner);
     this.#claim.forceRequest();
     const answer = this.#starts.add(this.#patience, () =>
@@ -132,22 +152,38 @@ export class Article {
   }
 
   /**
-   * @param {{revision?: unknown, owner?: string}} details `revision` is what the app saved last
+   * @param {StopDetails} details
    * @returns {Promise<Answer>}
    */
-  async stop({ revision, owner }) {
+  async stop({ revision, owner, keepsText }) {
     const name = revisionName(revision);
-    const { claim, session, copy } = this;
-    if (claim && name !== undefined && copy.isNew(name)) {
-      copy.noteSave({ revision: name, base: copy.base, claim, session });
-      this.changes.noteSave(this.changes.edits);
-    }
+    if (this.claim && name !== undefined && this.base.isNew(name)) this.noteSave({ revision: name }, this.changes.edits);
+    if (keepsText) this.base.noteBreak(false);
+    else this.base.noteStop();
     const wasOpen = this.isOpen;
     this.#demand.stop(owner);
     const answer = wasOpen && this.#stops.add(this.#patience, () =>
       notDone("failed", `${this.cause}. ${this.id} is released as soon as possible`));
     this.#retryNow();
     return answer || notDone("free", `this tab does not have ${this.id} open`);
+  }
+
+  /**
+   * @param {Partial<SaveReport>} save
+   * @param {number} edits the count of changes that it includes
+   */
+  noteSave(save, edits) {
+    const report = { base: this.base.revision, claim: this.claim, session: this.session, ...save };
+    this.memory.markSave(this.id, this.base, report.revision);
+    this.base.noteSave(report);
+    this.changes.noteSave(edits);
+    return report;
+  }
+
+  /** Whether the text may be saved. It reads the other tabs' saves first, whose event may be late. */
+  checkBase() {
+    this.base.observeMark(this.memory.markOf(this.id));
+    return this.base.isCurrent;
   }
 
   /**
@@ -195,14 +231,14 @@ export class Article {
 
   /**
    * @param {string} verb
-   * @param {object} body
+   * @param {object} [body] none for a GET
    */
   async ask(verb, body) {
     // No address can name these.
     if (/^\.\.?$|\p{Surrogate}/u.test(this.id)) {
       throw new Refused(400, { error: "badArticle", detail: `${JSON.stringify(this.id)} is not a valid article id` });
     }
-    return this.#context.http.request("POST", `/v1/locks/${encodeURIComponent(this.id)}/${verb}`, body);
+    return this.#context.http.request(body ? "POST" : "GET", `/v1/locks/${encodeURIComponent(this.id)}/${verb}`, body);
   }
 
   // MARK: What the daemon reports
@@ -217,21 +253,21 @@ export class Article {
     if (this.session && (isLost || isGivenUp)) {
       const lock = this.#context.lockOf(this.id);
       const advice = `${text}; keep a copy of your text, and reload the article before you edit it`;
-      this.#giveUp({ ...notDone("refused", advice), refusal: lock ? "heldByOther" : "superseded", lock });
+      this.#giveUp({ ...notDone("refused", advice), refusal: lock ? "heldByOther" : "superseded", lock }, isLost);
     }
   }
 
   /**
    * Stops wanting the article. The app must start it again, because its text may be outdated.
    * @param {Answer} answer
+   * @param {boolean} hasRival whether somebody else may have had the article
    */
-  #giveUp(answer) {
+  #giveUp(answer, hasRival) {
     const isAwaited = this.isOpen || !this.#starts.isEmpty;
     const lostClaim = this.#claim.grant ? this.claim : null;
-    if (this.#claim.grant) {
-      this.loss = answer.text ?? "";
-      this.copy.expectReload();
-    }
+    if (this.#claim.grant) this.loss = answer.text ?? "";
+    this.base.noteBreak(hasRival);
+    if (hasRival) this.memory.forgetTenure(this.id);
     this.#refusal = answer.text ?? null;
     this.#demand.suspend();
     this.#closeSession();
@@ -252,12 +288,14 @@ export class Article {
     if (!this.#context.link.sessions.includes(this.session ?? "")) this.#misses = 0;
     this.#claim.observe(this.#context.lockOf(this.id)?.claim ?? "");
     if (this.#claim.isInStore) this.#shown.resolve(true);
+    this.checkBase();
     this.#loop.run();
     this.#context.onChange(this);
   }
 
   #answerWaiters() {
-    const isAgreed = this.copy.unrecorded.length === 0 && !this.#needsClaim;
+    this.memory.keep(this.id, this.base, this.lock);
+    const isAgreed = this.base.unrecorded.length === 0 && !this.#needsClaim;
     this.#context.onChange(this);
     if (isAgreed && this.#claim.grant) this.#starts.resolve(this.#claim.grant);
     if (isAgreed) this.#atRest.resolve(true);
@@ -279,30 +317,37 @@ export class Article {
     if (session && this.#needsClaim && link.isLive && link.sessions.includes(session)) {
       return () => this.#requestClaim(session);
     }
-    if (this.copy.unrecorded.length > 0) return () => recordSave(this, () => this.#claim.forceRequest());
+    if (this.base.unrecorded.length > 0) return () => recordSave(this, () => this.#claim.forceRequest());
     // During a save, the save itself reports that nothing is left.
     const mayReport = this.#claim.grant && (this.#saves === 0 || this.changes.state === "unsaved");
     if (mayReport && this.changes.needsReport(this.scope)) return () => reportChanges(this);
     if (!this.isWanted) this.#closeSession();
-    const lock = this.#lock;
+    const lock = this.lock;
     if (!lock || lock.state === "pending" || this.#needsClaim) return null;
-    this.copy.assumeLast(lock);
-    // A save asks the daemon itself.
-    return this.#saves === 0 && this.copy.needsComparison(lock) ? () => compareRevision(this, lock) : null;
+    this.base.observeLock(lock, this.memory.now);
+    // A save asks the daemon itself, except about a text that may be ahead of the daemon.
+    const mayCompare = this.#saves === 0 || !this.base.isChecked;
+    return mayCompare && this.base.needsComparison(lock) ? () => compareRevision(this, lock) : null;
   }
 
   /** @param {string} session */
   async #requestClaim(session) {
     const { interruptions } = this.#context.link;
     const { verb, body, latest, given } = this.#claim.beginRequest(!this.#starts.isEmpty);
+    const wasColleagues = this.#context.lockOf(this.id)?.holder.self === false;
     try {
-      const answer = await this.ask(verb, { ...body, revision: this.copy.base, session });
+      const answer = await this.ask(verb, { ...body, revision: this.base.revision, session });
       if (session !== this.session) return;
-      if (!answer.isDone) return this.#giveUp(answer);
+      if (!answer.isDone) return this.#giveUp(answer, Boolean(answer.lock ?? body.resume));
       if (!answer.lock) throw new Error("the claim ended while it was answered");
+      const hadHolder = wasColleagues || answer.lock.handover !== undefined;
+      if (verb === "take" && hadHolder && answer.lock.claim !== this.claim) this.base.noteTakeover();
+      this.base.observeLock(answer.lock, this.memory.now);
       this.#claim.noteGrant(answer, given, interruptions);
       [this.loss, this.#misses] = [null, 0];
-      if (latest && this.copy.base) this.copy.noteSave({ revision: this.copy.base, claim: this.claim, session });
+      this.memory.keep(this.id, this.base, answer.lock);
+      const { revision, isInDoubt } = this.base;
+      if (latest && revision && !isInDoubt) this.base.noteSave({ revision, claim: this.claim, session });
     } catch (error) {
       if (session !== this.session) return;
       if (isPermanent(error)) return this.#reject(/** @type {Refused} */ (error));
@@ -328,7 +373,7 @@ export class Article {
     }
     warnDeveloper(`${this.id} cannot be claimed: ${message}`);
     const answer = notDone("failed", message);
-    if (!this.#claim.grant || this.#starts.isEmpty) this.#giveUp(answer);
+    if (!this.#claim.grant || this.#starts.isEmpty) this.#giveUp(answer, false);
     else this.#starts.resolve(answer);
   }
 

@@ -11,6 +11,8 @@ export class UnsavedChanges {
   state;
   /** Counts the app's reports of a change, to notice typing during a save. */
   edits = 0;
+  /** That count at the last permit. */
+  permittedEdits = 0;
   #sequence = 0;
   #cannotSave = false;
   /** The state and scope of the last report that the daemon has taken. */

@@ -2,6 +2,7 @@
 
 import { actionOfEvent, events, requests } from "./actions.js";
 import { safely } from "./async.js";
+import { BaseMemory, recordsOfBrowser } from "./base-memory.js";
 import { Connector } from "./connector.js";
 import { Editor } from "./editor.js";
 import { defineElements } from "./elements.js";
@@ -12,6 +13,7 @@ import { LockingActions } from "./locking.js";
 import { reducer } from "./reducer.js";
 import { createSelectors } from "./selectors.js";
 import { StoreBridge, combine, createPlainStore } from "./store.js";
+import { Visit } from "./visit.js";
 
 /** @import { Byline, BylineClient, Options } from "../byline-redux.js" */
 
@@ -34,6 +36,8 @@ export function createByline({
 } = {}) {
   const http = new HTTPClient(url, lateToken ?? token, fetch, timeout);
   const store = new StoreBridge(key);
+  const visit = new Visit(page?.defaultView);
+  const memory = new BaseMemory(visit, recordsOfBrowser(page?.defaultView, fetch));
   const link = new Link({
     event({ action, actions = [], ...event }) {
       if (!action) {
@@ -42,14 +46,17 @@ export function createByline({
       }
       for (const emitted of action ? [action] : actions) safely(() => emitter.receive(emitted));
     },
-    status: (status) => store.update(events.connectionChanged({ ...status, since: Date.now() })),
+    status(status) {
+      memory.noteStatus(status);
+      store.update(events.connectionChanged({ ...status, since: Date.now() }));
+    },
     sessions() {
       editor.reconcile();
       emitter.flush();
     },
   });
   const connector = new Connector({ http, link, url, locks, Channel, page });
-  const editor = new Editor({ http, link, connector, store, onYield });
+  const editor = new Editor({ http, link, connector, store, memory, visit, onYield });
   const locking = lockingOptions && new LockingActions(lockingOptions, editor, store, http.clock);
   const emitter = new Emitter({
     // A page without the option `locking` broadcasts starts for which it has no lock.
@@ -65,6 +72,7 @@ export function createByline({
     whileCached: (entry, matches, apply) => followWhileCached(store, entry, matches, apply),
     save: (article, callback) => editor.save(article, callback),
     permit: (article) => editor.permit(article),
+    saved: editor.saved.bind(editor),
     defineElements: () => defineElements({ editor, store, http }),
     setUnsaved: (article, isUnsaved = true) => editor.setUnsaved(article, isUnsaved),
     request: (method, path, body) => http.request(method, path, body),
@@ -74,7 +82,7 @@ export function createByline({
       if (!store.api) throw new Error("byline.middleware is in no store yet; create the store first");
       store.isReplaceable = false;
       if (store.slice) store.restore();
-      connector.start(() => editor.reportActivity());
+      connector.start((document, signal) => editor.watch(document, signal));
       editor.reconcile();
     },
     stop() {

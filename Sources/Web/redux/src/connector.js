@@ -59,14 +59,12 @@ export class Connector {
 
   get isStarted() { return this.#started !== null; }
 
-  /** @param {() => void} onInput called when the editor types or clicks */
-  start(onInput) {
+  /** @param {(page: Document, signal: AbortSignal) => void} watch adds listeners, which end with the signal */
+  start(watch) {
     if (this.#started) return;
     const { signal } = this.#started = new AbortController();
     const { page } = this.#context;
-    for (const type of ["keydown", "pointerdown"]) {
-      page?.addEventListener(type, onInput, { capture: true, passive: true, signal });
-    }
+    if (page) watch(page, signal);
     page?.addEventListener("freeze", () => this.#freeze(), { signal });
     page?.addEventListener("resume", () => this.#resume(), { signal });
     page?.defaultView?.addEventListener("pagehide", () => this.#detach(), { signal });

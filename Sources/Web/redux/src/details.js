@@ -1,6 +1,6 @@
 // Makes a start's details acceptable to the daemon. They are decoration, and never cost the lock.
 
-import { revisionName } from "./working-copy.js";
+import { revisionName } from "./form-base.js";
 
 /** @import { ClaimDetails } from "./claim-state.js" */
 

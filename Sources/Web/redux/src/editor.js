@@ -6,6 +6,8 @@ import { safely } from "./async.js";
 import { mayHavePassed } from "./clock.js";
 import { fitDetails, isObject, warnDeveloper } from "./details.js";
 import { notDone } from "./errors.js";
+import { revisionName } from "./form-base.js";
+import { listenWithFrames } from "./frames.js";
 import { LinePlaces } from "./line.js";
 import { findEntity, memberKey } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
@@ -13,10 +15,14 @@ import { articleID } from "./selectors.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @import { EditingDetails, NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
+/** @import { StopDetails } from "./article.js" */
+/** @import { BaseMemory } from "./base-memory.js" */
 /** @import { Connector } from "./connector.js" */
+/** @import { FormBase, Load } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
 /** @import { StoreBridge } from "./store.js" */
+/** @import { Visit } from "./visit.js" */
 
 /** The daemon keeps an editor's last activity to the minute. */
 const activityPeriod = 60_000;
@@ -34,12 +40,22 @@ export class Editor {
    * @type {WeakMap<Article, Promise<unknown>>}
    */
   #lastSaves = new WeakMap();
+  /**
+   * Of the articles that were stopped with `keepsText`.
+   * @type {Map<string, FormBase>}
+   */
+  #keptBases = new Map();
   #lastActivity = 0;
   #parts;
 
-  /** @param {{http: HTTPClient, link: Link, connector: Connector, store: StoreBridge, onYield: Options["onYield"]}} parts */
+  /**
+   * @param {{http: HTTPClient, link: Link, connector: Connector, store: StoreBridge, memory: BaseMemory,
+   *   visit: Visit, onYield: Options["onYield"]}} parts
+   */
   constructor(parts) {
     this.#parts = parts;
+    this.visit = parts.visit;
+    this.visit.watchSubmissions(() => this.#articles.size > 0);
     this.line = new LinePlaces({ ...parts, onChange: () => this.#keepSessions() });
   }
 
@@ -47,9 +63,10 @@ export class Editor {
    * @param {unknown} name
    * @param {EditingDetails & {context?: unknown}} details
    * @param {string[]} [warnings] about the details so far
+   * @param {Load} [load] given if the text is known to have been loaded
    * @returns {Promise<Answer>}
    */
-  async start(name, details, warnings = []) {
+  async start(name, details, warnings = [], load = undefined) {
     if (typeof name !== "number" && (typeof name !== "string" || name === "")) {
       const given = isObject(name) ? "an object" : String(name) || "an empty string";
       const text = `an article's id must be a string or a number, not ${given}`;
@@ -58,34 +75,38 @@ export class Editor {
     }
     const fitting = fitDetails(details, (warning) => warnings.push(warning));
     warnings.forEach((warning) => warnDeveloper(warning));
-    const answer = await this.#open(articleID(name)).start(fitting);
+    const answer = await this.#open(articleID(name)).start(fitting, load);
     if (warnings.length === 0) return answer;
     return { ...answer, warning: [answer.warning ?? [], warnings].flat().join("; ") };
   }
 
   /** @param {string} id */
   #open(id) {
-    const { http, link, connector, store } = this.#parts;
+    const { http, link, connector, store, memory } = this.#parts;
     const article = this.#articles.get(id) ?? new Article(id, {
-      http, link, isStarted: () => connector.isStarted, onChange: (changed) => this.#publish(changed),
+      http, link, memory, isStarted: () => connector.isStarted, onChange: (changed) => this.#publish(changed),
       onRefusal: (answer, lostClaim) => this.onRefusal(id, answer, lostClaim),
       lockOf: () => {
         const { self, pending, locks } = store.state;
         return (self && findEntity(pending, memberKey(id, self))) ?? findEntity(locks, id);
       },
-    });
+    }, this.#keptBases.get(id));
     this.#articles.set(id, article);
     return article;
   }
 
   /**
    * @param {unknown} name
-   * @param {{revision?: unknown, owner?: string}} details
+   * @param {StopDetails} details
    * @returns {Promise<Answer>}
    */
   async stop(name, details) {
     const id = articleID(name);
-    return this.#articles.get(id)?.stop(details) ?? notDone("free", `this tab does not have ${id} open`);
+    const article = this.#articles.get(id);
+    const isShown = article && !["closing", "closed"].includes(article.state.status);
+    if (isShown && details.keepsText) this.#keptBases.set(id, article.base);
+    else this.#keptBases.delete(id);
+    return article?.stop(details) ?? notDone("free", `this tab does not have ${id} open`);
   }
 
   /**
@@ -110,7 +131,7 @@ export class Editor {
   }
 
   /**
-   * What this tab knows without asking the daemon.
+   * What this tab knows without asking the daemon. Handing it out counts as a possible save.
    * @param {unknown} name
    * @returns {Permit | null}
    */
@@ -119,10 +140,32 @@ export class Editor {
     if (!article?.isOpen || !this.#parts.link.isLive) return null;
     const { status, revision } = article.state;
     const lock = findEntity(this.#parts.store.state.locks, article.id);
-    const isCurrent = ["held", "yielding"].includes(status) && !article.copy.staleness;
+    const isCurrent = ["held", "yielding"].includes(status) && article.checkBase();
     if (!isCurrent || lock?.state !== "held" || lock.claim !== article.claim) return null;
+    article.memory.markSave(article.id, article.base);
+    article.changes.permittedEdits = article.changes.edits;
     return { token: lock.token, claim: lock.claim, revision };
   }
+
+  /**
+   * Takes the result of a save that was made with a permit.
+   * @param {unknown} name
+   * @param {unknown} saved its revision
+   * @returns {Answer}
+   */
+  saved(name, saved) {
+    const id = articleID(name);
+    const article = this.#articles.get(id);
+    if (!article?.base.wasPermitted) return notDone("notOpen", `this tab has no text of ${id} that got a permit`);
+    const revision = revisionName(saved);
+    if (revision === undefined) return notDone("failed", `the saved revision of ${id} must be a string or a number`);
+    article.noteSave({ revision }, article.changes.permittedEdits);
+    article.reconcile();
+    return { isDone: true, outcome: "saved", text: `${id} is saved`, revision };
+  }
+
+  /** @param {string} id */
+  find(id) { return this.#articles.get(id); }
 
   /**
    * @param {string} id of an article that has been started
@@ -131,15 +174,9 @@ export class Editor {
   setAwaitsText(id, awaitsText) {
     const article = this.#articles.get(id);
     if (!article) return;
-    article.copy.awaitsText = awaitsText;
+    article.base.awaitsText = awaitsText;
     article.reconcile();
   }
-
-  /**
-   * Whether the app has reported that it has no unsaved changes.
-   * @param {string} id
-   */
-  isSaved(id) { return this.#articles.get(id)?.changes.state === "unchanged"; }
 
   /**
    * @param {unknown} name
@@ -192,8 +229,15 @@ export class Editor {
     }
   }
 
+  /** @type {(page: Document, signal: AbortSignal) => void} */
+  watch(page, signal) {
+    listenWithFrames(page, ["keydown", "pointerdown", "beforeinput"], () => this.#reportActivity(), signal);
+    page.defaultView?.addEventListener("storage", () => this.reconcile(), { signal });
+  }
+
   /** Reports that the editor types or clicks, which the daemon cannot see otherwise. */
-  reportActivity() {
+  #reportActivity() {
+    this.#parts.memory.hasInput = true;
     const session = [...this.#articles.values()].find((article) => article.session && article.claim)?.session;
     if (!session || !mayHavePassed(activityPeriod, this.#lastActivity)) return;
     this.#lastActivity = Date.now();

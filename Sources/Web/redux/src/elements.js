@@ -1,10 +1,12 @@
 // The custom elements <byline-lock> and <byline-holder>. Their classes are made on demand, because the
 // module also runs where there is no HTMLElement.
 
+import { listenWithFrames } from "./frames.js";
 import { LockBar } from "./lock-bar.js";
 import { LockControl } from "./lock-control.js";
 import { holderView } from "./lock-view.js";
 import { articleID } from "./selectors.js";
+import { SubmissionGuard } from "./submissions.js";
 
 /** @import { ElementParts } from "./lock-control.js" */
 
@@ -17,18 +19,31 @@ const lockElementClass = (parts) => class extends HTMLElement {
   /** @type {LockControl | null} */
   #control = null;
   #bar = new LockBar(this, (verb) => this.#control?.press(verb));
+  #submissions = new SubmissionGuard(this, parts.editor, () => shownArticle(this));
+  #removal = new AbortController();
 
   /** Whether the editor has typed into a new article, which has no id yet. */
   #hasDraft = false;
 
-  constructor() {
-    super();
-    this.addEventListener("input", () => { this.#hasDraft = this.#control === null; });
+  connectedCallback() {
+    const { signal } = this.#removal = new AbortController();
+    listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], (event) => this.#noteInput(event), signal);
+    this.#submissions.watch(signal);
+    this.#plan();
   }
 
-  connectedCallback() { this.#plan(); }
-  disconnectedCallback() { this.#plan(); }
+  disconnectedCallback() {
+    this.#removal.abort();
+    this.#plan();
+  }
+
   attributeChangedCallback() { this.#plan(); }
+
+  /** @param {Event} event a rich-text editor may cancel it, and change the text itself */
+  #noteInput({ currentTarget }) {
+    this.#hasDraft = this.#control === null;
+    if (this.getAttribute("state") === "editing") this.#control?.noteInput(currentTarget !== this);
+  }
 
   /** Waits a moment, so that moving the element releases nothing, and the page can set `load` in any order. */
   #plan() {

@@ -83,8 +83,8 @@ export class HTTPClient {
   async request(method, path, body) {
     const init = {
       method, headers: { "Content-Type": "application/json" }, body: JSON.stringify(body),
-      // A release must leave even while the page unloads.
-      keepalive: method === "DELETE",
+      // A release, or the report that a form was sent, must leave even while the page unloads.
+      keepalive: method === "DELETE" || path.endsWith("/changes"),
     };
     return this.send(path, init, new AbortController(), async (response) => {
       const answer = await bodyOf(response);

@@ -15,6 +15,14 @@ const lockStyle = `
 .bar.waiting { --tone: gray; }
 .bar.editing, .bar.outdated { --tone: #3b7dd8; }
 .bar.lost { --tone: #d6453d; }
+.bar[popover] {
+  position: fixed; z-index: 2147483647; inset: 0.5em 0.5em auto auto; box-sizing: border-box; margin: 0;
+  width: min(30em, 100% - 1em); max-height: 50%; overflow: auto; border: solid var(--tone); border-width: 1px;
+  border-inline-start-width: 0.3em; background: Canvas; color: CanvasText; box-shadow: 0 0.2em 1em rgb(0 0 0 / 0.4);
+}
+.bar[popover] p { flex-basis: 100%; }
+.bar:not([popover]) .dock { display: none; }
+.dock { margin-inline-start: auto; border-color: transparent; }
 p { flex: 1 1 18em; margin: 0; overflow-wrap: anywhere; outline: none; }
 .choices { display: flex; flex-wrap: wrap; gap: 0.5em; }
 button {
@@ -52,8 +60,13 @@ export class LockBar {
   // It stays in the page while it is empty, or screen readers would miss its first text.
   #message = makeElement("p", { part: "message", role: "status", tabindex: "-1" });
   #choices = makeElement("div", { class: "choices" });
-  #bar = makeElement("div", {}, this.#message, this.#choices);
+  #dock = makeElement("button", { type: "button", part: "button", class: "dock" }, "Dismiss");
+  #bar = makeElement("div", {}, this.#message, this.#choices, this.#dock);
+  /** What the bar last floated for. Once dismissed, it stays in its place until there is other news. */
+  #news = "";
   #verbs = "";
+  /** @type {HTMLElement | null} */
+  #lastField = null;
 
   /**
    * @param {HTMLElement} host
@@ -67,12 +80,17 @@ export class LockBar {
     this.#root.append(this.#bar, form);
     addLockStyle(this.#root);
     this.guard = new FormGuard(host, form);
-    this.guard.set("inert");
+    this.#bar.addEventListener("pointerdown", () => this.#noteField());
+    this.#dock.addEventListener("click", () => {
+      this.#float(false);
+      this.#message.focus({ preventScroll: true });
+    });
   }
 
   /** @param {LockView} view */
-  show({ state, text, choices = [] }) {
+  show({ state, text, choices = [], isUrgent = false }) {
     const hadFocus = this.#root.activeElement !== null;
+    this.#noteField();
     this.#bar.className = `bar ${text ? state : "empty"}`;
     this.#bar.setAttribute("part", text ? "bar" : "");
     if (this.#message.textContent !== text) this.#message.textContent = text;
@@ -86,10 +104,32 @@ export class LockBar {
       }));
       if (hadFocus) this.#message.focus();
     }
+    const subject = state === "editing" ? text : state;
+    const news = isUrgent ? subject : "";
+    if (news !== this.#news) this.#float(isUrgent);
+    this.#news = news;
     if (hadFocus && state === "editing" && choices.length === 0) this.#focusForm();
   }
 
+  /**
+   * The top layer is above every header, and a manual popover leaves the focus alone. Safari 16 has only the style.
+   * @param {boolean} isFloating
+   */
+  #float(isFloating) {
+    this.#bar.removeAttribute("popover");
+    if (!isFloating || !this.#bar.isConnected) return;
+    this.#bar.setAttribute("popover", "manual");
+    this.#bar.showPopover?.();
+  }
+
+  #noteField() {
+    const focused = /** @type {HTMLElement | null} */ (this.#host.ownerDocument.activeElement);
+    if (focused !== this.#host && this.#host.contains(focused)) this.#lastField = focused;
+  }
+
+  /** She goes on where she was typing, which may be far down. */
   #focusForm() {
+    if (this.#lastField?.isConnected) return this.#lastField.focus({ preventScroll: true });
     /** @type {HTMLElement | null} */
     const field = this.#host.querySelector("textarea, [contenteditable=true], input:not([type=hidden])");
     field?.focus();

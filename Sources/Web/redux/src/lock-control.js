@@ -7,6 +7,7 @@ import { findEntity } from "./reducer.js";
 
 /** @import { ExplainedAnswer as Answer, EditingDetails, LockElement } from "../byline-redux.js" */
 /** @import { Editor } from "./editor.js" */
+/** @import { Load } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { LockProgress, LockView } from "./lock-view.js" */
 /** @import { StoreBridge } from "./store.js" */
@@ -45,12 +46,16 @@ export class LockControl {
 
   /** @returns {LockView} */
   get view() {
-    const progress = { step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss };
+    const hasNewerSave = this.#open?.base.hasNewerSave;
+    const needsSubmission = this.#element.hasAttribute("fields") && this.#open?.changes.state === "unsaved";
+    const progress = { step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission };
     const view = lockView(this.#parts.store.state, this.article, progress);
     return { ...view, text: [view.text, this.#remark].filter(Boolean).join(" ") };
   }
 
-  get #hasOwnText() { return this.wasEditable && !this.#parts.editor.isSaved(this.article); }
+  get #open() { return this.#parts.editor.find(this.article); }
+
+  get #hasOwnText() { return this.wasEditable && this.#open?.changes.state !== "unchanged"; }
 
   /**
    * Claims the article. Without `load`, or with a draft, the form has its text already.
@@ -63,7 +68,7 @@ export class LockControl {
       this.#ended.signal.addEventListener("abort", end);
     }
     const [title, revision] = ["headline", "revision"].map((name) => this.#element.getAttribute(name) ?? undefined);
-    if (!this.#element.load || hasDraft) return void this.#start({ title, revision });
+    if (!this.#element.load || hasDraft) return this.#startWithText({ title, revision });
     this.#go("busy");
     const { outcome } = await this.#startWithoutText({ title });
     // A claim that is granted later may follow a colleague's save.
@@ -71,6 +76,24 @@ export class LockControl {
     await this.#load(isUndecided ? "load" : null);
     this.#isLoadDue = isUndecided;
     this.#follow();
+  }
+
+  /** @param {EditingDetails} details */
+  #startWithText(details) {
+    this.#start(details);
+    if (!this.#open?.base.isKept) return;
+    // After Back or a validation error, the form may have words of hers.
+    this.wasEditable = true;
+    if (this.#parts.editor.visit.kind === "post") this.noteInput(false);
+  }
+
+  /**
+   * Reports unsaved changes, where something will also report their end: a submission, or the app.
+   * @param {boolean} isInFrame where an app that reports changes may not see them
+   */
+  noteInput(isInFrame) {
+    const isMissedByApp = isInFrame && this.#open?.changes.state !== undefined;
+    if (isMissedByApp || this.#element.hasAttribute("fields")) this.#parts.editor.setUnsaved(this.article, true);
   }
 
   end() {
@@ -82,6 +105,7 @@ export class LockControl {
   /** @param {string} verb of a button */
   async press(verb) {
     const to = openRequest(this.#parts.store.state, this.article)?.by?.member;
+    const isKept = this.#open?.base.isKept ?? false;
     /** @type {Record<string, () => unknown>} */
     const commands = {
       edit: () => this.#acquire({}),
@@ -89,7 +113,7 @@ export class LockControl {
       cancel: () => this.#go(null),
       takeNow: () => this.#acquire({ take: true }),
       confirm: async () => this.#explain(await this.#start({ confirmed: true })),
-      load: () => (this.#element.load ? this.#load(null) : location.reload()),
+      load: () => (this.#element.load ? this.#load(null) : this.#parts.editor.visit.requestPage(isKept)),
       ask: () => this.#queue("ask"),
       wait: () => this.#queue("wait"),
       unwait: () => this.#leaveLine(),
@@ -111,8 +135,8 @@ export class LockControl {
     if (!this.#ended.signal.aborted) this.#onChange();
   }
 
-  /** @param {EditingDetails} details */
-  #start(details) { return this.#parts.editor.start(this.article, { ...details, owner: this.#owner }); }
+  /** @type {(details: EditingDetails, load?: Load) => Promise<Answer>} */
+  #start(details, load) { return this.#parts.editor.start(this.article, { ...details, owner: this.#owner }, [], load); }
 
   /** @param {EditingDetails} details */
   #startWithoutText(details) {
@@ -157,12 +181,13 @@ export class LockControl {
     if (signal.aborted) return;
     this.#isLoadDue = false;
     this.#go("loading");
+    const load = this.#open?.beginLoad();
     try {
       const revision = await this.#element.load?.(this.article, signal) ?? undefined;
       if (signal.aborted) return;
       this.wasEditable = false;
       const status = findEntity(this.#parts.store.state.editing, this.article)?.status;
-      if (status !== "refused" && status !== "lost") await this.#start({ revision });
+      if (status !== "refused" && status !== "lost") await this.#start({ revision }, load);
       this.#parts.editor.setAwaitsText(this.article, next !== null);
       this.#go(next);
     } catch (error) {

@@ -11,11 +11,14 @@ import { createSelectors, isActive } from "./selectors.js";
  * @property {"take" | "busy" | "load" | "loading" | null} step `take` asks for confirmation, and `load` for a press
  * @property {boolean} hasOwnText whether the form may have text that is saved nowhere
  * @property {NewsroomEvent | null} loss the daemon's report of it
+ * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
+ * @property {boolean} [needsSubmission] whether it has changes that no yield can save
  *
  * @typedef {object} LockView
  * @property {"editing" | "waiting" | "locked" | "lost" | "outdated" | "offline"} state
  * @property {string} text
  * @property {[verb: string, label: string][]} [choices]
+ * @property {boolean} [isUrgent] whether she must see it wherever she is in the page
  */
 
 const sliceSelectors = createSelectors((state) => state);
@@ -73,26 +76,28 @@ export function lockView(state, article, progress) {
     return { state: "waiting", text: "Claiming the article…" };
   }
   if (progress.step === "load" || editing === "stale") {
-    const news = progress.step === "load" ? "The article is yours now." : "A newer text has been saved.";
+    const cause = progress.hasNewerSave ? "A newer text has been saved." : "A newer text may have been saved.";
+    const news = progress.step === "load" ? "The article is yours now." : cause;
     const text = progress.hasOwnText ? `${news} ${copyAdvice}` : news;
-    return { state: "outdated", text, choices: [["load", "Load the current text"]] };
+    return { state: "outdated", text, choices: [["load", "Load the current text"]], isUrgent: progress.hasOwnText };
   }
   if (findEntity(state.locks, article)?.state === "unverified") {
     const text = "Byline cannot check whether a colleague has this article.";
     return { state: "offline", text, choices: [["confirm", "Edit anyway"]] };
   }
   if (!sliceSelectors.isMine(state, article)) return { state: "waiting", text: "Claiming the article…" };
-  return editingView(openRequest(state, article));
+  return editingView(openRequest(state, article), progress);
 }
 
-/** @type {(request: NewsroomEvent | undefined) => LockView} */
-function editingView(request) {
+/** @type {(request: NewsroomEvent | undefined, progress: LockProgress) => LockView} */
+function editingView(request, { needsSubmission }) {
   if (!request?.by) return { state: "editing", text: "" };
   const message = request.message ? `: “${withoutDirections(request.message)}”` : ".";
   const outlook = request.ifUnanswered === "kept" ? "" : " If you do not answer, it may pass to them.";
+  const advice = needsSubmission ? " Save your changes before you hand it over." : "";
   return {
-    state: "editing", text: `${holderName(request.by)} asks for this article${message}${outlook}`,
-    choices: [["give", "Hand over"], ["decline", "Keep it"]],
+    state: "editing", text: `${holderName(request.by)} asks for this article${message}${outlook}${advice}`,
+    choices: [["give", "Hand over"], ["decline", "Keep it"]], isUrgent: true,
   };
 }
 
@@ -109,7 +114,7 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
   const lock = findEntity(state.locks, article);
   /** @type {(news: string, ...choices: [string, string][]) => LockView} */
   const view = (news, ...choices) => ({
-    state: isLost ? "lost" : "locked", choices,
+    state: isLost ? "lost" : "locked", choices, isUrgent: isLost,
     text: [isLost && lossText(loss), news, isLost && hasOwnText && copyAdvice].filter(Boolean).join(" "),
   });
   if (!lock || !isActive(lock)) return view("Nobody is editing it now.", ["edit", "Edit"]);

@@ -11,12 +11,12 @@ import { causeOf, isPermanent, notDone } from "./errors.js";
  * @param {() => void} renewClaim
  */
 export async function recordSave(article, renewClaim) {
-  const report = article.copy.unrecorded[0];
+  const report = article.base.unrecorded[0];
   const isCurrent = report.session === article.session;
   try {
     const { revision, base } = report;
     const save = { revision, base, claim: isCurrent ? article.claim : report.claim, session: report.session };
-    const isLast = article.copy.unrecorded.length === 1;
+    const isLast = article.base.unrecorded.length === 1;
     const answer = await article.changes.report(isCurrent && isLast ? article.scope : "", ({ changes, sequence }) =>
       article.ask("saved", { ...save, sequence, changes: changes === "unsaved" || !isLast ? "unsaved" : "saved" }));
     if (answer.outcome !== "saved") article.changes.forgetReport();
@@ -27,12 +27,12 @@ export async function recordSave(article, renewClaim) {
       renewClaim();
       return;
     }
-    if (answer.outcome !== "saved") article.copy.discard(report, answer.text);
+    if (answer.outcome !== "saved") article.base.discard(report, answer.text);
   } catch (error) {
     if (!isPermanent(error)) throw error;
-    article.copy.discard(report, causeOf(error));
+    article.base.discard(report, causeOf(error));
   }
-  article.copy.unrecorded.shift();
+  article.base.unrecorded.shift();
 }
 
 /**
@@ -50,9 +50,15 @@ export async function reportChanges(article) {
  * @param {Lock} lock
  */
 export async function compareRevision(article, lock) {
-  const { base } = article.copy;
-  const answer = await article.ask("check", { claim: article.claim, revision: base })
+  const { base, claim, session } = article;
+  const { revision } = base;
+  const ask = (/** @type {string} */ verb, /** @type {object | undefined} */ body) => article.ask(verb, body)
     .catch((error) => (isPermanent(error) ? notDone("failed", causeOf(error)) : Promise.reject(error)));
-  if (base === article.copy.base) article.copy.applyCheck(answer);
-  article.copy.noteComparison(lock, base);
+  const answer = await ask("check", { claim, revision });
+  const known = answer.outcome === "staleCopy" && (await ask("revisions", undefined)).known;
+  if (revision !== base.revision) return;
+  const isAhead = known && base.isAheadOf(answer.lock, [...known, ...article.memory.revisionsOf(article.id)]);
+  if (revision && isAhead) base.noteSave({ revision, claim, session });
+  else base.applyCheck(answer);
+  base.noteComparison(lock);
 }

@@ -2,11 +2,11 @@
 
 import { Waiters } from "./async.js";
 import { causeOf, notDone } from "./errors.js";
-import { revisionName } from "./working-copy.js";
+import { revisionName } from "./form-base.js";
 
 /** @import { ExplainedAnswer as Answer, SaveCallback } from "../byline-redux.js" */
 /** @import { Article } from "./article.js" */
-/** @import { SaveReport } from "./working-copy.js" */
+/** @import { SaveReport } from "./form-base.js" */
 
 /** Milliseconds after which a callback no longer delays later saves or the release. */
 const callbackTimeout = 60_000;
@@ -21,8 +21,9 @@ export async function saveArticle(article, callback, edits) {
   const permit = await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
   if (!permit.isDone || !permit.lock) return permit;
   const { token, claim } = permit.lock;
-  const { session, copy } = article;
-  const { base } = copy;
+  const { session } = article;
+  const base = article.base.revision;
+  article.memory.markSave(article.id, article.base);
   const controller = new AbortController();
   /** @type {Waiters<Answer | {report: SaveReport}>} */
   const caller = new Waiters();
@@ -32,9 +33,7 @@ export async function saveArticle(article, callback, edits) {
   });
   // A callback that ends after the timeout still has its revision recorded.
   (async () => callback({ token, claim, revision: base ?? null, signal: controller.signal }))().then((value) => {
-    const report = { revision: revisionName(value), base, claim, session };
-    copy.noteSave(report);
-    article.changes.noteSave(edits);
+    const report = article.noteSave({ revision: revisionName(value), base, claim, session }, edits);
     article.reconcile();
     caller.resolve({ report });
   }, (error) => {
@@ -43,7 +42,7 @@ export async function saveArticle(article, callback, edits) {
   const result = await finished;
   if ("isDone" in result) return result;
   const { report } = result;
-  const isRecorded = await article.settle() || !copy.unrecorded.includes(report);
+  const isRecorded = await article.settle() || !article.base.unrecorded.includes(report);
   const failure = isRecorded ? report.failure : article.cause;
   const warning = failure ? `colleagues do not know of this save: ${failure}` : article.loss ?? permit.warning;
   return {
@@ -63,12 +62,14 @@ async function checkSave(article) {
       return article.loss ? notDone("stale", article.loss) : notOpen(article.id);
     }
     if (!isSettled) return notDone("failed", article.cause);
-    const { claim, copy } = article;
-    const { base } = copy;
-    const answer = await article.ask("check", { claim, revision: base });
-    if (base !== copy.base) return notDone("failed", `${article.id} was reloaded during the save; save again`);
-    copy.applyCheck(answer);
-    if (copy.staleness) return { ...answer, ...notDone("staleCopy", copy.staleness) };
+    const { claim, base } = article;
+    const { revision } = base;
+    const answer = await article.ask("check", { claim, revision });
+    if (revision !== base.revision) return notDone("failed", `${article.id} was reloaded during the save; save again`);
+    base.applyCheck(answer);
+    article.checkBase();
+    if (article.loss) return notDone("stale", article.loss);
+    if (base.staleness) return { ...answer, ...notDone("staleCopy", base.staleness) };
     // The claim may have got a new id, or have ended. The daemon knows which.
     if (verify || answer.outcome !== "stale" && answer.outcome !== "free") return answer;
   }

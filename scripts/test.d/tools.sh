@@ -22,7 +22,7 @@ packages_of() {
             Web)
                 packages_of browser windows
                 echo python3-venv firefox-esr python3-websockets nodejs node-{redux,react,react-dom,ws} \
-                    webkit2gtk-driver bindfs fuse3
+                    webkit2gtk-driver bindfs fuse3 libjs-codemirror
                 ;;
 
             browser) echo chromium chromium-driver ;;
@@ -71,6 +71,9 @@ install_tier_tools() {
     if is_among Desktop "$@" || is_among Interfaces "$@" || is_among Web "$@"; then
         install_tools 'Python tools' \
             need_python_packages .build/python schemathesis==4.32.5 axe-core-python==0.1.0 mcp==2.4.1
+    fi
+    if is_among Web "$@"; then
+        install_tools 'Django packages' need_python_packages .build/django django==5.2.20 django-tinymce==5.0.0
     fi
     if is_among Desktop "$@"; then
         install_tools 'editor Helix' need_conda_packages .build/editors helix=25.07.1

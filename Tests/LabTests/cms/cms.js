@@ -29,8 +29,8 @@ lock.load = async (article, signal) => {
 };
 
 async function save({ article }) {
-  const { text } = await byline.save(article, async ({ token, claim }) => {
-    const body = JSON.stringify({ text: textarea.value, token, claim });
+  const { text } = await byline.save(article, async ({ token, claim, revision }) => {
+    const body = JSON.stringify({ text: textarea.value, token, claim, revision });
     const response = await fetch(`/articles/${article}`, { method: "PUT", body });
     if (!response.ok) throw new Error("the CMS has a newer text");
     return (await response.json()).revision;

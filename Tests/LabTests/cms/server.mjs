@@ -16,8 +16,9 @@ async function article(request, id) {
   const path = `${store}/${id}.json`;
   const stored = existsSync(path) ? JSON.parse(readFileSync(path)) : { text: "", revision: 0, token: 0 };
   if (request.method !== "PUT") return [200, JSON.stringify(stored)];
-  const { text, token, claim } = await json(request);
+  const { text, token, claim, revision } = await json(request);
   // Fencing: see Fencing.md.
+  if (revision !== String(stored.revision)) return [409, "{}"];
   if (token < stored.token || token === stored.token && claim !== stored.claim) return [409, "{}"];
   const saved = JSON.stringify({ text, revision: stored.revision + 1, token, claim });
   writeFileSync(`${path}.new`, saved);

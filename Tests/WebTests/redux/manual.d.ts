@@ -43,7 +43,6 @@ declare global {
   function useSyncExternalStore<Value>(subscribe: Store["subscribe"], read: () => Value): Value;
   function useEffect(effect: () => () => void, dependencies: unknown[]): void;
   function useId(): string;
-  function ArticleForm(properties: { article: Article }): any;
   namespace React {
     type HTMLProps<Element> = { children?: unknown; key?: string | number; ref?: { current: Element | null } };
   }

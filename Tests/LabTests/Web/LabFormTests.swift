@@ -1,0 +1,24 @@
+import Foundation
+import TestSupport
+import Testing
+
+private let hasFormTools = [
+    "\(Command.root.path)/.build/django/packages", "/usr/share/javascript/codemirror",
+].allSatisfy(FileManager.default.fileExists)
+
+extension LabSuite {
+    /// The recipe of Fencing.md, and real editors inside `<byline-lock>`.
+    @Suite(.enabled(if: Browser.problem == nil && hasFormTools, "needs a browser and Django"))
+    struct Forms {
+        @Test(arguments: ["handover", "old_pages", "posts"])
+        func `in Django's admin, an old form never overwrites a newer text`(
+            scenario: String
+        ) async throws {
+            try await Lab.play(scenario, of: "forms")
+        }
+
+        @Test func `after a loss, rich text stays whole and can be copied`() async throws {
+            try await Lab.play("editors", of: "forms")
+        }
+    }
+}

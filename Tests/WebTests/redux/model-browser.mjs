@@ -1,6 +1,7 @@
 // Editors' browsers and a CMS in simulated time. Each page runs the real client.
 
 import { createByline, startEditingArticle, stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
+import { navigationStart } from "../../../Sources/Web/redux/src/visit.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
 import "./support.mjs";
@@ -10,9 +11,8 @@ const address = "https://cms.example/budget";
 /** Replaces the clocks and timers. The result lets time pass. */
 function simulateTime() {
   const timers = new Set();
-  const origin = Date.now() - performance.now();
   let now = performance.now();
-  Date.now = () => Math.round(origin + now);
+  Date.now = () => Math.round(navigationStart + now);
   performance.now = () => now;
   globalThis.clearTimeout = (timer) => timers.delete(timer);
   globalThis.setTimeout = (run, delay = 0) => {

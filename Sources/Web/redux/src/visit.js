@@ -18,7 +18,7 @@ const refreshTimeout = 5000;
 const timingError = 100;
 
 /** Read early, because `performance.now()` stops while the machine sleeps. */
-const navigationStart = Date.now() - (globalThis.performance?.now() ?? 0);
+export const navigationStart = Date.now() - (globalThis.performance?.now() ?? 0);
 
 /** @param {string} address */
 const withoutFragment = (address) => address.split("#")[0];

@@ -32,11 +32,16 @@ import Testing
 
     @Test(arguments: [
         "", " ", "{1.5:2}", "[1.]", "[01.5]", "[1e]", "[-]", "[1.5.5]", #"["a"#, "[,]", "[1,,2]",
-        "1 2", "{\"a\"}", "{\"a\":}", "nul", "\"\n\"", #""\x""#, #""\ud83d""#, #""\udc00\ud83d""#,
+        "1 2", "{\"a\"}", "{\"a\":}", "nul", "\"\n\"", #""\x""#,
         #""\u12""#, "[}", "{]", "[1]]",
     ])
     func `invalid JSON is refused`(json: String) {
         #expect(throws: JSONText.Problem.notJSON) { try checked(json) }
+    }
+
+    @Test(arguments: [#""\ud83d""#, #""\udc00\ud83d""#])
+    func `half of a surrogate pair is refused as such`(json: String) {
+        #expect(throws: JSONText.Problem.loneSurrogate) { try checked(json) }
     }
 
     @Test func `invalid UTF-8 and endless nesting are refused`() {

@@ -210,10 +210,7 @@ import Testing
     }
 
     @Test func `a script's text stays in the conflict when it runs again after a save`() {
-        let result = play(
-            .nfs, [.vim, .neovim], grace(.agentWaits),
-            ada(.open, .sed, .typeOver, .saveAnyway, .sed))
-        #expect(result.texts(of: 0).count { $0.contains("overwritten on this machine") } == 2)
+        #expect(DocumentRun(Scenario(seed: 54_263_995)).violation?.text == nil)
     }
 
     @Test func `a save just before a colleague's claim is reported as the conflict that it is`() {

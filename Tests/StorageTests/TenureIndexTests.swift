@@ -17,7 +17,7 @@ import Wire
         editors = try (1...3).map { try Identity(seed: Array(repeating: UInt8($0), count: 32)) }
     }
 
-    /// Returns changes with ties, take-overs, renewals, gifts and missing ends, partly out of order.
+    /// Returns changes with ties, take-overs, renewals, gifts and missing ends, in any order.
     private func changes(using random: inout SplitMix64) throws -> [JournalEntry] {
         func pick(_ count: Int) -> Int { Int.random(in: 0..<count, using: &random) }
         var last: [ArticleID: Claim] = [:]

@@ -63,7 +63,10 @@ import Testing
     @Test(arguments: [
         ("?at=yesterday", "400", "badRequest", "at is not an RFC 3339 time"),
         ("?since=", "400", "badRequest", "since is not an RFC 3339 time"),
-        ("?editr=Ada", "400", "badRequest", "article, at, desk, editor, evidence, page, since"),
+        (
+            "?editr=Ada", "400", "badRequest",
+            "article, at, desk, editor, evidence, limit, page, since, until"
+        ),
         ("?desk", "400", "badRequest", "name=value"), ("?desk=%ff", "400", "badRequest", "UTF-8"),
         ("?desk=", "400", "badRequest", "the query's desk is empty"),
         ("?evidence=yes", "400", "badRequest", "true or false"),
@@ -166,7 +169,7 @@ import Testing
             (["--at", "2999-01-01 15:00"], 64, "is in the future"),
             (["--at", "2025-11-23"], 64, "is not a valid time"),
             (["--since", "7"], 64, "is not valid"), (["--since", "0d"], 64, "is not valid"),
-            (["--since", "7y"], 64, "is not valid"),
+            (["--since", "11y"], 64, "is not valid"),
             (["--since", "2999-01-01"], 64, "is in the future"),
             (["--since", "9999d"], 64, "ten years"),
             (["--desk", ""], 64, "the desk's name is empty"),

@@ -84,6 +84,24 @@ extension LabSuite {
             }
         }
 
+        @Test(.enabled(if: Lab.fakeTime != nil, "needs faketime, which scripts/test installs"))
+        func `a month later, the only admin is told of a machine that has stayed silent`()
+            async throws
+        {
+            try await Lab.with(hosts: 2) { lab in
+                try await lab.found(["Ada", "Grace"])
+                lab[1].environment = [
+                    "LD_PRELOAD=\(Lab.fakeTime ?? "")", "FAKETIME=+31d",
+                    "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                ]
+                try await lab[1].start()
+                let report: Diagnosis = try lab[1].byline("doctor", "--json").decoded()
+                let silent = report.findings.first { $0.code == "long-silent" }
+                #expect(silent?.machines == ["Grace on host-2"])
+                #expect(report.findings.contains { $0.code == "one-admin" })
+            }
+        }
+
         @Test func `the doctor reports a key copied to a second machine, and a member's removal`()
             async throws
         {

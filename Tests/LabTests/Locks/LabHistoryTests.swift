@@ -29,6 +29,8 @@ extension LabSuite {
                 #expect(who.contains("Grace") && !who.contains("Ada"))
                 let since = try #require(try lab[1].history("vote").tenures.first).since
                 #expect(try lab[1].succeed("history", "--at", since).output.contains("vote"))
+                #expect(try lab[1].succeed("history", "--since", "1y").output.contains("vote"))
+                #expect(try !lab[1].succeed("history", "--until", "1h").output.contains("vote"))
             }
         }
 

@@ -54,6 +54,8 @@ extension LabSuite {
                 try await lab[1].start()
                 try await lab[3].start()
                 try lab[1].succeed("remove", "Grace", "--yes")
+                let former = try lab[1].succeed("members", "--former").output
+                #expect(former.contains("Grace") && !former.contains("Mallory"))
                 let code = try lab[1].succeed("invite").lastWord
                 try await eventually("Mallory knows all that Ada does", within: .seconds(5)) {
                     try lab[1].status().stateDigest == lab[3].status().stateDigest

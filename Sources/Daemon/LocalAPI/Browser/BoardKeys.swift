@@ -64,7 +64,7 @@ package final class BoardKeys: Sendable {
     /// The origins that the editor has allowed on the board.
     var addedOrigins: [String] { state.withLock { $0.kept.origins ?? [] } }
 
-    /// Takes effect only once it is on disk, so that a removed origin stays removed after a restart.
+    /// Takes effect only once it is on disk, so that no restart brings a removed origin back.
     func setOrigin(_ origin: String, isAllowed: Bool) throws {
         try state.withLock { state in
             var content = state.kept

@@ -45,7 +45,8 @@ extension PlantedBug {
         case (.offerIgnored, .claim(let article, let details, let offline)):
             guard state.locking.lockTable.lock(of: article) == nil else { return nil }
             return .take(article, details, offline: offline, .confirmed)
-        case (.failureTakenForSave, .reportChanges(let article, let report)) where report.cannotSave:
+        case (.failureTakenForSave, .reportChanges(let article, let report))
+        where report.cannotSave:
             return .reportChanges(article, ChangeReport(.saved, session: report.session))
         case (.exclusiveClaimShared, .openSession(let id, let agent, _)):
             return .openSession(id, agent: agent, isExclusive: nil)

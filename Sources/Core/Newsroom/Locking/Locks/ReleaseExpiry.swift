@@ -2,9 +2,9 @@ internal import Replication
 
 /// What becomes of a claim after the horizon. Its age counts from its release, across restarts.
 ///
-/// Time alone revives no claim (I16). Fred vanishes while he holds an article, and Ada takes it over
-/// and releases it. Her note goes after seven days. Her release stays, because Fred's claim would
-/// decide again without it.
+/// Time alone revives no claim (I16). Fred vanishes while he holds an article, and Ada takes it
+/// over and releases it. Her note goes after seven days. Her release stays, because Fred's claim
+/// would decide again without it.
 extension LockLayer {
     /// Returns the claim that decides an article, without the details of an expired release. Its
     /// author may have been away ever since.

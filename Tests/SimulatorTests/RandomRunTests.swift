@@ -63,6 +63,12 @@ import Testing
         play(options)
     }
 
+    @Test func `subscribers follow a cut-off claim that yields while it still decides`() {
+        var options = Options(seed: 81_230_017, policy: .advisory, faults: .all)
+        options.hasWriters = true
+        play(options)
+    }
+
     private func play(_ options: Options) {
         let outcome = Run.play(options)
         let kind = "\(options.policy), faults \(options.faults.rawValue)"

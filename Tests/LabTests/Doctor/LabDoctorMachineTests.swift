@@ -95,7 +95,8 @@ extension LabSuite {
                     "FAKETIME_DONT_FAKE_MONOTONIC=1",
                 ]
                 try await lab[1].start()
-                let report: Diagnosis = try lab[1].byline("doctor", "--json").decoded()
+                let doctor = ["env"] + lab[1].environment + ["byline", "doctor", "--json"]
+                let report: Diagnosis = try lab[1].run(doctor).decoded()
                 let silent = report.findings.first { $0.code == "long-silent" }
                 #expect(silent?.machines == ["Grace on host-2"])
                 #expect(report.findings.contains { $0.code == "one-admin" })

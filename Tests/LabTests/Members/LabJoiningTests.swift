@@ -44,6 +44,10 @@ extension LabSuite {
                 #expect(try lab[3].byline("join", slip, "--name", "Linus").status == 64)
                 try lab[3].succeed("join", good, "--name", "Linus")
                 #expect(try lab[1].status().members == 3)
+                for again in [["init", "Again"], ["join", good]] {
+                    let result = try lab[1].run(["byline"] + again + ["--name", "Ada", "--json"])
+                    #expect(result.status == 1 && result.output.contains("already"))
+                }
             }
         }
 

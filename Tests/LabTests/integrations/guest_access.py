@@ -120,10 +120,10 @@ def odd_browser(ada, grace):
         with_wrong_clock(mia, grace, hours)
 
 
-def certificate_for(name, host):
+def certificate_for(name, host, days=365):
     """Returns the options of `seats enable`."""
     certificate, key = host.scratch / "desk.pem", host.scratch / "desk.key"
-    request = f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=Desk -addext subjectAltName=DNS:{name}"
+    request = f"openssl req -x509 -newkey rsa:2048 -nodes -days {days} -subj /CN=Desk -addext subjectAltName=DNS:{name}"
     subprocess.run([*request.split(), "-out", certificate, "-keyout", key], check=True, capture_output=True)
     return ["--certificate", certificate, "--key", key]
 
@@ -151,6 +151,9 @@ def using_a_wildcard(ada):
     assert not seats_of(ada).get("warnings")
     ada.byline("seats", "enable", *wildcard, "--url", "https://a.desk.office.example:7958")
     is_warned(ada, "certificate", "a.desk.office.example", "--url")
+    ending = certificate_for("*.office.example", ada, days=20)
+    ada.byline("seats", "enable", *ending, "--url", "https://desk.office.example:7958")
+    is_warned(ada, "certificate", "ends")
 
 
 def moving(ada):

@@ -39,10 +39,18 @@ struct InitCommand: AsyncParsableCommand {
 
     func run() async throws {
         let names = try names.names()
+        let title = try TypedName.checked(newsroom, "the newsroom's name")
+        let home = try daemon.home.location()
+        if let stored = await home.storedMembership() {
+            throw Failure(
+                .other,
+                "\(home.state) already belongs to the newsroom \(stored.newsroom.withoutControls): "
+                    + "choose another home with --home")
+        }
         let membership: Membership = try await DaemonProgram.ask([
-            "init", "--home=\(daemon.home.location().state)", "--name=\(names.editor)",
+            "init", "--home=\(home.state)", "--name=\(names.editor)",
             "--device=\(names.device)", "--policy=\(policy.rawValue)", "--",
-            "\(TypedName.checked(newsroom, "the newsroom's name"))",
+            "\(title)",
         ])
         try membership.printSummary(
             "Created the newsroom \(membership.name), policy \(policy.rawValue).",
@@ -56,7 +64,7 @@ struct InitCommand: AsyncParsableCommand {
                 the newsroom was created, but the only copy of its recovery code is lost; \
                 before anyone joins, remove \(membership.home) and run `byline init` again
                 """)
-        if !daemon.json { await warnOfNeighbours(try daemon.home.location()) }
+        if !daemon.json { await warnOfNeighbours(home) }
     }
 
     private func warnOfNeighbours(_ home: HomeLocation) async {

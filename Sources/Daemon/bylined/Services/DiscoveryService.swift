@@ -86,6 +86,7 @@ final class DiscoveryService: Service, Sendable {
     /// if nothing does.
     private func stayFindable() async throws {
         var mode = options.discovery
+        var mayRestart = true
         let check = FindabilityCheck(
             serviceName: { self.discovery?.serviceName ?? "" }, interfaces: options.interfaces)
         while mode != .off {
@@ -97,6 +98,15 @@ final class DiscoveryService: Service, Sendable {
                 start(mode)
                 continue
             }
+            // A responder whose link went down while it claimed its names can stay silent for good.
+            if case .unanswered = result, isEmbedded, mayRestart {
+                logger.notice("the daemon's own mDNS responder does not answer; restarting it")
+                mayRestart = false
+                await onThread { [discovery] in discovery?.stop() }
+                start(mode)
+                continue
+            }
+            if case .noFault = result { mayRestart = true }
             let warning = result.warning(mode: mode)
             let earlier = backlog.withLock { exchange(&$0.warning, with: warning) }
             if let warning, earlier == nil { logger.warning("\(warning.text)") }

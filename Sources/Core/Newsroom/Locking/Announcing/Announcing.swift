@@ -27,8 +27,13 @@ extension LockLayer {
         case (nil, nil): return
         case (let before?, nil):
             // A loss is announced by its notice, which is persisted first.
-            if before.claim.member != member || inbox.loss(of: before.claim, at: now.wall) == nil {
-                out.add(.notify(end(of: before.claim)))
+            guard before.claim.member == member,
+                let notice = inbox.loss(of: before.claim, at: now.wall)
+            else { return out.add(.notify(end(of: before.claim))) }
+            // A cut-off claim may yield while it still decides. The holder whom the notice names
+            // then has no lock until it has claimed again.
+            if before.claim.wasCutOff == true, let winner = notice.winner, winner.isHeld {
+                out.add(.notify(.released(winner)))
             }
         case (nil, let after?):
             out.add(.notify(.claimed(after)))

@@ -286,7 +286,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     }
 
     /// - Parameter file: the article's text, which counts even if it is not listed yet. For
-    ///   example, Ada discards the first of two rivals. The second one still competes with her file.
+    ///   example, Ada discards the first of two rivals. The other one still competes with her file.
     private mutating func closeUnlessDisputed(with file: ConflictText? = nil) {
         if let file, file.revision != nil, texts.count == 1, texts[0].key != file.key,
             !texts[0].isOnlyTheFile, !texts[0].ancestors.contains(file.key)

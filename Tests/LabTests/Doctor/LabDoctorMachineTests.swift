@@ -90,12 +90,9 @@ extension LabSuite {
         {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
-                lab[1].environment = [
-                    "LD_PRELOAD=\(Lab.fakeTime ?? "")", "FAKETIME=+31d",
-                    "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                ]
                 try await lab[1].start()
-                let doctor = ["env"] + lab[1].environment + ["byline", "doctor", "--json"]
+                let later = ["faketime", "-m", "--exclude-monotonic", "-f", "+31d"]
+                let doctor = later + ["byline", "doctor", "--json"]
                 let report: Diagnosis = try lab[1].run(doctor).decoded()
                 let silent = report.findings.first { $0.code == "long-silent" }
                 #expect(silent?.machines == ["Grace on host-2"])

@@ -7,7 +7,7 @@ extension LabSuite {
         @Test("the README's first commands answer as written")
         func firstCommands() async throws {
             let page = try Command.text(of: Command.root.appendingPathComponent("README.md"))
-            let steps = TourStep.all(in: page.components(separatedBy: "\n## ")[0])
+            let steps = TourStep.all(in: page)
             try #require(steps.map(\.command).contains("byline who"))
             let editors = ["Ada", "Grace"]
             try await Lab.withNewsroom(of: editors) { lab in

@@ -123,7 +123,8 @@ def odd_browser(ada, grace):
 def certificate_for(name, host, days=365):
     """Returns the options of `seats enable`."""
     certificate, key = host.scratch / "desk.pem", host.scratch / "desk.key"
-    request = f"openssl req -x509 -newkey rsa:2048 -nodes -days {days} -subj /CN=Desk -addext subjectAltName=DNS:{name}"
+    request = f"openssl req -x509 -newkey rsa:2048 -nodes -days {days} -subj /CN=Desk"
+    request += f" -addext subjectAltName=DNS:{name}"
     subprocess.run([*request.split(), "-out", certificate, "-keyout", key], check=True, capture_output=True)
     return ["--certificate", certificate, "--key", key]
 

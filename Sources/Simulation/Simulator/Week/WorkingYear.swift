@@ -9,6 +9,8 @@ final class WorkingYear {
     private let office: SimulatedOffice
     private var random: SplitMix64
     private var backup: (host: Host, disk: Disk)?
+    /// Who has last taken each vanished freelancer's article over.
+    private var freedBy: [ArticleID: MemberID] = [:]
 
     /// The days between two meetings. With the working days and the last pause, they make a year.
     private static let pauses = [1, 1, 2, 3, 5, 5, 9, 14, 21, 35, 60, 97]
@@ -99,9 +101,14 @@ final class WorkingYear {
         order(.reportChanges(article, ChangeReport(.unsaved)), by: freelancer)
         office.lose(freelancer)
         simulation.run(.seconds(8))
+        free(article)
+    }
+
+    private func free(_ article: ArticleID) {
         let colleague = simulation.newsroomHosts.randomElement(using: &random)
         order(.take(article, ClaimDetails(), offline: false, .confirmed), by: colleague)
         order(.release(article), by: colleague)
+        freedBy[article] = colleague?.member
     }
 
     private func removeVanished() {
@@ -118,7 +125,12 @@ final class WorkingYear {
             }
             guard senior != nil else { continue }
             order(.remove(target.member), by: senior)
-            return office.lose(target)
+            office.lose(target)
+            // Her releases go with her, which I16 exempts. The manual says to take over again.
+            for article in freedBy.keys.sorted() where freedBy[article] == target.member {
+                free(article)
+            }
+            return
         }
     }
 

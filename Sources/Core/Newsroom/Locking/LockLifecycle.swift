@@ -142,6 +142,8 @@ extension LockLayer {
     /// Lets an editor continue under a new key: claims the articles that the old key held and
     /// nobody has claimed since, and links the same devices.
     package mutating func applySuccessions(_ out: inout Outbox) {
+        // Without a removal, no key has a successor.
+        guard !log.peers.membership.facts.roster.removed.isEmpty else { return }
         guard membership.isActive, !membership.isJoining, !peers.isCutOff, !peers.isCloned(member),
             !log.isDiskRefusing
         else {

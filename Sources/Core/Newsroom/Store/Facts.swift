@@ -145,7 +145,9 @@ extension NewsroomState {
     private var mayVote: Bool { membership.isVoter && !peers.isCloned(member) }
 
     mutating func beginBallotIfDue(_ out: inout Outbox) {
-        guard membership.needsBallot, mayVote else { return membership.resetBallots() }
+        guard locking.log.peers.membership.needsBallot, mayVote else {
+            return membership.resetBallots()
+        }
         guard let ballot = membership.dueBallot(here: peers.membersHere) else { return }
         adopt(
             membership.cast(.seal(ballot), open: locking.openClaims, out.signing), from: nil, &out)

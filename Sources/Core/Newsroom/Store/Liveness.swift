@@ -15,7 +15,7 @@ extension NewsroomState {
         _ out: inout Outbox
     ) {
         // A beacon this old does not prove that its member is alive.
-        guard ago <= roster.goneAfter else { return }
+        guard ago == .zero || ago <= roster.goneAfter else { return }
         var fresh: [Beacon] = []
         for beacon in beacons {
             if let source, peers.linkTable.links[source]?.member == beacon.member,
@@ -29,13 +29,13 @@ extension NewsroomState {
                 if peers.handleDuplicate(beacon, from: endpoint, on: source, beaconContent, &out) {
                     supersedeDuplicate(&out)
                 }
-            } else if !roster.includes(beacon.member) {
+            } else if !locking.log.peers.membership.facts.roster.includes(beacon.member) {
                 node.drop(.notAMember)
             } else if hear(beacon, from: endpoint, on: source, ago: ago, &out) {
                 fresh.append(beacon)
             }
         }
-        peers.relay(fresh, except: source, ago: ago, &out)
+        locking.log.peers.relay(fresh, except: source, ago: ago, &out)
     }
 
     /// Handles one beacon. Returns true if it is fresh and should be relayed.
@@ -61,7 +61,7 @@ extension NewsroomState {
                 log.syncIfBehind(beacon, isNew: isRecent, &out)
             }
         }
-        if beacon.twin != nil || peers.cloneWatch.hasNotice(of: other) {
+        if beacon.twin != nil || locking.log.peers.cloneWatch.hasNotice(of: other) {
             peers.updateCloneNotice(of: other, &out)
         }
         return true
@@ -160,7 +160,7 @@ extension NewsroomState {
     mutating func checkDuplicate(_ out: inout Outbox) {
         if node.uptime > roster.goneAfter { peers.takeRank() }
         supersedeDuplicate(&out)
-        guard peers.hasDuplicateEnded else { return }
+        guard locking.log.peers.hasDuplicateEnded else { return }
         if peers.isCloned(member) {
             peers.markDuplicateGone()
             supersedeDuplicate(&out)

@@ -120,7 +120,8 @@ extension NewsroomState {
         log.expireActions(&out)
         locking.collectTombstones(&out)
         removeStrandedSeats(&out)
-        membership.rotateKeyIfDue(here: facts.needsRotation ? peers.membersHere : [], &out)
+        let needsRotation = locking.log.peers.membership.facts.needsRotation
+        membership.rotateKeyIfDue(here: needsRotation ? peers.membersHere : [], &out)
         beginBallotIfDue(&out)
         locking.expireAndRetry(&out)
         log.remind(&out)

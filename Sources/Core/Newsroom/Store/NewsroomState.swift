@@ -25,6 +25,9 @@ public struct NewsroomState: Hashable, Sendable {
             on: LogLayer(on: PeerLayer(on: membership)), rulebook: rulebook, retention: retention)
     }
 
+    // A call through one of these shortcuts can copy the whole layer, and retain each of its
+    // fields. Code that runs for every packet or tick therefore spells out the path.
+
     /// The replica and the write gate.
     public internal(set) var log: LogLayer {
         _read { yield locking.log }

@@ -72,11 +72,11 @@ extension LockLayer {
     }
 
     package mutating func updateVerification(_ out: inout Outbox) {
-        switch peers.connectivity {
+        switch log.peers.connectivity {
         case .connected:
-            guard !peers.detector.hasNetworkChanged else { break }
+            guard !log.peers.detector.hasNetworkChanged else { break }
             verification.verifyAll()
-            verification.recordColleagues(arePresent: !peers.haveAllLeft)
+            verification.recordColleagues(arePresent: !log.peers.haveAllLeft)
         case .alone:
             if !roster.hasPeers(of: member) { verification.verifyAll() }
             verification.recordColleagues(arePresent: false)

@@ -145,8 +145,8 @@ extension LockLayer {
     /// Processes asks and answers, and claims the articles that were given to this member or for
     /// which its turn has come.
     package mutating func processLines(after action: Action, _ out: inout Outbox) {
-        let isActive = membership.isActive
-        if isActive && !peers.cloneWatch.isYielding {
+        let isActive = log.peers.membership.isActive
+        if isActive && !log.peers.cloneWatch.isYielding {
             for article in out.touchedInOrder {
                 forgetDeliveredAnswers(about: article, &out)
                 announceNewAsks(about: article, &out)
@@ -158,7 +158,7 @@ extension LockLayer {
             countGift(article)
             refuseGift(of: article)
         }
-        guard isActive, !peers.isCloned(member) else { return }
+        guard isActive, !log.peers.isCloned(member) else { return }
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
         // order-free: sorted
         let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)

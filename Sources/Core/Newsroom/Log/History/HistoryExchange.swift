@@ -25,6 +25,16 @@ struct HistoryExchange: Hashable, Sendable {
     /// The time until which each recently answered member's requests are delayed.
     private var pausedUntil: [MemberID: Moment] = [:]
 
+    /// Whether a tick has nothing to do: nobody asks, and every link has been compared recently.
+    func isIdle(among links: some Sequence<LinkID>, at now: Moment) -> Bool {
+        comparison == nil && requests.isEmpty && answering == nil
+            && !links.contains { isDue($0, at: now) }
+    }
+
+    private func isDue(_ link: LinkID, at now: Moment) -> Bool {
+        compared[link].map { now - $0 >= NewsroomLimits.historySyncInterval } ?? true
+    }
+
     /// Sends the requests that are due over the settled `links`, and serves the next waiting
     /// request.
     mutating func tick(
@@ -40,9 +50,7 @@ struct HistoryExchange: Hashable, Sendable {
         effects += conclude()
         guard comparison == nil else { return effects }
         compared = compared.filter { links[$0.key] != nil }
-        let due = links.filter { link, _ in
-            compared[link].map { now - $0 >= NewsroomLimits.historySyncInterval } ?? true
-        }
+        let due = links.filter { link, _ in isDue(link, at: now) }
         guard let (link, member) = due.min(by: { $0.key < $1.key }) else { return effects }
         compared[link] = now
         comparison = JournalComparison(
@@ -111,7 +119,10 @@ extension LogLayer {
     /// Compares journals with linked peers. It waits for each link to settle, so that the entries
     /// that ordinary replication delivers are journaled first.
     package mutating func exchangeHistory(_ out: inout Outbox) {
-        guard var exchange = history else { return }
+        // order-free: any of them
+        guard history?.isIdle(among: peers.linkTable.links.keys, at: moment) == false,
+            var exchange = history
+        else { return }
         let settled = peers.linkTable.links.filter { _, link in
             link.isGreeted && !link.isEnding && moment - link.since >= NewsroomLimits.historySettle
         }

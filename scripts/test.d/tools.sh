@@ -26,7 +26,7 @@ packages_of() {
                 ;;
 
             browser) echo chromium chromium-driver ;;
-            editors) echo libreoffice-{writer,calc} python3-uno vim nano emacs-nox tmux syncthing ;;
+            editors) echo libreoffice-{writer,calc} python3-uno vim neovim nano emacs-nox tmux syncthing ;;
             windows)
                 packages_of editors
                 echo xvfb openbox xdotool xterm imagemagick xdg-utils desktop-file-utils librsvg2-common \

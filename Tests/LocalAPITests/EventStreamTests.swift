@@ -108,6 +108,18 @@ import Testing
         }
     }
 
+    @Test func `events that list many locks are kept only until they are read`() throws {
+        let hub = EventHub(capacity: 16)
+        let reader = hub.subscribe(startingWith: [])
+        let start = try #require(reader.told()?.id)
+        let large = Sample.snapshot([], (0..<17).map { Sample.lock("story-\($0)", Sample.ada) })
+        hub.publish(large)
+        let read = try #require(reader.told())
+        hub.publish(Self.claimed)
+        #expect(read.event == large && hub.subscribe(after: start) == nil)
+        #expect(read.id.flatMap { hub.subscribe(after: $0) }?.told()?.event == Self.claimed)
+    }
+
     @Test func `a slow reader gets an overflow event, and other readers get every event`() {
         let hub = EventHub(capacity: 4)
         let slow = hub.subscribe(startingWith: [Sample.snapshot([], [])])

@@ -224,19 +224,16 @@ public actor NodeActor {
         guard !isClosed else { return }
         detectStall()
         store.dispatch(TimedAction(at: time ?? clock.now, action)) { timed, effects in
+            let outline = StateOutline(store.state.locking.log.peers)
             packets.update(
-                roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
-                instance: store.state.node.instance,
-                key: store.state.membership.keyring.newsroomKey,
-                at: store.state.now.monotonic)
-            followRoster()
+                roster: outline.rosterDigest, outline.members,
+                instance: outline.instance, key: outline.newsroomKey, at: timed.time.monotonic)
+            followRoster(outline.rosterDigest)
             performEffects(effects)
-            if exchange(&peersHere, with: store.state.peers.peersHere)
-                != store.state.peers.peersHere
-            {
+            if exchange(&peersHere, with: outline.peersHere) != outline.peersHere {
                 presenceChanged.yield()
             }
-            scheduleTick(after: timed, effects)
+            scheduleTick(after: timed, effects, beaconDue: outline.beaconDue)
         }
     }
 
@@ -252,8 +249,8 @@ public actor NodeActor {
             """)
     }
 
-    private func scheduleTick(after timed: TimedAction, _ effects: [Effect]) {
-        switch ticks?.advance(after: timed, effects, beaconDue: store.state.peers.beaconDue) {
+    private func scheduleTick(after timed: TimedAction, _ effects: [Effect], beaconDue: Moment) {
+        switch ticks?.advance(after: timed, effects, beaconDue: beaconDue) {
         case nil: return
         case .tick: store.enqueue(TimedAction(at: clock.now, .tick))
         case .setTimer(let delay):
@@ -265,8 +262,7 @@ public actor NodeActor {
     }
 
     /// Passes the current members to the transport when the roster changes.
-    private func followRoster() {
-        let digest = store.state.facts.rosterDigest
+    private func followRoster(_ digest: Bytes32) {
         guard digest != rosterDigest, let transport else { return }
         rosterDigest = digest
         transport.update(members: Set(store.state.roster.orderedIDs))

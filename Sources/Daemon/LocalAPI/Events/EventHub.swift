@@ -60,6 +60,8 @@ public final class EventHub: Sendable {
         var count = 0
         /// The most recent events.
         var log: [OutgoingEvent] = []
+        /// The locks that those events list.
+        var listedLocks = 0
         /// The random prefix of event ids. It invalidates ids from another run or from before a
         /// gap.
         var run = EventHub.newRun
@@ -80,16 +82,19 @@ public final class EventHub: Sendable {
 
         /// Drops the events that neither the slowest reader nor a reconnecting reader needs.
         mutating func trim(capacity: Int) {
-            var needed = capacity / 4
+            var unread = 0
             for (key, reader) in readers {
                 let behind = count - (reader.place ?? count)
                 if behind > capacity {
                     readers[key]?.markOverflowed()
                 } else {
-                    needed = max(needed, behind)
+                    unread = max(unread, behind)
                 }
             }
-            log.removeFirst(max(0, log.count - needed))
+            // One refresh lists hundreds of locks, so the number of events does not bound memory.
+            while log.count > unread, log.count > capacity / 4 || listedLocks > capacity {
+                listedLocks -= log.removeFirst().event?.locks?.count ?? 0
+            }
         }
     }
 
@@ -97,7 +102,7 @@ public final class EventHub: Sendable {
     private let state = Mutex(State())
 
     /// Creates a hub whose readers may fall up to `capacity` events behind. A quarter of that
-    /// number is always retained for readers that reconnect.
+    /// number is retained for readers that reconnect, unless they list over `capacity` locks.
     package init(capacity: Int? = nil) { self.capacity = capacity ?? Limits.eventsQueued }
 
     /// The number of active readers.
@@ -146,6 +151,7 @@ public final class EventHub: Sendable {
         change { state in
             state.count += 1
             state.log.append(OutgoingEvent(event, id: state.lastID))
+            state.listedLocks += event.locks?.count ?? 0
             state.trim(capacity: capacity)
         }
     }

@@ -9,7 +9,8 @@ internal import Replication
 /// mark the article as stale, and its tenures are derived again before the next query.
 ///
 /// The tables are a cache, and no part of the journal's format. No migration creates them, because
-/// that would copy the whole journal before the daemon starts.
+/// that would copy the whole journal before the daemon starts. A release that changes their columns
+/// or how tenures are derived must give them new names, and drop these.
 public struct TenureIndex: Sendable {
     /// Returns the tenures that follow from one article's changes.
     public typealias Derive = @Sendable ([JournalEntry]) -> [PastTenure]
@@ -80,7 +81,9 @@ public struct TenureIndex: Sendable {
     private func refresh(_ only: ArticleID?, upTo limit: Int, in db: Database) throws -> Bool {
         if try !db.tableExists("tenures") { try db.execute(sql: Self.tables) }
         let stale = try db.cachedStatement(
-            sql: "SELECT article FROM stale_articles WHERE ?1 IS NULL OR article = ?1 LIMIT 1")
+            sql:
+                "SELECT article FROM stale_articles WHERE article \(only == nil ? "IS NOT" : "=") ?"
+        )
         var count = 0
         while let article = try Data.fetchOne(stale, arguments: [only?.data]) {
             guard count < limit else { return false }

@@ -119,6 +119,7 @@ let daemon: [Target] = [
     module(
         "Daemon/Wire", on: ["NewsroomValues", "Replication", crypto, protobuf],
         exclude: ["byline.proto", "Format1/format1.proto"]),
+    module("Daemon/Pairing", on: ["BylineClient", "Vocabulary", crypto]),
     module("Daemon/Discovery", on: ["CAvahi", logging]),
     module(
         "Daemon/Transport",
@@ -149,7 +150,7 @@ let daemon: [Target] = [
         "Daemon/NewsroomAPI",
         on: [
             "BylineClient", "DurableFiles", "Hooks", "LocalAPI", "Newsroom", "Node",
-            "Notifications", "Redux",
+            "Notifications", "Pairing", "Redux",
             "Replication", "Storage", "TimeLimits", "Transport", "Wire", logging,
             .product(name: "NIOCore", package: "swift-nio"), lifecycle,
         ]),
@@ -173,7 +174,8 @@ let daemon: [Target] = [
             "BylineClient", "CMalloc", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles",
             "Hooks",
             "LocalAPI",
-            "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
+            "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Pairing", "Redux",
+            "Replication",
             "Seats", "StandardStreams", "Storage", "TimeLimits", "Transport", "TypedNames", "Wire",
             argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
@@ -261,6 +263,7 @@ let testTargets: [Target] = [
     tests("ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
     tests("NewsroomTests", on: ["Newsroom", "Redux", "Replication", "TestSupport", "Wire"]),
     tests("WireTests", on: ["Newsroom", "Replication", "TestSupport", "Wire", crypto]),
+    tests("PairingTests", on: ["BylineClient", "Pairing", "Vocabulary"]),
     tests("DiscoveryTests", on: ["Discovery", "TestSupport", logging]),
     tests(
         "TransportTests",
@@ -301,7 +304,7 @@ let testTargets: [Target] = [
             "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
             "Hooks", "JSONRPC", "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node",
             "Replication", "Storage", "TestSupport", "Transport", "TypedNames", "Vocabulary",
-            "Wire", "bylined", "APITestSupport", crypto, logging, lifecycle,
+            "Wire", "bylined", "APITestSupport", argumentParser, crypto, logging, lifecycle,
         ]),
     tests(
         "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],
@@ -327,7 +330,8 @@ let fuzzer: Target = .executableTarget(
     dependencies: withLayers(
         nio + [
             "Agents", "BylineClient", "Discovery", "DocumentIO", "Documents", "Hooks", "JSONRPC",
-            "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Redux", "Replication", "Seats",
+            "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Pairing", "Redux", "Replication",
+            "Seats",
             "Storage", "Transport", "Wire", logging,
         ]), path: "Tests/Fuzzer", swiftSettings: instrumentation,
     linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])])

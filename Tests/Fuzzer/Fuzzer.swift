@@ -41,6 +41,7 @@ enum Fuzzer {
         case "dns": return Parsers.dns
         case "netlink": return Parsers.netlink
         case "codes": return Parsers.codes
+        case "pairing": return Parsers.pairing
         case "markers": return Parsers.markers
         case "jsonrpc": return Parsers.jsonRPC
         case "hook": return Parsers.hookInput

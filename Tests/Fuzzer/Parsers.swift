@@ -4,6 +4,7 @@ import DocumentIO
 import Documents
 import Foundation
 import Newsroom
+import Pairing
 import Wire
 
 @testable import Discovery
@@ -23,6 +24,22 @@ enum Parsers {
         if (try? text.claimContext()) != nil {
             precondition((try? JSONDecoder().decode(JSONValue.self, from: Data(text.bytes))) != nil)
         }
+    }
+
+    /// Plays the input's frames to both sides. Nobody types or confirms, so nobody is invited.
+    static func pairing(_ input: [UInt8]) {
+        if let frame = try? PairingFrame(input) { precondition(frame.bytes == input) }
+        guard let name = try? Text("Ada", limit: 3) else { return }
+        let (party, nonce) = (Party(editor: name, device: name), [UInt8](0..<32))
+        let keys = LinkKeys(admin: nonce, newcomer: nonce)
+        var door = Door<Int>(Greeting(newsroom: Array(0..<16), name: name, admin: party))
+        var visitor = Visitor(party, keys: keys, nonce: nonce)
+        _ = door.reduce(.connected(0, keys, nonce: nonce), at: .zero)
+        for frame in input.split(separator: 255).map(Array.init) {
+            precondition(!door.reduce(.received(0, frame), at: .zero).contains(.signInvite))
+            _ = visitor.receive(frame)?.bytes
+        }
+        if case .invited = visitor.stage { preconditionFailure("invited without confirming") }
     }
 
     static func dns(_ input: [UInt8]) {

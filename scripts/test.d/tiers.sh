@@ -6,6 +6,7 @@
 allow_list=(
     BylinedTests ClientTests CommandTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
     LocalAPITests LogindTests ManualTests NewsroomTests NotificationsTests DaemonTests ReduxTests ReleaseTests
+    PairingTests
     ReplicationTests SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WebTests WireTests
     LabTests.LabSuite/Upgrades LabTests.LabSuite/UpgradedGuestsAndConflicts
 )
@@ -67,7 +68,7 @@ subject_of() {
         DocumentsTests | FoldersTests) subject=Folders ;;
         ReleaseTests | StorageTests) subject=Installation ;;
         NewsroomTests | ReplicationTests | SimulatorTests) subject=Locks ;;
-        SeatsTests) subject=Members ;;
+        PairingTests | SeatsTests) subject=Members ;;
     esac
     echo "${subject:-Interfaces}"
 }

@@ -787,6 +787,26 @@ paths:
         '200': { description: The remaining invites, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/OpenInvite' } } } } }
         '403': { $ref: '#/components/responses/Error', description: 'This member is not an admin (`forbidden`).' }
         '404': { $ref: '#/components/responses/Error', description: 'The prefix matches no valid invite, or several (`noInvite`).' }
+  /v1/door:
+    post:
+      tags: [Members and invites]
+      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It closes any earlier door. Admins only. Since 0.13.
+      requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'Events of the type `door`, at each change and twice a second. The stream ends with the door.', content: { text/event-stream: { schema: { $ref: '#/components/schemas/DoorStatus' } } } }
+        '403': { $ref: '#/components/responses/Error', description: 'This member is not an admin (`forbidden`).' }
+        '409': { $ref: '#/components/responses/Error', description: 'Discovery is off (`failed`).' }
+  /v1/door/digits:
+    post:
+      tags: [Members and invites]
+      summary: Compares the six digits on the newcomer's screen. Wrong digits end her try. Since 0.13.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [digits], properties: { digits: { type: string, pattern: '^[0-9]{3} ?[0-9]{3}$' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'The stage is `accepted` if they match', content: { application/json: { schema: { $ref: '#/components/schemas/DoorStatus' } } } }
+        '400': { $ref: '#/components/responses/Error', description: 'That is not six digits, and does not count as a try (`badRequest`).' }
+        '409': { $ref: '#/components/responses/Error', description: 'Nobody is asking (`failed`).' }
   /v1/seats:
     get:
       tags: [Seats]
@@ -1543,6 +1563,15 @@ components:
         fingerprint: { $ref: '#/components/schemas/Fingerprint' }
         warnings: { type: array, items: { type: string } }
     Fingerprint: { type: string, pattern: '^[0-9A-F]{2}(:[0-9A-F]{2}){31}$', description: 'The SHA-256 fingerprint of the gateway''s certificate, if the gateway has made it' }
+    DoorStatus:
+      type: object
+      required: [stage, failures]
+      properties:
+        stage: { type: string, enum: [waiting, asking, accepted, invited, expired, tooManyTries, closed], description: 'At `asking` the admin types the digits, and at `accepted` the newcomer confirms. The last four are final.' }
+        editor: { type: string, description: Who asks. It proves nothing until the digits match. }
+        device: { type: string }
+        failures: { type: array, items: { type: string, enum: [wrongDigits, abandoned, invalid, late] }, description: Why each try has failed. The third closes the door. }
+        problem: { type: string, description: Why the invite could not be signed }
     OpenInvite:
       type: object
       required: [invite, by, role, usesLeft, expires]

@@ -2,6 +2,8 @@ internal import Newsroom
 
 /// The defaults of the API's requests, and the size and rate limits of its responses and events.
 enum NewsroomAPILimits {
+    /// The life of an invite that a door delivers: a day, since the newcomer's clock may be fast.
+    static let doorInviteSeconds: UInt64 = 86_400
     /// The side effects of a roster change that its confirmation names: a screenful.
     static let namedSideEffects = 32
     /// The maximum number of tenures in one response: several screens, or about 0.5 MB of JSON.

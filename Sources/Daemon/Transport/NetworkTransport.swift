@@ -113,6 +113,13 @@ public final class NetworkTransport: Sendable {
         onLinks { $0.links.close(link, reason: reason) }
     }
 
+    /// Passes pairing links to `admit`, which must close them.
+    package func openDoor(_ admit: @escaping @Sendable (PairingLink) -> Void) {
+        onLinks { $0.openDoor(admit) }
+    }
+
+    package func closeDoor() { onLinks { $0.links.door = nil } }
+
     private func onLinks(_ body: @escaping @Sendable (LinkCore) -> Void) {
         links.eventLoop.execute { [links] in body(links.value) }
     }

@@ -33,6 +33,9 @@ public enum TransportLimits {
     /// of facts, and the newsroom key.
     public static let strangersFrames = 8
 
+    /// The largest frame of a pairing link. A greeting with three long names has 405 bytes.
+    static let pairingFrameBytes = 512
+
     /// The undelivered bytes per link above which reading from its socket pauses. One frame of the
     /// maximum size keeps the owner supplied with work.
     static let pendingBytesPerLink = NewsroomLimits.frameBytes

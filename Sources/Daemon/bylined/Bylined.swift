@@ -27,7 +27,7 @@ struct Bylined: AsyncParsableCommand {
         subcommands: [
             InitCommand.self, JoinCommand.self, ReplayCommand.self, SettingsCommand.self,
             DoctorCommand.self, SetupCommand.self, MembershipCommand.self, SetAsideCommand.self,
-            NeighboursCommand.self, GatewayCommand.self, SeatCommand.self,
+            NeighboursCommand.self, GatewayCommand.self, SeatCommand.self, PairCommand.self,
         ])
 
     @Option(

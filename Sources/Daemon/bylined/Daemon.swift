@@ -93,8 +93,11 @@ struct Daemon {
             home: location, discovery: { discoveryService.backend },
             portWarnings: portWarnings(listeningOn: port, discoveryService, metrics, seats))
         await seats?.forward(newsroom.routes)
+        let door = DoorService(
+            node: node, newsroom: newsroom, transport: transport, discovery: discoveryService)
         let machineRoutes = settings.map {
             [$0.route(at: location, of: node)] + PageRoutes(home: location).all(of: newsroom)
+                + door.routes
         }
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
@@ -106,12 +109,7 @@ struct Daemon {
         let reporter = ServiceManager().map {
             StateReporter(manager: $0, node: node, listening: listening)
         }
-        logger.info(
-            "bylined is running",
-            metadata: [
-                "home": "\(home.path)", "port": "\(boot.port)",
-                "socket": "\(location.socket)",
-            ])
+        logStart(on: port)
         // Services stop in reverse order: first the seats and the API, then the node, which sends
         // its goodbye, and last discovery, which may block on avahi-daemon.
         let refresher = Refresher(newsroom: newsroom)
@@ -122,11 +120,19 @@ struct Daemon {
         try await run(
             [
                 discoveryService, UpkeepService(newsroom: newsroom),
-                NodeService(node: node, hub: hub),
+                NodeService(node: node, hub: hub), door,
                 SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
                 exporter, buttons, reporter, seats,
             ], closing: sinks)
+    }
+
+    private func logStart(on port: UInt16) {
+        logger.info(
+            "bylined is running",
+            metadata: [
+                "home": "\(location.state)", "port": "\(port)", "socket": "\(location.socket)",
+            ])
     }
 
     private func makeSeatHost() -> SeatHost {

@@ -2,6 +2,14 @@ internal import Newsroom
 
 /// The timeouts and size limits of the daemon's process and its services.
 enum DaemonLimits {
+    /// How often an open door checks its deadlines, and reports to the admin.
+    static let doorTick = Duration.milliseconds(500)
+    /// How long a restarted daemon waits to learn whether a door's invite has been used.
+    static let doorSync = Duration.seconds(3)
+    /// The pause before a door's invite is withdrawn again, after the disk has refused.
+    static let withdrawalPause = Duration.seconds(10)
+    /// The doors that one search calls. Anyone on the network can announce thousands.
+    static let doorsAtOnce = 16
     /// The shutdown deadline, shorter than a service manager's kill timeout. A goodbye takes at
     /// most a second.
     static let shutdownTimeout = Duration.seconds(15)

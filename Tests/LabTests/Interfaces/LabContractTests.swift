@@ -48,7 +48,7 @@ extension LabSuite {
                 // networks or the gateway, a recovery code or an origin cannot be generated, and
                 // generated requests must not reach this machine's files.
                 let left = [
-                    "/v1/seats/alerts", "/v1/board/origins", "/v1/board/codes",
+                    "/v1/seats/alerts", "/v1/board/origins", "/v1/board/codes", "/v1/door",
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
                     "/v1/members/recover", "/v1/seats/enable", "/v1/seats/disable",
                 ]

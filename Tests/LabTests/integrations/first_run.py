@@ -298,6 +298,13 @@ def wrong_turn(*machines):
     result = grace.run("byline", "folder", "add", grace.folder, stdin=subprocess.DEVNULL)
     assert "a copy" in result.stdout and not (grace.folder / ".stignore").exists(), result
 
+    # A removed member needs no terminal.
+    assert grace.run("byline", "board").returncode == 0
+    assert ada.run("byline", "remove", "Grace Okafor", "--yes").returncode == 0
+    eventually("she learns of it", lambda: "removed" in grace.run("byline", "status").stdout)
+    result = grace.run("byline", "join", "-", "--name", "Grace", input=ada.invite())
+    assert result.returncode == 0 and "byline.left-4" in result.stderr, result
+
 
 if __name__ == "__main__":
     main({scenario.__name__: scenario for scenario in (clicks, refusals, wrong_turn)})

@@ -9,6 +9,7 @@ enum Arrows {
     static let pure: [String: Set<String>] = [
         "Redux": [], "Replication": [], "Vocabulary": [],
         "Newsroom": core.union(["Redux", "Replication", "Vocabulary"]),
+        "Pairing": ["BylineClient", "Crypto", "Vocabulary"],
         "Documents": ["BylineClient", "PrivateFiles"],
     ]
 

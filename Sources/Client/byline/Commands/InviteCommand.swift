@@ -5,13 +5,19 @@ public import Vocabulary
 struct InviteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "invite",
-        abstract: "Create an invite code.",
+        abstract: "Let a colleague join, by six digits or with a code.",
         discussion: """
-            The code works once, unless you pass --uses. Anyone who has it can join, so share it \
+            With --nearby, a colleague on this network runs `byline join --nearby`, or opens \
+            Byline from the application menu, and you type the six digits on that screen. It waits \
+            for five minutes, and admits one editor.
+
+            Otherwise it creates a code. The code works once, unless you pass --uses. \
+            Anyone who has it can join, so share it \
             privately: read it aloud, or let the newcomer scan the QR code with a phone. The code \
             is the last word of the output, and is shown only once.
 
             EXAMPLES
+              byline invite --nearby
               byline invite
               byline invite --expires 2h
               byline invite --uses 12
@@ -36,9 +42,20 @@ struct InviteCommand: AsyncParsableCommand {
             "How long the code is valid, such as 30s, 10m, 2h or 7d.", valueName: "duration"))
     var expires = DurationArgument.invite
 
+    @Flag(name: .long, help: "Wait for a colleague on this network, and compare six digits.")
+    var nearby = false
+
     @OptionGroup var daemon: DaemonOptions
 
+    func validate() throws {
+        let isOrdinary =
+            role == .editor && uses == 1 && expires.seconds == DurationArgument.invite.seconds
+        guard nearby, !isOrdinary else { return }
+        throw ValidationError("--nearby admits one editor; omit --role, --uses and --expires")
+    }
+
     func run() async throws {
+        if nearby { return try await NearbyInvite(daemon: daemon).run() }
         let request = InviteRequest(
             expiresSeconds: UInt64(expires.seconds), uses: uses, role: role.rawValue)
         let invitation = try await daemon.home.ask { try await $0.invite(request) }

@@ -6,9 +6,13 @@ internal import Vocabulary
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "join",
-        abstract: "Join a newsroom with an invite code.",
+        abstract: "Join a newsroom, by six digits or with an invite code.",
         discussion: """
-            Prompts for the code from `byline invite`, creates your key, and asks a member of the \
+            With --nearby, it lists the newsrooms that an admin has opened with `byline invite \
+            --nearby` or on the board, and shows six digits for that admin to type.
+
+            Otherwise it prompts for the code from `byline invite`. It then creates your key, and \
+            asks a member of the \
             newsroom to admit you. At least one colleague's daemon must be running on the same \
             network. Case, spaces and hyphens in the code do not matter, and you can paste the \
             whole message that contains it. Start your own daemon afterwards.
@@ -18,6 +22,7 @@ struct JoinCommand: AsyncParsableCommand {
             machine that stays on, use `byline daemon install` instead.
 
             EXAMPLES
+              byline join --nearby
               byline join
               byline join - --name Grace < code.txt
               byline join --name Grace --peer 10.0.0.5:7947
@@ -29,6 +34,9 @@ struct JoinCommand: AsyncParsableCommand {
             "The code; `-` reads it from standard input.",
             discussion: "Omit it to be prompted: other users of this machine can read arguments."))
     var code: String?
+
+    @Flag(name: .long, help: "Find an admin on this network, and compare six digits.")
+    var nearby = false
 
     @OptionGroup var names: NameOptions
     @Flag(name: .long, help: "Join as an agent: a program uses this machine, not a person.")
@@ -56,20 +64,34 @@ struct JoinCommand: AsyncParsableCommand {
 
     @OptionGroup var daemon: DaemonOptions
 
+    func validate() throws {
+        guard nearby, code != nil || !peer.isEmpty else { return }
+        throw ValidationError("--nearby needs no code and no --peer; omit those, or --nearby")
+    }
+
     func run() async throws {
         let inherited = InheritedDescriptors()
         let home = try daemon.home.location()
         let names = try names.names(isAgent: agent)
-        let code = try wholeCode()
-        try await makeRoom(in: home)
-        var command = [
-            "join", "--name=\(names.editor)",
-            "--device=\(names.device)", "--seconds=\(max(1, Int(timeout.seconds)))",
+        var code = nearby ? "" : try wholeCode()
+        let mustSetAside = try await agreesToSetAside(home)
+        var options = [
+            "--name=\(names.editor)", "--device=\(names.device)",
+            "--seconds=\(max(1, Int(timeout.seconds)))",
         ]
         // Don't pass the default home: an explicit `--home` selects a different settings file.
-        if let named = home.named { command.append("--home=\(named)") }
-        if agent { command.append("--agent") }
-        command += peer.map { "--peer=\($0)" } + interface.map { "--interface=\($0)" }
+        if let named = home.named { options.append("--home=\(named)") }
+        options += peer.map { "--peer=\($0)" } + interface.map { "--interface=\($0)" }
+        if nearby {
+            let invite: DeliveredInvite = try await DaemonProgram.ask(
+                ["pair"] + options, with: inherited)
+            code = invite.code
+            options.append("--peer=\(invite.peer)")
+        }
+        if mustSetAside {
+            Output.error("byline: the old newsroom is now in \(try await home.setAside())")
+        }
+        let command = ["join"] + options + (agent ? ["--agent"] : [])
         try DaemonProgram.putOnStandardInput(code + "\n")
         let membership: Membership = try await DaemonProgram.ask(command, with: inherited)
         try membership.printSummary(
@@ -79,8 +101,8 @@ struct JoinCommand: AsyncParsableCommand {
     }
 
     /// Offers to set aside a newsroom that has nobody else to lose.
-    private func makeRoom(in home: HomeLocation) async throws {
-        guard let former = await home.storedMembership() else { return }
+    private func agreesToSetAside(_ home: HomeLocation) async throws -> Bool {
+        guard let former = await home.storedMembership() else { return false }
         let newsroom = former.newsroom.withoutControls
         guard former.maySetAside else {
             throw Failure(
@@ -99,7 +121,7 @@ struct JoinCommand: AsyncParsableCommand {
                 "\(home.state) already belongs to the newsroom \(newsroom), whose only member "
                     + "you are; run `byline leave\(home.option)`, and join again")
         }
-        Output.error("byline: the old newsroom is now in \(try await home.setAside())")
+        return true
     }
 
     private func wholeCode() throws(Failure) -> String {

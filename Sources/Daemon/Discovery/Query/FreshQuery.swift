@@ -66,6 +66,7 @@ public enum FreshQuery {
                 $0.map(String.init).joined(separator: ".")
             }
             let running = response.runningInstances(isUnicast: !socket.joinsGroup)
+                .filter { !Advertisement.isDoor($0) }
             for instance in response.instances where running.contains(instance) {
                 for host in [datagram.host] + others where answers.count < DiscoveryLimits.services
                 {
@@ -77,6 +78,21 @@ public enum FreshQuery {
             }
         }
         return (answers, senders)
+    }
+
+    /// Returns the open doors. It blocks for `DiscoveryLimits.queryTime`.
+    package static func doors(on interfaces: [String]) -> Set<QueryAnswer> {
+        var answers: Set<QueryAnswer> = []
+        ask(on: interfaces, againIf: nil) { datagram, socket in
+            for (instance, port) in DNSMessage.response(datagram.message).ports
+            where Advertisement.isDoor(instance) && answers.count < DiscoveryLimits.services {
+                answers.insert(
+                    QueryAnswer(
+                        prefix: InstanceNames.prefix(ofInstance: instance), host: datagram.host,
+                        port: port, isUnicast: !socket.joinsGroup))
+            }
+        }
+        return answers
     }
 
     /// Returns the interfaces on which this machine's own responders do not answer for a service.

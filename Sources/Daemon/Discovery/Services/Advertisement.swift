@@ -20,3 +20,18 @@ public struct Advertisement: Hashable, Sendable {
         self.port = port
     }
 }
+
+extension Advertisement {
+    /// Members' tags are hexadecimal, so none begins like this.
+    static let doorTag = "door"
+
+    /// An open door for joining by six digits. To daemons, it is a member of another newsroom.
+    package static func door(port: UInt16) -> Self {
+        let number = String(UInt64.random(in: .min ... .max), radix: 16)
+        return Self(newsroomTag: doorTag, memberTag: doorTag + number, port: port)
+    }
+
+    static func isDoor(_ instance: String) -> Bool {
+        instance.hasPrefix(InstanceNames.prefix(memberTag: doorTag))
+    }
+}

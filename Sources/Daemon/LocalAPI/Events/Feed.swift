@@ -43,6 +43,17 @@ public struct Feed: Sendable {
         self.close = close
     }
 
+    /// Creates a feed of events of one type. They must come often enough to serve as heartbeats.
+    package init(
+        _ values: AsyncStream<some Encodable & Sendable>, named name: String,
+        onClose close: @escaping @Sendable () -> Void
+    ) {
+        self.init(
+            relaying: { send in
+                for await value in values { try await send(ByteBuffer(event: name, data: value)) }
+            }, onClose: close)
+    }
+
     /// Creates a feed that repeats another server's stream, with that server's heartbeats.
     package init(relaying relay: @escaping Relay, onClose close: @escaping @Sendable () -> Void) {
         source = .relay(relay)

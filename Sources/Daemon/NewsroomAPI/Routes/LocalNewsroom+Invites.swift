@@ -28,16 +28,21 @@ extension LocalNewsroom {
         guard let role = Role(rawValue: name) else {
             throw .badRequest("\"\(name.prefix(64))\" is not a role; use editor or admin")
         }
-        let (newsroom, member) = await node.read { ($0.membership.newsroom, $0.member) }
-        let code = JoinCode(newsroom: newsroom, secret: InviteSecret())
-        let invite = code.invite(by: member, as: role, until: expires, uses: uses)
-        try await ask(.invite(invite)) { reply, state in
+        let code = JoinCode(
+            newsroom: await node.read(\.membership.newsroom), secret: InviteSecret())
+        try await adopt(
+            .invite(code.invite(by: identity.member, as: role, until: expires, uses: uses)))
+        return Invitation(code, until: expires)
+    }
+
+    /// Performs a command that creates or withdraws an invite.
+    func adopt(_ command: Command) async throws(APIError) {
+        try await ask(command) { reply, state in
             guard case .adopted = reply else {
                 return Result<Void, APIError>.failure(Self.failure(reply, state))
             }
             return .success(())
         }.get()
-        return Invitation(code, until: expires)
     }
 
     /// Returns the expiry time of an invite that is valid for `seconds`, or for the default
@@ -64,12 +69,8 @@ extension LocalNewsroom {
                 .noInvite,
                 "\(found) with \"\(word.prefix(64))\"; list them with `byline invites`")
         }
-        return try await ask(.withdraw(FactID(digest))) { reply, state in
-            guard case .adopted = reply else {
-                return Result<[OpenInvite], APIError>.failure(Self.failure(reply, state))
-            }
-            return .success(Views(state: state).openInvites)
-        }.get()
+        try await adopt(.withdraw(FactID(digest)))
+        return await node.read { Views(state: $0).openInvites }
     }
 
     private static func failure(_ reply: Reply, _ state: NewsroomState) -> APIError {

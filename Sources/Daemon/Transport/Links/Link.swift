@@ -76,13 +76,15 @@ final class Link {
         settled?()
         settled = nil
     }
+}
 
+extension Channel {
     /// Closes the connection without the TLS shutdown exchange, which would wait for the peer.
     func closeAbruptly() {
         // Defer to the loop's next iteration, because the channel's handlers may be running.
-        channel.eventLoop.assumeIsolated().execute { [channel] in
-            let tls = try? channel.pipeline.syncOperations.context(handlerType: NIOSSLHandler.self)
-            if let tls { tls.close(promise: nil) } else { channel.close(promise: nil) }
+        eventLoop.execute { [self] in
+            let tls = try? pipeline.syncOperations.context(handlerType: NIOSSLHandler.self)
+            if let tls { tls.close(promise: nil) } else { close(promise: nil) }
         }
     }
 }

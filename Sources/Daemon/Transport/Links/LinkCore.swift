@@ -7,14 +7,14 @@ final class LinkCore {
     let dialler: Dialler
 
     let listener: Listener
-    private let port: UInt16
+    private let configuration: TransportConfiguration
 
     /// Throws if the configured key cannot be used.
     init(
         configuration: TransportConfiguration, eventLoop: any EventLoop, sink: EventSink,
         logger: Logger
     ) throws(TransportError) {
-        port = configuration.port
+        self.configuration = configuration
         links = Links(
             eventLoop: eventLoop, identity: try TLSIdentity(key: configuration.identity),
             sink: sink, logger: logger)
@@ -24,7 +24,15 @@ final class LinkCore {
     }
 
     /// Starts listening. Returns the bound TCP port, or fails with a `TransportError`.
-    func listen() -> EventLoopFuture<UInt16> { listener.start(port: port) }
+    func listen() -> EventLoopFuture<UInt16> { listener.start(port: configuration.port) }
+
+    func openDoor(_ admit: @escaping (PairingLink) -> Void) {
+        // The same key has already made the links' contexts.
+        let identity = try? TLSIdentity(
+            key: configuration.identity,
+            protocols: [TLSIdentity.applicationProtocol, TLSIdentity.pairingProtocol])
+        links.door = identity.map { ($0.server, admit) }
+    }
 
     /// Closes all sockets. The future completes when they have closed.
     func stop() -> EventLoopFuture<Void> {

@@ -23,6 +23,8 @@ final class Links {
     /// The strangers' links that are waiting for the rate limit.
     private var waiting: [Link] = []
     private var isServing = false
+    /// Set while pairing links are accepted. Otherwise a handshake does not offer their protocol.
+    var door: (context: NIOSSLContext, admit: (PairingLink) -> Void)?
 
     init(eventLoop: any EventLoop, identity: TLSIdentity, sink: EventSink, logger: Logger) {
         self.eventLoop = eventLoop
@@ -119,6 +121,8 @@ final class Links {
     /// Closes all links. Each future completes when its connection has closed.
     func closeAll() -> [EventLoopFuture<Void>] {
         open.values.map { link in
+            // A pairing link counts as over while its connection is open.
+            if link.isOver { link.channel.close(promise: nil) }
             tearDown(link, reason: "the transport is stopping")
             return link.channel.closeFuture
         }
@@ -139,14 +143,12 @@ final class Links {
     }
 
     private func tlsHandler(for link: Link) throws -> NIOSSLHandler {
-        let verify: NIOSSLCustomVerificationCallback = { chain, verdict in
-            link.claimedPeer = chain.first.flatMap(TLSIdentity.member(in:))
-            verdict.succeed(link.claimedPeer == nil ? .failed : .certificateVerified)
-        }
+        let verify = TLSIdentity.verification { link.claimedPeer = $0 }
         return link.isDialled
             ? try NIOSSLClientHandler(
                 context: identity.client, serverHostname: nil, customVerificationCallback: verify)
-            : NIOSSLServerHandler(context: identity.server, customVerificationCallback: verify)
+            : NIOSSLServerHandler(
+                context: door?.context ?? identity.server, customVerificationCallback: verify)
     }
 }
 
@@ -198,6 +200,13 @@ extension Links {
 extension Links {
     func handshakeCompleted(_ link: Link, applicationProtocol: String?) {
         guard link.isHandshaking else { return }
+        if applicationProtocol == TLSIdentity.pairingProtocol, let door,
+            let peer = link.claimedPeer, let pairing = try? PairingLink(link.channel, peer: peer)
+        {
+            chargeHandshake(of: link)
+            link.settle(into: .over)
+            return door.admit(pairing)
+        }
         // A resumed session would have no certificate, but this node never offers resumption.
         guard let peer = link.claimedPeer,
             applicationProtocol == TLSIdentity.applicationProtocol
@@ -312,7 +321,11 @@ extension Links {
         let keepsEvents = ending == .afterPendingEvents || ending == .byPeer
         if !wasHeardOf || !keepsEvents { link.discardPendingEvents() }
         link.settle(into: .over)
-        if ending == .abrupt { link.closeAbruptly() } else { link.channel.close(promise: nil) }
+        if ending == .abrupt {
+            link.channel.closeAbruptly()
+        } else {
+            link.channel.close(promise: nil)
+        }
         if wasHeardOf {
             let end = TransportEvent.linkDown(
                 link.id, reason: reason, isClosedByPeer: ending == .byPeer)

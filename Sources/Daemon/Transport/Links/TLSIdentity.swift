@@ -11,12 +11,16 @@ internal import Replication
 struct TLSIdentity {
     /// The protocol that both sides must agree on (ALPN, RFC 7301).
     static let applicationProtocol = "byline/1"
+    /// The protocol of a ``PairingLink``.
+    static let pairingProtocol = "byline-pair/1"
 
     let client: NIOSSLContext
     let server: NIOSSLContext
 
     /// Creates the client and server contexts for the member's key.
-    init(key: Curve25519.Signing.PrivateKey) throws(TransportError) {
+    init(key: Curve25519.Signing.PrivateKey, protocols: [String] = [applicationProtocol])
+        throws(TransportError)
+    {
         do {
             let certificate = try NIOSSLCertificate(
                 bytes: try KeyEnvelope.certificate(of: key), format: .der)
@@ -24,16 +28,27 @@ struct TLSIdentity {
                 bytes: KeyEnvelope.privateKey(key), format: .der)
             var configuration = TLSConfiguration.makeServerConfiguration(
                 certificateChain: [.certificate(certificate)], privateKey: .privateKey(privateKey))
-            Self.restrict(&configuration)
+            Self.restrict(&configuration, to: protocols)
             server = try NIOSSLContext(configuration: configuration)
 
             configuration = .makeClientConfiguration()
             configuration.certificateChain = [.certificate(certificate)]
             configuration.privateKey = .privateKey(privateKey)
-            Self.restrict(&configuration)
+            Self.restrict(&configuration, to: protocols)
             client = try NIOSSLContext(configuration: configuration)
         } catch {
             throw .unusableIdentity(reason: "\(error)")
+        }
+    }
+
+    /// Accepts any Ed25519 key, and reports it. It is proved only once the handshake completes.
+    static func verification(_ report: @escaping (MemberID?) -> Void)
+        -> NIOSSLCustomVerificationCallback
+    {
+        { chain, verdict in
+            let peer = chain.first.flatMap(member(in:))
+            report(peer)
+            verdict.succeed(peer == nil ? .failed : .certificateVerified)
         }
     }
 
@@ -45,10 +60,10 @@ struct TLSIdentity {
         return MemberID(key)
     }
 
-    private static func restrict(_ configuration: inout TLSConfiguration) {
+    private static func restrict(_ configuration: inout TLSConfiguration, to protocols: [String]) {
         configuration.minimumTLSVersion = .tlsv13
         configuration.maximumTLSVersion = .tlsv13
-        configuration.applicationProtocols = [applicationProtocol]
+        configuration.applicationProtocols = protocols
         configuration.signingSignatureAlgorithms = [.ed25519]
         configuration.verifySignatureAlgorithms = [.ed25519]
         // Makes the server request a certificate, and both sides require one. The handlers'

@@ -68,6 +68,16 @@ public struct InviteSecret: Sendable {
         seed = randomBytes(WireLimits.inviteSeedBytes, using: &random)
     }
 
+    /// Derives the secret of an invite that a door delivers. Its daemon can so recognize and
+    /// withdraw it after a crash at any moment, without having stored anything.
+    package init(atDoorOf admin: Identity, until expires: WallTime) {
+        seed = HKDF<SHA256>.deriveKey(
+            inputKeyMaterial: SymmetricKey(data: admin.seed),
+            info: Array("byline door \(expires.millisecondsSinceEpoch)".utf8),
+            outputByteCount: WireLimits.inviteSeedBytes
+        ).withUnsafeBytes { Array($0) }
+    }
+
     init(seed: [UInt8]) { self.seed = seed }
 
     /// Returns the invite's public key, for `Invite.inviteKey`.

@@ -53,7 +53,7 @@ final class Setup: Service {
         [
             Route(.get, "/v1/setup") { [self] _ in progress() },
             Route(.get, "/v1/setup/account") { _ in
-                let names = try Self.checked { try TypedName.names(editor: TypedName.account) }
+                let names = try Self.names(of: TypedName.account)
                 return Account(editor: "\(names.editor)", device: "\(names.device)")
             },
             Route(.get, "/v1/setup/neighbours") { [self] _ in
@@ -70,7 +70,7 @@ final class Setup: Service {
                 return link
             },
             PageRoutes(home: home).doctor,
-        ]
+        ] + NearbyRoutes(home: home).all(of: self)
     }
 
     func run() async throws {
@@ -104,7 +104,7 @@ final class Setup: Service {
     }
 
     private func found(_ request: Request) async throws -> Progress {
-        let names = try Self.checked { try TypedName.names(editor: request.name) }
+        let names = try Self.names(of: request.name)
         let name = try Self.checked {
             try TypedName.checked(request.newsroom ?? "", "the newsroom's name")
         }
@@ -129,13 +129,25 @@ final class Setup: Service {
             state.withLock { $0.progress.problem = JoinProblem(error) }
             return progress()
         }
+        begin(attempt, keeping: request.address)
+        return progress()
+    }
+
+    func join(with invite: DeliveredInvite, as name: String) async throws {
+        let request = Request(
+            name: name, invitation: invite.code, address: invite.peer, newsroom: nil)
+        begin(try await prepare(request), keeping: nil)
+    }
+
+    private func begin(_ attempt: JoinAttempt, keeping address: String?) {
         state.withLock { state in
             guard !state.progress.isJoining else { return }
-            (state.progress, state.nextJoin) = (
-                Progress(isJoining: true), (attempt, request.address)
-            )
+            (state.progress, state.nextJoin) = (Progress(isJoining: true), (attempt, address))
         }
-        return progress()
+    }
+
+    static func names(of editor: String) throws(APIError) -> Names {
+        try checked { try TypedName.names(editor: editor) }
     }
 
     private func prepare(_ request: Request) async throws -> JoinAttempt {

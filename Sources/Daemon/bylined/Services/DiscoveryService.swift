@@ -4,6 +4,7 @@ internal import Logging
 internal import NIOCore
 internal import Newsroom
 internal import Node
+internal import Pairing
 internal import Replication
 internal import ServiceLifecycle
 internal import Synchronization
@@ -54,6 +55,8 @@ final class DiscoveryService: Service, Sendable {
         }
     }
 
+    var isOff: Bool { options.discovery == .off }
+
     /// Why newcomers cannot find this daemon, if that is known.
     var warning: DaemonWarning? { backlog.withLock { $0.warning } }
 
@@ -65,6 +68,17 @@ final class DiscoveryService: Service, Sendable {
         }
         // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
         await onThread { [discovery] in discovery?.stop() }
+    }
+
+    /// Announces an open door until the task is cancelled.
+    func announceDoor() async {
+        let door = Discovery(
+            mode: backlog.withLock { $0.active?.mode } ?? options.discovery,
+            advertisement: .door(port: port), interfaces: options.interfaces, logger: logger
+        ) { _ in }
+        door.start()
+        try? await Task.sleep(for: PairingLimits.door)
+        await onThread { door.stop() }
     }
 
     private var discovery: Discovery? { backlog.withLock { $0.active?.discovery } }

@@ -1,0 +1,64 @@
+internal import BylineClient
+internal import Discovery
+internal import Doctor
+internal import Newsroom
+internal import Pairing
+internal import TimeLimits
+internal import Transport
+
+/// An open door on this network, with the names that it gives itself.
+struct NearbyDoor: Encodable, Sendable {
+    let newsroom, editor, device: String
+    /// Distinguishes two doors with the same names.
+    let address: String
+
+    init(_ greeting: Greeting, at endpoint: Endpoint) {
+        newsroom = greeting.name.description.withoutControls
+        editor = greeting.admin.editor.description.withoutControls
+        device = greeting.admin.device.description.withoutControls
+        address = endpoint.description
+    }
+}
+
+/// Lists the open doors. It calls each only once, for its names, and tells it nothing.
+actor DoorFinder {
+    private let settings: NetworkSettings
+    private var known: [String: NearbyDoor] = [:]
+    /// The doors of the previous search. Wi-Fi loses answers, so one silence does not end a door.
+    private var lastHeard: Set<String> = []
+
+    init(_ settings: NetworkSettings) { self.settings = settings }
+
+    func has(_ address: String) -> Bool { known.values.contains { $0.address == address } }
+
+    /// Takes a little over a second.
+    func search() async -> [NearbyDoor] {
+        let answers = await onThread { [settings] in
+            FreshQuery.doors(on: settings.queriedInterfaces)
+        }
+        let heard = Set(answers.map(\.prefix))
+        known = known.filter { heard.contains($0.key) || lastHeard.contains($0.key) }
+        lastHeard = heard
+        let new = Dictionary(grouping: answers.filter { known[$0.prefix] == nil }, by: \.prefix)
+        await withTaskGroup(of: (String, NearbyDoor?).self) { group in
+            for (id, answers) in new.shuffled().prefix(DaemonLimits.doorsAtOnce) {
+                guard let answer = answers.randomElement(), let port = answer.port else { continue }
+                group.addTask { (id, await Self.look(at: Endpoint(host: answer.host, port: port))) }
+            }
+            for await case (let id, let door?) in group {
+                // A door that is opened again has a new id.
+                known = known.filter { $0.value.address != door.address }
+                known[id] = door
+            }
+        }
+        return known.values.sorted { ($0.newsroom, $0.address) < ($1.newsroom, $1.address) }
+    }
+
+    private static func look(at endpoint: Endpoint) async -> NearbyDoor? {
+        guard let link = try? await PairingLink.dial(endpoint).link else { return nil }
+        defer { link.close() }
+        let frame = try? await PairingFrame(link.next(within: PairingLimits.silence))
+        guard case .greeting(let greeting) = frame else { return nil }
+        return NearbyDoor(greeting, at: endpoint)
+    }
+}

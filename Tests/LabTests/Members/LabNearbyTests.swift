@@ -1,0 +1,34 @@
+import TestSupport
+import Testing
+
+extension LabSuite {
+    @Suite struct Nearby {
+        @Test func `a newcomer joins by six digits through pipes, after two failed tries`()
+            async throws
+        {
+            try await Lab.play("commands", of: "nearby")
+        }
+
+        @Test func `a closed door says nothing, and callers at an open one delay nobody`()
+            async throws
+        {
+            try await Lab.play("callers", of: "nearby")
+        }
+
+        @Test(
+            .enabled(if: Browser.problem == nil, "needs a browser"),
+            arguments: ["browsers", "with_avahi"])
+        func `a newcomer joins by six digits with two browsers`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "nearby")
+        }
+    }
+
+    @Suite struct NearbyInvites {
+        @Test(arguments: ["restart", "unused"])
+        func `a door's unused invite ends at a restart, and after five minutes`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "nearby", seconds: 350)
+        }
+    }
+}

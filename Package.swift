@@ -132,12 +132,13 @@ let daemon: [Target] = [
     module(
         "Daemon/LocalAPI",
         on: nio + [
-            "AcceptPause", "BylineClient", "DurableFiles", "PrivateFiles", "Web", logging, crypto,
+            "AcceptPause", "BylineClient", "DurableFiles", "Languages", "PrivateFiles", "Web",
+            logging, crypto,
             http, lifecycle,
         ],
         exclude: ["openapi.yaml"]),
     module("Daemon/Hooks", on: subprocess + ["BylineClient", "PrivateFiles", logging]),
-    module("Daemon/Notifications", on: ["BylineClient", "CDBus", logging]),
+    module("Daemon/Notifications", on: ["BylineClient", "CDBus", "Languages", logging]),
     module("Daemon/Logind", on: ["CDBus", logging]),
     module(
         "Daemon/Node",
@@ -148,7 +149,7 @@ let daemon: [Target] = [
     module(
         "Daemon/NewsroomAPI",
         on: [
-            "BylineClient", "DurableFiles", "Hooks", "LocalAPI", "Newsroom", "Node",
+            "BylineClient", "DurableFiles", "Hooks", "Languages", "LocalAPI", "Newsroom", "Node",
             "Notifications", "Redux",
             "Replication", "Storage", "TimeLimits", "Transport", "Wire", logging,
             .product(name: "NIOCore", package: "swift-nio"), lifecycle,
@@ -156,13 +157,15 @@ let daemon: [Target] = [
     module(
         "Daemon/Doctor",
         on: subprocess + [
-            "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
+            "BylineClient", "Discovery", "DocumentIO", "Folders", "Languages", "Newsroom",
+            "PrivateFiles",
             "Replication", "Storage", "TimeLimits", "Transport", "Wire",
         ]),
     module(
         "Daemon/Seats",
         on: nio + certificates + subprocess + [
-            "BylineClient", "DurableFiles", "LocalAPI", "PrivateFiles", "QRCodes", "Vocabulary",
+            "BylineClient", "DurableFiles", "Languages", "LocalAPI", "PrivateFiles", "QRCodes",
+            "Vocabulary",
             logging, crypto,
             http,
             lifecycle, tls,
@@ -172,7 +175,7 @@ let daemon: [Target] = [
         on: nio + subprocess + [
             "BylineClient", "CMalloc", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles",
             "Hooks",
-            "LocalAPI",
+            "Languages", "LocalAPI",
             "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
             "Seats", "StandardStreams", "Storage", "TimeLimits", "Transport", "TypedNames", "Wire",
             argumentParser, logging,
@@ -182,14 +185,15 @@ let daemon: [Target] = [
 
 let clients: [Target] = [
     module(
-        "Client/BylineClient", on: nio + ["PrivateFiles", "Vocabulary", http],
+        "Client/BylineClient", on: nio + ["Languages", "PrivateFiles", "Vocabulary", http],
         exclude: ["BylineClient.docc"]),
     module("Client/TypedNames", on: ["BylineClient", "Vocabulary"]),
     program(
         "Client/byline",
         on: [
             "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
-            "Folders", "JSONRPC", "LanguageServer", "PrivateFiles", "QRCodes", "StandardStreams",
+            "Folders", "JSONRPC", "LanguageServer", "Languages", "PrivateFiles", "QRCodes",
+            "StandardStreams",
             "TimeLimits", "TypedNames", "Vocabulary",
             argumentParser, signals,
         ]),
@@ -206,11 +210,11 @@ let editing: [Target] = [
     module(
         "Editing/DocumentIO",
         on: ["BylineClient", "Documents", "DurableFiles", "PrivateFiles", crypto]),
-    module("Editing/Folders", on: documentShell + ["CSpawn"]),
+    module("Editing/Folders", on: documentShell + ["CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
-    module("Editing/LanguageServer", on: documentShell + ["JSONRPC"]),
+    module("Editing/LanguageServer", on: documentShell + ["JSONRPC", "Languages"]),
     module("Editing/Agents", on: documentShell + ["JSONRPC"]),
-    module("Editing/EditorActions", on: documentShell + subprocess + ["Folders"]),
+    module("Editing/EditorActions", on: documentShell + subprocess + ["Folders", "Languages"]),
 ]
 
 let simulation: [Target] = [
@@ -230,6 +234,7 @@ let simulation: [Target] = [
 
 let support: [Target] = [
     module("Support/AcceptPause", on: [logging, .product(name: "NIOCore", package: "swift-nio")]),
+    module("Languages", exclude: ["po", "python"], plugins: ["EmbedFiles"]),
     module("Support/StandardStreams"),
     module("Support/TimeLimits"),
     module("Support/PrivateFiles"),
@@ -256,6 +261,7 @@ let testTargets: [Target] = [
         name: "APITestSupport",
         dependencies: nio + ["BylineClient", "LocalAPI", "TestSupport", logging, lifecycle],
         path: "Tests/APITestSupport", swiftSettings: strict),
+    tests("LanguagesTests", on: ["BylineClient", "Languages"]),
     tests("ReduxTests", on: ["Redux"]),
     tests("VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
     tests("ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),

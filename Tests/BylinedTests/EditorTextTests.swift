@@ -92,7 +92,10 @@ import Testing
     @Test(arguments: ["ნინო", "de Vries"])
     func `a name keeps its case at the beginning of a sentence`(editor: String) {
         let wording = Wording(about: "a.md", members: [(editor, "desk")])
-        #expect(wording.join(["\(editor) has it", "wait"]) == "\(editor) has it. Wait.")
+        let giver = Holder(member: "aa", editor: editor, device: "desk", isSelf: false)
+        #expect(
+            wording.text(of: Event(.given, "") { $0.by = giver })
+                == "\(editor) handed a.md over to you.")
     }
 
     @Test func `a Georgian word gets no capital`() {

@@ -69,6 +69,19 @@ import Testing
         #expect(texts.first?.hasSuffix("Your changes were saved.") == true)
     }
 
+    @Test
+    mutating func `a bar and its buttons are translated, but the refusal for programs is not`() {
+        see(lock(of: .ada))
+        var view = LockView(of: document)
+        view.language = "de"
+        #expect(view.bars.first?.text.contains("Dokument") == true)
+        #expect(
+            Set(view.bars.flatMap(\.actions).map(\.title)).isDisjoint(with: [
+                "Ask", "Wait", "Take over",
+            ]))
+        #expect(view.saveRefusal == "Ada holds it")
+    }
+
     @Test mutating func `a machine is named only if its editor has two`() {
         see(lock(of: .ada))
         var view = LockView(of: document)

@@ -90,7 +90,7 @@ import Testing
     @Test(arguments: ["a1", "a2"])
     func `a merge is remembered even if its result equals an earlier text`(result: String) {
         var conflict = OpenConflict(of: "a.md")
-        var own = ConflictText("a2", author: "you")
+        var own = ConflictText("a2", author: .thisEditor)
         own.lineage = ["a1", "b"]
         conflict.add([own, ConflictText("g1", madeFrom: "b", among: [])])
         let view = ConflictView(conflict, revision: "a2", saves: [])

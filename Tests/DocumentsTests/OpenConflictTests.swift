@@ -12,7 +12,8 @@ import Testing
         _ revision: String, at time: Int64, from lineage: String..., in file: String? = nil
     ) -> ConflictText {
         var text = ConflictText(
-            revision, author: String(revision.prefix(1)), at: Timestamp(milliseconds: time))
+            revision, author: .colleague(name: String(revision.prefix(1))),
+            at: Timestamp(milliseconds: time))
         (text.file, text.lineage) = (file, lineage.isEmpty ? nil : lineage)
         return text
     }
@@ -51,7 +52,7 @@ import Testing
     @Test func `a resolved conflict reopens for a new rival text, but not for the resolved one`() {
         var conflict = conflict([text("a1", at: 1), text("g1", at: 2, in: "copy")])
         let view = ConflictView(conflict, revision: "a1", saves: [])
-        conflict.apply(view.resolution(of: view.rivals[0], at: now), by: "a")
+        conflict.apply(view.resolution(of: view.rivals[0], at: now), by: .colleague(name: "a"))
         conflict.add([text("a2", at: 3), text("g1", at: 2, in: "copy")])
         #expect(!conflict.isOpen)
         conflict.add([text("h1", at: 4), text("a1", at: 1, in: "another copy")])
@@ -64,7 +65,7 @@ import Testing
         let discard = Resolution(
             article: "a.md", ended: ["g1"], continued: ["a2", "a1"], result: "a2", at: now,
             merged: nil)
-        conflict.apply(discard, by: "a")
+        conflict.apply(discard, by: .colleague(name: "a"))
         #expect(ConflictView(conflict, revision: "a2", saves: []).rivals.map(\.key) == ["h1"])
         #expect(conflict.texts.last?.ancestors == ["a1"])
     }
@@ -83,7 +84,7 @@ import Testing
             let view = ConflictView(conflict, revision: "h1", saves: [])
             #expect(view.rivals.map(\.key) == rivals)
             guard let rival = view.rivals.first else { return }
-            conflict.apply(view.resolution(of: rival, at: now), by: "h")
+            conflict.apply(view.resolution(of: rival, at: now), by: .colleague(name: "h"))
         }
         #expect(!conflict.isOpen)
     }
@@ -92,12 +93,14 @@ import Testing
         var conflict = threeTexts
         let first = ConflictView(conflict, revision: "a1", saves: [])
         #expect(first.rivals.map(\.key) == ["g1", "h1"] && first.base(of: first.rivals[0]) == "b")
-        conflict.apply(first.resolution(of: first.rivals[0], into: "m1", at: now), by: "a")
+        conflict.apply(
+            first.resolution(of: first.rivals[0], into: "m1", at: now), by: .colleague(name: "a"))
         // The daemon repeats its notice of the fork.
         conflict.add([text("a1", at: 3, from: "b"), text("g1", at: 1, from: "b")])
         let second = ConflictView(conflict, revision: "m1", saves: [])
         #expect(second.rivals.map(\.key) == ["h1"] && second.base(of: second.rivals[0]) == "b")
-        conflict.apply(second.resolution(of: second.rivals[0], into: "m2", at: now), by: "a")
+        conflict.apply(
+            second.resolution(of: second.rivals[0], into: "m2", at: now), by: .colleague(name: "a"))
         #expect(!conflict.isOpen)
     }
 
@@ -114,7 +117,7 @@ import Testing
         let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
         let view = ConflictView(conflict(fork), revision: "g1", saves: [])
         var late = conflict()
-        late.apply(view.resolution(of: fork[0], into: "m", at: now), by: "g")
+        late.apply(view.resolution(of: fork[0], into: "m", at: now), by: .colleague(name: "g"))
         late.add(fork)
         #expect(!late.isOpen)
     }
@@ -123,7 +126,7 @@ import Testing
         let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
         let view = ConflictView(conflict(fork), revision: "g1", saves: [])
         var own = conflict(fork, [text("a2", at: 3, from: "a1"), fork[1]])
-        own.apply(view.resolution(of: fork[0], into: "m", at: now), by: "g")
+        own.apply(view.resolution(of: fork[0], into: "m", at: now), by: .colleague(name: "g"))
         #expect(own.texts.map(\.key) == ["a2", "m"])
     }
 

@@ -39,7 +39,8 @@ import Testing
     }
 
     private func conflict() async throws -> LocalConflict {
-        let texts = [(own, "you"), (adas, "Ada on host-1")].map { text, author in
+        let texts = [(own, TextAuthor.thisEditor), (adas, .colleague(name: "Ada on host-1"))].map {
+            text, author in
             var listed = ConflictText(revision(text), madeFrom: revision(base), among: [])
             listed.author = author
             return listed

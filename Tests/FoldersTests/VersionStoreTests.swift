@@ -61,7 +61,9 @@ import Testing
     @Test func `the texts of an open conflict outlast the age limit`() throws {
         let texts = try ["ours", "theirs", "unrelated"].map { try save($0, daysAgo: 15).revision }
         let conflicts = ConflictStore(in: scratch.root + "/state")
-        try conflicts.update("a") { $0.add(texts.prefix(2).map { ConflictText($0, author: $0) }) }
+        try conflicts.update("a") {
+            $0.add(texts.prefix(2).map { ConflictText($0, author: .colleague(name: $0)) })
+        }
         store.prune(sparing: [])
         #expect(Set(store.versions(of: "a").map(\.revision)) == Set(texts.prefix(2)))
     }

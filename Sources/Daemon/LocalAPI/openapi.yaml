@@ -85,6 +85,31 @@ paths:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The file, content: { text/javascript: {}, text/css: {} } }
         '404': { $ref: '#/components/responses/Error', description: 'The board has no such file (`noRoute`).' }
+  /languages/{catalogue}:
+    parameters: [{ name: catalogue, in: path, required: true, schema: { type: string }, description: 'index.json, or a language''s file, such as de.json' }]
+    get:
+      tags: [The daemon and the board]
+      summary: Returns the list of languages, or one language's translations. Loopback only.
+      security: []
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'A list of `code` and `name`, or a catalogue with `name`, `plurals` and `messages`', content: { application/json: {} } }
+        '404': { $ref: '#/components/responses/Error', description: 'Byline has no such language (`noRoute`).' }
+  /v1/language:
+    get:
+      tags: [The daemon and the board]
+      summary: Returns the language of the editor's messages.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The setting, content: { application/json: { schema: { $ref: '#/components/schemas/LanguageSetting' } } } }
+    post:
+      tags: [The daemon and the board]
+      summary: Chooses the language, at once and across restarts. Without one, the locale decides.
+      requestBody: { content: { application/json: { schema: { type: object, properties: { language: { type: [string, 'null'], description: A code from /languages/index.json } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The setting afterwards, content: { application/json: { schema: { $ref: '#/components/schemas/LanguageSetting' } } } }
+        '400': { $ref: '#/components/responses/Error', description: 'Byline has no such language (`badRequest`).' }
   /v1/board/links:
     post:
       tags: [The daemon and the board]
@@ -1175,7 +1200,8 @@ components:
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message. Since 0.11.0' }
     AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent. Since 0.11.0' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
       required: [folders, alerts]
@@ -1198,7 +1224,7 @@ components:
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }
         warnings: { type: array, items: { type: string } }
-        conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
+        conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, own: { type: [boolean, 'null'], description: Whether one text is this editor's }, others: { type: [array, 'null'], items: { type: string }, description: The authors other than this editor }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
     Directory: { type: [string, 'null'], pattern: '^[^\x00]+$', description: 'An absolute path. Since 0.11.0, browse and add also take it as people type it: with ~ or $HOME, relative to the home directory, as a file:// URL, or with quotes or blanks around it. Browsing begins in the home directory' }
     DirectoryReport:
       type: object
@@ -1214,6 +1240,7 @@ components:
         leftover: { type: string, description: 'The path of this editor''s unused `.byline` above it, which would be deleted. Since 0.11.0' }
         rulesFiles: { type: array, items: { type: string }, description: The files to which `writeIgnores` adds rules }
         problem: { type: string, description: Why it cannot be added }
+        editorText: { type: string, description: The problem in the editor's language }
         directories: { type: array, items: { type: string }, description: 'browse: the names of its subdirectories, except hidden ones' }
     RevisionPrefix: { type: string, pattern: '^[0-9a-fA-F]{8,}$', description: 'A revision, or at least its first 8 digits' }
     KeptVersion:
@@ -1225,6 +1252,7 @@ components:
         reason: { type: string, description: Why it was kept }
         bytes: { type: integer }
         author: { type: string, description: 'The author of a conflict''s text or of a merge, if known. Since 0.11.0' }
+        own: { type: boolean, description: True if that author is this editor; otherwise absent }
         merged: { type: boolean, description: 'True for the result of a merge; otherwise absent. Since 0.11.0' }
     MergedParagraph:
       type: object
@@ -1590,6 +1618,7 @@ components:
         undoable: { type: array, items: { type: string }, description: 'The articles that this editor may take back, the latest loss first' }
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: The warnings with their codes }
         protection: { $ref: '#/components/schemas/Protection' }
+        language: { type: string, description: 'The language of every `editorText`, such as de; absent up to 0.12.0' }
         cutOffReason: { type: string, examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody] }
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
         discovery: { type: string }
@@ -1726,6 +1755,7 @@ components:
         warnings: { type: array, items: { type: string } }
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: 'The warnings with their codes. Since 0.10.0' }
         protection: { $ref: '#/components/schemas/Protection' }
+        language: { type: string, description: 'The language of every `editorText`, such as de; absent up to 0.12.0' }
         foldersVersion: { type: integer, description: 'Changes whenever GET /v1/folders does; absent while no folder watcher runs' }
     ActionRequest:
       description: A Flux Standard Action

@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import Foundation
+internal import Languages
 
 /// The content of a desktop notification.
 struct DesktopNotification: Hashable, Sendable {
@@ -18,25 +19,23 @@ struct DesktopNotification: Hashable, Sendable {
 
     var isRequest: Bool { if case .request = cause { true } else { false } }
 
-    private static let rightToLeft: ClosedRange<UInt32> = 0x0590...0x08FF
-
     private static let alarms: Set<EventName> = [
         .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned, .unprotected,
     ]
 
-    init(_ text: String, about article: String?) {
-        summary = Self.truncated(article ?? "Byline")
-        let sentence = text.hasSuffix(".") ? text : text.asSentence
-        // Desktops take a text's direction from its first letter, which may be a Hebrew name's.
-        let first: UInt32 = text.unicodeScalars.first(where: \.properties.isAlphabetic)?.value ?? 0
-        body = Self.truncated(Self.rightToLeft.contains(first) ? "\u{200E}" + sentence : sentence)
+    init(_ text: String, about article: String?, names: FileNames = FileNames()) {
+        summary = Self.truncated(article.map(names.name(of:)) ?? "Byline")
+        let text = article.map { names.replacing($0, in: text) } ?? text
+        // Some desktops take a text's direction from its first letter, even from an isolated one.
+        let first = text.unicodeScalars.first(where: \.properties.isAlphabetic)
+        body = Self.truncated(first?.isRightToLeft == true ? "\u{200E}" + text : text)
     }
 
     /// Creates the notification for an event, or returns nil if the event needs no attention.
-    init?(_ event: Event) {
+    init?(_ event: Event, names: FileNames = FileNames()) {
         // The editor caused a move between sessions, and needs no notification of it.
         guard event.isPersonal, event.name != .moved else { return nil }
-        self.init(event.editorText ?? event.text, about: event.article)
+        self.init(event.editorText ?? event.text.asSentence, about: event.article, names: names)
         buttons = NotificationButton.all(for: event)
         (isAlarm, cause) = (Self.alarms.contains(event.name), Cause(of: event))
         let article = event.article ?? ""

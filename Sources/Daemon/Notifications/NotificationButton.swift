@@ -1,4 +1,5 @@
 public import BylineClient
+internal import Languages
 
 /// A button on a notification, and what it does.
 public struct NotificationButton: Hashable, Sendable {
@@ -24,18 +25,20 @@ public struct NotificationButton: Hashable, Sendable {
 
     /// The button that opens the texts of a conflict in LibreOffice.
     public static func comparing(_ article: String) -> Self {
-        Self(key: "compare", label: "Compare", article: article, action: .compare)
+        Self(
+            key: "compare", label: Language.current.t("Compare"), article: article, action: .compare
+        )
     }
 
     /// The button that shows a possible merge.
     public static func merging(_ article: String) -> Self {
-        Self(key: "merge", label: "Merge", article: article, action: .merge)
+        Self(key: "merge", label: Language.current.t("Merge"), article: article, action: .merge)
     }
 
     /// The button that ends a text of a conflict.
     public static func resolving(_ text: String, of article: String) -> Self {
         Self(
-            key: "resolve", label: "Mark as resolved", article: article,
+            key: "resolve", label: Language.current.t("Mark as resolved"), article: article,
             action: .resolve(text: text))
     }
 
@@ -51,23 +54,26 @@ public struct NotificationButton: Hashable, Sendable {
                 action: .request(verb, request))
         }
         // The notification has named the holder, so the press is the confirmation.
-        let take = button("Take over", .take) {
+        let take = button(Language.current.t("Take over"), .take) {
             ($0.confirmed, $0.from, $0.session) = (true, event.lock?.holder.member, event.session)
         }
         switch event.name {
         case .lost where event.undoUntil != nil:
-            return [button("Take back", .take) { $0.undo = true }]
+            return [button(Language.current.t("Take back"), .take) { $0.undo = true }]
         case .asked:
-            return [("Give", AnswerWord.give), ("Decline", .decline)].map { label, answer in
+            return [
+                (Language.current.t("Give"), AnswerWord.give),
+                (Language.current.t("Decline"), .decline),
+            ].map { label, answer in
                 button(label, .answer) { ($0.answer, $0.to) = (answer, event.by?.member) }
             }
         case .blocked: return [take]
-        case .fileUnreported: return [button("Claim", .claim) { _ in }]
+        case .fileUnreported: return [button(Language.current.t("Claim"), .claim) { _ in }]
         case .fileHeld where event.session != nil:
-            let ask = button("Ask", .ask) { $0.session = event.session }
+            let ask = button(Language.current.t("Ask"), .ask) { $0.session = event.session }
             return [
                 event.lock?.state == .orphaned ? take : ask,
-                button("Wait", .wait) { $0.session = event.session },
+                button(Language.current.t("Wait"), .wait) { $0.session = event.session },
             ]
         case _ where event.conflict == true: return [comparing(article)]
         default: return []

@@ -15,6 +15,7 @@ public final class Notifier: Sendable {
     private let logger: Logger
     let queue = DispatchQueue(label: "byline.notifications")
     private let state = Mutex(State())
+    private let names = Mutex(FileNames())
 
     /// The buttons that the editor presses. The stream supports only one consumer.
     public let presses: AsyncStream<NotificationButton>
@@ -79,13 +80,18 @@ public final class Notifier: Sendable {
         if last > 0, event.action == nil {
             queue.async { self.desktop.withdraw(endedBy: event, upTo: last) }
         }
-        DesktopNotification(event).map(enqueue)
+        DesktopNotification(event, names: names.withLock { $0 }).map(enqueue)
     }
 
-    /// Shows a message about an article. One with buttons is about its conflict. Never blocks.
+    /// Takes the files' real names from the watcher's report.
+    package func learnNames(from folders: [FolderReport]) {
+        names.withLock { $0 = FileNames(in: folders) }
+    }
+
+    /// Shows sentences about an article. With buttons they are about its conflict. Never blocks.
     public func show(_ text: String, about article: String, with buttons: [NotificationButton] = [])
     {
-        var notification = DesktopNotification(text, about: article)
+        var notification = DesktopNotification(text, about: article, names: names.withLock { $0 })
         notification.buttons = buttons
         if !buttons.isEmpty {
             notification.topic = DesktopNotification.changeTopic(of: article)

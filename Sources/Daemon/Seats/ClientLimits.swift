@@ -34,8 +34,11 @@ final class ClientLimits: Sendable {
             return failures.counts[client] ?? 0
         }
         guard count < SeatLimits.failedSignIns else {
-            throw APIError.limit(
-                "\(count) sign-ins from this address have failed; try again in a minute")
+            throw APIError(.limit) {
+                $0.t(
+                    "{number} sign-ins from this address have failed; try again in a minute.",
+                    ["number": "\(count)"])
+            }
         }
         if let token = try attempt() { return token }
         failures.withLock { failures in

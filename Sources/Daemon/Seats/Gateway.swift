@@ -1,5 +1,6 @@
 package import BylineClient
 internal import Foundation
+internal import Languages
 package import LocalAPI
 package import Logging
 internal import NIOCore
@@ -12,6 +13,7 @@ internal import Synchronization
 /// passes the administrator's requests to its Unix socket.
 package final class Gateway: Service {
     private let settings: GatewaySettings
+    private let home: HomeLocation
     private let files: SeatFiles
     private let address: ListenAddress
     private let table: SeatTable
@@ -26,6 +28,7 @@ package final class Gateway: Service {
         of home: HomeLocation, allowing origins: [WebOrigin],
         forwarding forwarded: [ForwardedRoute], interfaces: [String], logger: Logger
     ) throws {
+        self.home = home
         files = SeatFiles(of: home)
         guard let settings = try files.read(GatewaySettings.self, at: files.settings),
             let listen = settings.listen, let url = settings.url
@@ -136,7 +139,8 @@ package final class Gateway: Service {
     private func route<Answer: Encodable & Sendable>(
         _ verb: String, _ body: @escaping @Sendable (SeatRequest) async throws -> Answer
     ) -> Route {
-        Route(.post, "/v1/seats/" + verb) { call in
+        Route(.post, "/v1/seats/" + verb) { [home] call in
+            Language.current = home.language
             do {
                 return try await body(call.decode(SeatRequest.self))
             } catch {
@@ -172,8 +176,11 @@ package final class Gateway: Service {
     private func link(to seat: SeatRegistry.Seat) async throws -> SeatLink {
         let view = try await table.host.view(isFresh: true)
         guard view.includes(seat.member) else {
-            throw APIError(
-                .failed, "\(seat.name) is no longer a member; remove the seat, and add it again")
+            throw APIError(.failed) {
+                $0.t(
+                    "{name} is no longer a member; remove the seat, and add it again.",
+                    ["name": seat.name])
+            }
         }
         var link = try table.store.link(to: seat, at: guests.url, for: SeatLimits.linkLifetime)
         link.fingerprint = certificate.withLock { $0?.fingerprint }

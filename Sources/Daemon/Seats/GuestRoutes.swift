@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import Foundation
+internal import Languages
 internal import LocalAPI
 internal import NIOCore
 internal import NIOHTTP1
@@ -75,6 +76,10 @@ struct GuestRoutes: PageGate {
 
     func allows(_ origin: String) -> Bool { origin != url && origins.contains(origin) }
 
+    func language(of request: Request) -> Language? {
+        .accepted(by: request.field("accept-language") ?? "")
+    }
+
     func authorize(token: String?) throws(APIError) { _ = try table.store.seat(of: token) }
 
     private static func notAllowed(_ origin: String) -> APIError {
@@ -95,9 +100,9 @@ struct GuestRoutes: PageGate {
             try use(code)
         }
         guard let result else {
-            throw APIError(
-                .unauthorized,
-                "this link has been used, or has expired; ask your colleague for a new one")
+            throw APIError(.unauthorized) {
+                $0.t("This link has been used, or has expired; ask your colleague for a new one.")
+            }
         }
         return result
     }
@@ -126,14 +131,14 @@ struct GuestRoutes: PageGate {
                 var answer = try? APICoding.decode(
                     LockAnswer.self, from: Data(body.readableBytesView)), answer.outcome == .held
             else { return body }
-            let clauses = [
-                "it may already be open in \(outside.opener)", outside.ambiguity,
-                "if that is not you, ask who has it open before you save it",
-            ]
+            let words = Wording.editor
             answer.warning = Wording.terminal.join([answer.warning, outside.warning])
-            answer.editorText = answer.editorText.map {
-                $0 + " " + Wording(about: call.article).join(clauses)
-            }
+            answer.editorText = words.join([
+                answer.editorText,
+                words.t("It may already be open in {program}.", ["program": outside.opener]),
+                outside.ambiguity(in: words),
+                words.t("If that is not you, ask who has it open before you save it."),
+            ])
             return ByteBuffer(bytes: try APICoding.encode(answer))
         }
     }
@@ -165,7 +170,9 @@ struct GuestRoutes: PageGate {
         } catch {
             end()
             _ = try await table.admit(request.token)
-            throw APIError.unavailable("your seat was stopped during the request; try again")
+            throw APIError(.unavailable) {
+                $0.t("Your seat was stopped during the request; try again.")
+            }
         }
     }
 }

@@ -60,21 +60,30 @@ actor HostWatch {
             articles: Set(folders.flatMap(\.files).map(\.article)).union(all ?? []).sorted())
     }
 
-    private static let silent = APIError.unavailable(
-        "Byline on your seat's host does not answer; try again in a moment")
+    private static var silent: APIError {
+        APIError(.unavailable) {
+            $0.t("Byline on your seat's host does not answer; try again in a moment.")
+        }
+    }
 }
 
 extension Protection {
     /// The host's protection as its guest sees it. She cannot repair it, and learns no path.
     fileprivate var forGuest: Protection {
         guard state == .unprotected else { return self }
-        let cause =
-            isAboutFolders
-            ? "Byline cannot watch \(folder ?? "the folders") for you"
-            : "Byline has a problem on the machine that serves you"
-        let clauses = [cause, "tell your administrator"]
         return Protection(
-            state, code: code, folder: folder, text: Wording.terminal.join(clauses),
-            editorText: Wording(about: "").join(clauses))
+            state, code: code, folder: folder, text: guestText(.terminal),
+            editorText: guestText(.editor))
+    }
+
+    private func guestText(_ words: Wording) -> String {
+        let cause =
+            switch (isAboutFolders, folder) {
+            case (true, let name?):
+                words.t("Byline cannot watch {folder} for you.", ["folder": name])
+            case (true, nil): words.t("Byline cannot watch the folders for you.")
+            case (false, _): words.t("Byline has a problem on the machine that serves you.")
+            }
+        return words.join([cause, words.t("Tell your administrator.")])
     }
 }

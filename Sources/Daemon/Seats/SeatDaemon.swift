@@ -45,9 +45,11 @@ actor SeatDaemon {
     /// - Parameter arguments: how the daemon reaches its host.
     func begin(with arguments: [String]) async throws -> DaemonClient {
         guard requests < SeatLimits.requestsPerSeat else {
-            throw APIError.limit(
-                "this seat has \(SeatLimits.requestsPerSeat) requests and streams already; close "
-                    + "some tabs")
+            throw APIError(.limit) {
+                $0.t(
+                    "This seat has {limit} requests and streams already; close some tabs.",
+                    ["limit": "\(SeatLimits.requestsPerSeat)"])
+            }
         }
         requests += 1
         // A revocation in the meantime must end this request too.
@@ -107,7 +109,10 @@ actor SeatDaemon {
         process.cancel()
         let cause = await process.value
         logger.error("the seat of \(name) does not start: \(cause)")
-        throw APIError.unavailable(
-            "your seat does not start; ask the colleague who looks after its host to read the log")
+        throw APIError(.unavailable) {
+            $0.t(
+                "Your seat does not start; ask the colleague who looks after its host to read the "
+                    + "log.")
+        }
     }
 }

@@ -63,7 +63,9 @@ final class SeatStore: Sendable {
         return link
     }
 
-    private static let signedOut = APIError(
-        .unauthorized,
-        "this browser is not signed in, or no longer; ask your colleague for a new link")
+    private static var signedOut: APIError {
+        APIError(.unauthorized) {
+            $0.t("This browser is not signed in, or no longer; ask your colleague for a new link.")
+        }
+    }
 }

@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import Foundation
+internal import Languages
 internal import LocalAPI
 internal import Logging
 internal import Vocabulary
@@ -31,12 +32,14 @@ actor SeatTable {
         let view = try await host.view()
         let seat = try store.seat(of: token)
         guard view.includes(seat.member) else {
-            throw APIError(.unauthorized, "your seat has been removed from the newsroom")
+            throw APIError(.unauthorized) { $0.t("Your seat has been removed from the newsroom.") }
         }
         guard !view.status.cutOff else {
-            throw APIError.unavailable(
-                "your seat's host is cut off from the newsroom, so a colleague may be editing "
-                    + "too; wait until it is back")
+            throw APIError(.unavailable) {
+                $0.t(
+                    "Your seat's host is cut off from the newsroom, so a colleague may be editing "
+                        + "too; wait until it is back.")
+            }
         }
         return (seat, view)
     }
@@ -64,6 +67,11 @@ actor SeatTable {
     }
 
     func deliver(_ alert: FileAlert, to member: String) async throws {
+        var alert = alert
+        if let seat = store.registry.seats.first(where: { $0.member == member }) {
+            let language = try files.home(of: seat.directory).language
+            alert.editorText = alert.translations.take()?[language.code] ?? alert.editorText
+        }
         let event = Event(alert.event, alert.text, of: alert.article) {
             $0.at = Timestamp(Date())
             $0.editorText = alert.editorText
@@ -126,13 +134,18 @@ actor SeatTable {
             try await remove(name)
         }
         guard store.registry.seat(called: name) == nil, !changing.contains(name.lowercased()) else {
-            throw APIError(
-                .failed, "\(name) has a seat already; give her a new link, or choose another name")
+            throw APIError(.failed) {
+                $0.t(
+                    "{name} has a seat already; give her a new link, or choose another name.",
+                    ["name": name])
+            }
         }
         guard store.registry.seats.count + changing.count < SeatLimits.seats else {
-            throw APIError.limit(
-                "this machine has \(SeatLimits.seats) seats already; remove one, or add a host"
-            )
+            throw APIError(.limit) {
+                $0.t(
+                    "This machine has {limit} seats already; remove one, or add a host.",
+                    ["limit": "\(SeatLimits.seats)"])
+            }
         }
         changing.insert(name.lowercased())
         defer { changing.remove(name.lowercased()) }

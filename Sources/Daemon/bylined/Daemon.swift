@@ -2,6 +2,7 @@ internal import BylineClient
 internal import Discovery
 internal import Foundation
 internal import Hooks
+internal import Languages
 internal import LocalAPI
 internal import Logging
 internal import NIOCore
@@ -34,6 +35,7 @@ struct Daemon {
     func run() async throws {
         let home = try Home.open(at: location.state)
         let lock = try home.lock()
+        Language.current = location.language
         let repository = try home.repository()
         if let backup = repository.backup {
             logger.notice(

@@ -98,9 +98,13 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         guard let twin = others.first(where: { $0.folder?.name == name }) else {
             return
         }
-        throw FolderError(
-            "\(twin.path) is already watched as \(name), and one name stands for one folder; "
-                + "remove that one, or use another name")
+        let values = ["path": twin.path, "folder": name]
+        throw FolderError {
+            $0.t(
+                "{path} is already watched as {folder}, and one name stands for one folder; "
+                    + "remove that one, or use another name.",
+                values)
+        }
     }
 
     /// Adds a folder, or replaces its entry.

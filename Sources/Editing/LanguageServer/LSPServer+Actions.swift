@@ -13,7 +13,7 @@ extension LSPServer {
             guard !file.document.isWindow else {
                 // Its state shows a success, and a holder who cannot be reached.
                 if answer.outcome == .refused, file.document.claim.unreachableClaim == nil {
-                    show(answer.text, as: .warning)
+                    show(answer.editorText ?? answer.text, as: .warning)
                 }
                 return
             }
@@ -26,7 +26,8 @@ extension LSPServer {
                 as: answer.outcome == .refused ? .warning : .information)
         } catch {
             show(
-                file.document.isWindow ? "that did not work; try again" : error.description,
+                file.document.isWindow
+                    ? view(of: file).words.t("That did not work. Try again.") : error.description,
                 as: .error)
         }
     }
@@ -64,7 +65,9 @@ extension LSPServer {
             return nil
         case .start:
             if await !startDaemon() {
-                show("starting failed; ask whoever looks after this machine", as: .error)
+                show(
+                    view(of: file).words.t(
+                        "Starting failed. Ask whoever looks after this machine."), as: .error)
             }
             return nil
         case .unwait:

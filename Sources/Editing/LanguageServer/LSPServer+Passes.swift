@@ -2,6 +2,7 @@ internal import BylineClient
 internal import DocumentIO
 internal import Documents
 internal import JSONRPC
+internal import Languages
 
 /// The session that shows which articles the editor has open, and what it has last reported.
 struct ViewingState {
@@ -41,11 +42,15 @@ extension LSPServer {
         mirror.view.absence ?? .zero > DocumentLimits.briefAbsence
     }
 
+    /// The code of the language for windows.
+    var language: String { mirror.view.language ?? home.language.code }
+
     func view(of file: OpenFile) -> LockView {
         var view = LockView(of: file.document)
         (view.loss, view.note) = (file.loss, file.note)
         view.messages = askMessages[file.document.article] ?? [:]
         view.namesakes = mirror.view.snapshot.namesakes
+        view.language = language
         return view
     }
 
@@ -67,7 +72,8 @@ extension LSPServer {
             || [.asked, .given].contains(event.name)
                 && concerned.contains(where: { !$0.document.isWindow })
         {
-            show(event.text, as: event.name == .revisionForked ? .error : .warning)
+            let forWindow = concerned.allSatisfy(\.document.isWindow) ? event.editorText : nil
+            show(forWindow ?? event.text, as: event.name == .revisionForked ? .error : .warning)
         }
     }
 

@@ -79,6 +79,7 @@ extension LSPServer {
             var services = DocumentRunner.Services(
                 home: home, client: client, versions: VersionStore(in: home.state, limits: limits))
             services.wake = wake
+            services.wording = { [unowned self] in mirror.view.wording(about: $0, in: language) }
             let open = OpenFile(file, home: home, services: services) { [unowned self] in
                 show($0, as: $1)
             }

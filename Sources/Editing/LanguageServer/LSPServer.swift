@@ -168,6 +168,6 @@ public actor LSPServer {
     func show(_ text: String, as severity: Severity) {
         connection.notify(
             "window/showMessage",
-            UserMessage(type: severity, message: "Byline: " + text.withoutControls))
+            UserMessage(type: severity, message: "Byline: " + text.safeForEditor))
     }
 }

@@ -115,6 +115,12 @@ final class OpenFile {
         return content
     }
 
+    /// A code editor gets the messages of a terminal.
+    private var words: Wording {
+        if document.isWindow { return runner.services.wording(document.article) }
+        return Wording(terminalAbout: document.article, now: .now)
+    }
+
     private func perform(_ effect: Effect) {
         switch effect {
         case .keep(.buffer, .unsaved): keptText = keepUnsavedText()
@@ -129,9 +135,8 @@ final class OpenFile {
         case .permitSave(let refusal):
             savePermission = SavePermission(allowed: refusal == nil, message: refusal)
         case .alert(let alert):
-            let message = alert.text(about: document.article, now: .now)
-            let withKeptText = [message, keptText.take()].compactMap(\.self).joined(
-                separator: "; ")
+            let message = alert.text(about: document.article, words)
+            let withKeptText = words.join([message, keptText.take()])
             switch alert {
             // A window shows these in its state.
             case .lost where document.isWindow, .note where document.isWindow: break
@@ -160,8 +165,10 @@ final class OpenFile {
 
     /// Copies a buffer with unsaved changes into the version store, and says what happened.
     private func keepUnsavedText() -> String {
+        guard let bytes else {
+            return words.t("Your changes were not saved to the file. Save them under another name.")
+        }
         let unsaved = "your changes were not saved to the file"
-        guard let bytes else { return "\(unsaved); save them under another name" }
         do {
             try runner.services.versions?.keep(text: bytes, of: document.article, because: .unsaved)
             runner.services.versions?.pruneUnlessWatched(at: home)

@@ -55,6 +55,7 @@ struct WindowState: Encodable, Hashable {
     let note: String?
     let askers: [Holder]
     let bars: [Bar]
+    let language: String
 
     init(of file: OpenFile, _ view: LockView, at uri: String) {
         let document = file.document
@@ -66,7 +67,9 @@ struct WindowState: Encodable, Hashable {
         (holder, since, note, askers) = (
             view.lock?.holder, view.lock?.since, view.lock?.note, view.askers
         )
-        let copy = ActionCommand(title: "Save a copy", command: "byline.saveCopy", arguments: [uri])
+        language = view.language
+        let copy = ActionCommand(
+            title: view.words.t("Save a copy"), command: "byline.saveCopy", arguments: [uri])
         bars = view.bars.map { bar in
             Bar(
                 code: bar.code, severity: bar.severity, message: bar.text,

@@ -1,12 +1,12 @@
 import Foundation
 import PackagePlugin
 
-/// Compiles a target's web pages and scripts into it, so that they always match the daemon.
+/// Compiles a target's pages, scripts and data into it, so that they always match the daemon.
 /// They are in `EmbeddedFiles.texts`, by their paths in the target.
 @main struct EmbedFiles: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) -> [Command] {
         let inputs = (target.sourceModule?.sourceFiles.map(\.url) ?? [])
-            .filter { ["html", "css", "js"].contains($0.pathExtension) }
+            .filter { ["html", "css", "js", "json"].contains($0.pathExtension) }
         let script = context.package.directoryURL.appending(path: "scripts/embed")
         let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedFiles.swift")
         return [

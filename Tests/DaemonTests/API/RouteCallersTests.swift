@@ -19,7 +19,9 @@ import Testing
             "claim release take wait unwait give ask answer check saved changes")
         site += expand("POST /v1/", "batch/claim batch/release presence/away actions sessions")
         site += ["POST /v1/sessions/{session}/activity", "DELETE /v1/sessions/{session}"]
-        let guest = site + expand("GET /v1/", "members history notices") + ["POST /v1/notices/seen"]
+        let guest =
+            site + expand("GET /v1/", "members history notices language")
+            + expand("POST /v1/", "notices/seen language")
         #expect(names { $0.contains(.site) } == Set(site))
         #expect(names { $0.contains(.guest) } == Set(guest))
         #expect(names { !$0.contains(.editor) } == ["POST /v1/networks", "POST /v1/peers"])

@@ -45,10 +45,10 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
                 // Excluded: streams never end, a page cannot request links or change peers,
-                // networks or the gateway, a recovery code or an origin cannot be generated, and
-                // generated requests must not reach this machine's files.
+                // networks or the gateway, a recovery code, origin or language cannot be
+                // generated, and generated requests must not reach this machine's files.
                 let left = [
-                    "/v1/seats/alerts", "/v1/board/origins", "/v1/board/codes",
+                    "/v1/seats/alerts", "/v1/board/origins", "/v1/board/codes", "/v1/language",
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
                     "/v1/members/recover", "/v1/seats/enable", "/v1/seats/disable",
                 ]

@@ -19,7 +19,10 @@ extension LabSuite {
                     routes.append("\(method.uppercased()) \(path)")
                 }
             }
-            return routes.filter { !["GET /", "GET /{file}", "POST /v1/board/token"].contains($0) }
+            let own = [
+                "GET /", "GET /{file}", "GET /languages/{catalogue}", "POST /v1/board/token",
+            ]
+            return routes.filter { !own.contains($0) }
         }
 
         /// Returns every method and path that a daemon serves on its socket.

@@ -28,6 +28,12 @@ public struct APIError: StatusReply, Error {
         self.field = field
     }
 
+    /// Creates an error that tells programs and the editor the same, each in their own wording.
+    package init(_ error: Code, text: (Wording) -> String) {
+        self.init(error, text(.terminal))
+        editorText = text(.editor)
+    }
+
     /// Decodes a problem document from the daemon.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)

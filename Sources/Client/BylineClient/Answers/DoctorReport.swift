@@ -69,7 +69,7 @@ extension DoctorReport.Finding {
             fix: "Check the disk, or the file server if the home is on one. Do not stop the "
                 + "daemon: it recovers when the disk does. To see the kernel's messages:",
             commands: ["sudo dmesg --level=err,warn"])
-        finding.editorText = "This machine's disk does not answer."
+        finding.editorText = Wording.editor.text(of: .diskStalled, about: nil)
         return finding
     }
 }

@@ -54,23 +54,7 @@ public struct HandoverReport: Codable, Hashable, Sendable {
         self.from = from
         (state, since, revision) = (changes?.state ?? .unknown, changes?.since, changes?.revision)
         self.note = note
-        text = Wording.terminal.join(clauses(.terminal)).withoutControls
-    }
-
-    package func clauses(_ wording: Wording) -> [String?] {
-        let who = wording.name(from)
-        let result =
-            switch state {
-            case .saved:
-                "\(who) saved it"
-                    + (revision.map { $0.isFileRevision ? "" : " as revision \($0)" } ?? "")
-            case .unchanged: "\(who) had nothing to save"
-            case .unsaved: "unsaved changes by \(from.editor) remain on \(from.device)"
-            case .possiblyUnsaved: "unsaved changes by \(from.editor) may remain on \(from.device)"
-            default: "it is unknown whether \(who) had unsaved changes"
-            }
-        let quoted = note.map { "\(who) left a note: \"\($0)\"" }
-        return [quoted, quoted != nil && state == .unknown ? nil : result]
+        text = Wording.terminal.text(of: self).withoutControls
     }
 }
 

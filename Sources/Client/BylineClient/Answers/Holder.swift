@@ -58,10 +58,8 @@ public struct Holder: Codable, Hashable, Sendable {
 extension Holder: CustomStringConvertible {
     /// The name for use in a sentence: "Grace on host-2", "you", or "the agent linter of Grace on
     /// host-2".
-    public var description: String { description(callingMember: "\(editor) on \(device)") }
-
-    func description(callingMember name: String) -> String {
-        let member = isSelf ? "you" : name
+    public var description: String {
+        let member = isSelf ? "you" : "\(editor) on \(device)"
         if let agent { return isSelf ? "your agent \(agent)" : "the agent \(agent) of \(member)" }
         return kind == .agent && !isSelf ? "the agent \(member)" : member
     }

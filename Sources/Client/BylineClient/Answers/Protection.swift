@@ -22,7 +22,7 @@ public struct Protection: Codable, Hashable, Sendable {
         self.folder = folder
         self.path = path
         self.text = text.withoutControls
-        self.editorText = editorText.withoutControls
+        self.editorText = editorText.safeForEditor
     }
 
     package var isAboutFolders: Bool {

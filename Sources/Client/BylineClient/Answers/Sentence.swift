@@ -18,6 +18,21 @@ extension String {
             UnicodeScalarView(unicodeScalars.map { Self.isHarmless($0) ? $0 : "\u{FFFD}" }))
     }
 
+    /// Like ``withoutControls``, but keeps isolates that come in pairs, as a translated sentence
+    /// has them around a name. A pair cannot reorder the text outside it.
+    package var safeForEditor: String {
+        guard !isPrintableASCII else { return self }
+        var scalars = Array(withoutControls.unicodeScalars)
+        var starts: [Int] = []
+        for (index, scalar) in unicodeScalars.enumerated() {
+            if scalar == "\u{2068}" { starts.append(index) }
+            guard scalar == "\u{2069}", let start = starts.popLast() else { continue }
+            scalars[start] = "\u{2068}"
+            scalars[index] = scalar
+        }
+        return String(UnicodeScalarView(scalars))
+    }
+
     /// Whether the text is printable ASCII, a fast check for the common case.
     var isPrintableASCII: Bool { utf8.allSatisfy { (0x20...0x7E).contains($0) } }
 

@@ -40,6 +40,8 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
 
     /// Whether the editor is protected; nil before 0.11.0.
     public var protection: Protection?
+    /// The code of the language of every `editorText`, such as `de`; nil up to 0.12.0.
+    public var language: String?
 
     /// Creates a summary.
     public init(
@@ -111,6 +113,8 @@ public struct Status: Codable, Hashable, Sendable {
 
     /// Whether the editor is protected; nil before 0.11.0.
     public var protection: Protection?
+    /// The code of the language of every `editorText`, such as `de`; nil up to 0.12.0.
+    public var language: String?
 
     /// Creates a status.
     public init(
@@ -145,7 +149,7 @@ public struct Status: Codable, Hashable, Sendable {
         case newsroom, name, policy, peers, members, cutOff, discovery, stateDigest, pending,
             lamport
         case version, instance, pid, port, board, warnings, counters, peerVersions
-        case connectivity, cutOffReason, undoable, lastContact, warningDetails, protection
+        case connectivity, cutOffReason, undoable, lastContact, warningDetails, protection, language
         case identity = "self"
     }
 }

@@ -1,3 +1,5 @@
+internal import Languages
+
 /// States in sentences what a ``LinkMap`` shows.
 package struct LinkFindings {
     /// A direction between two members, as indices into the map.
@@ -7,6 +9,7 @@ package struct LinkFindings {
     private static let listed = 3
 
     private let map: LinkMap
+    private var language = Language.english
 
     package init(map: LinkMap) { self.map = map }
 
@@ -14,12 +17,23 @@ package struct LinkFindings {
     package struct Line: Encodable, Sendable {
         package let text: String
         package var fault = false
-        /// For the board, if the text names a command.
+        /// For the board, if the text names a command or the editor has another language.
         package var editorText: String?
     }
 
     /// The faults, remarks on what the map cannot show, and the next step.
     package var lines: [Line] {
+        var translated = self
+        translated.language = .current
+        return zip(ownLines, translated.ownLines).map { line, other in
+            let text = other.editorText ?? other.text
+            return Line(
+                text: line.text.withoutIsolates, fault: line.fault,
+                editorText: text == line.text ? nil : text)
+        }
+    }
+
+    private var ownLines: [Line] {
         let faults = colleagues.allSatisfy(\.isAbsent) ? [] : faults
         return faults.map { Line(text: $0, fault: true) }
             + remarks(hasFaults: !faults.isEmpty)
@@ -32,7 +46,7 @@ package struct LinkFindings {
             return [
                 Line(
                     text: "No colleague is heard. If some are at work, run `byline doctor`.",
-                    editorText: "No colleague is heard.")
+                    editorText: language.t("No colleague is heard."))
             ]
         }
         let known = pairs { hearing($0).isDirect || hearing($0) == .relay }
@@ -40,28 +54,31 @@ package struct LinkFindings {
         var lines: [Line] = []
         if indirect > 0 {
             lines.append(
-                Line(text: "Multicast does not arrive on \(indirect) of \(known.count) paths."))
+                Line(
+                    text: language.t(
+                        "Multicast does not arrive on {some} of {all} paths.",
+                        ["some": "\(indirect)", "all": "\(known.count)"])))
         }
         if hasFaults {
             return lines + [
                 Line(
                     text: "Run `byline doctor` to find the cause.",
-                    editorText: "Tell your administrator.")
+                    editorText: language.t("Tell your administrator."))
             ]
         }
         if indirect > 0 {
             return lines + [
                 Line(
                     text: "That is normal over a VPN. On one network, run `byline doctor`.",
-                    editorText: "That is normal over a VPN.")
+                    editorText: language.t("That is normal over a VPN."))
             ]
         }
         let isComplete = colleagues.allSatisfy { $0.isAbsent || $0.hears != nil }
         return [
             Line(
                 text: isComplete
-                    ? "All members who are online hear each other by multicast."
-                    : "The known paths show no fault.")
+                    ? language.t("All members who are online hear each other by multicast.")
+                    : language.t("The known paths show no fault."))
         ]
     }
 
@@ -75,14 +92,22 @@ package struct LinkFindings {
             return path.dialFails && !path.linked && path.via == .multicast && !isOneWay(pair)
         }
         let unsynced = map.members.indices.filter { map.members[$0].unsynced }
-        return sentences(oneWay) { "One-way hearing: nothing arrives directly \(route($0))." }
-            + sentences(unheard) { "Nothing arrives \(route($0))." }
-            + sentences(lossy) { group in
-                let worst = group.compactMap { hearing($0).notableLoss }.max() ?? 0
-                return "Up to \(worst)% of multicast is lost \(route(group))."
-            }
-            + sentences(refused) { "TCP connections fail \(route($0))." }
-            + (unsynced.isEmpty ? [] : ["Your daemon cannot sync with \(names(unsynced))."])
+        var all = sentences(oneWay) {
+            language.t("One-way hearing: nothing arrives directly from {from} to {to}.", route($0))
+        }
+        all += sentences(unheard) { language.t("Nothing arrives from {from} to {to}.", route($0)) }
+        all += sentences(lossy) { group in
+            var values = route(group)
+            values["percent"] = "\(group.compactMap { hearing($0).notableLoss }.max() ?? 0)"
+            return language.t("Up to {percent}% of multicast is lost from {from} to {to}.", values)
+        }
+        all += sentences(refused) {
+            language.t("TCP connections fail from {from} to {to}.", route($0))
+        }
+        guard !unsynced.isEmpty else { return all }
+        return all + [
+            language.t("Your daemon cannot sync with {names}.", ["names": names(unsynced)])
+        ]
     }
 
     private func hearing(_ pair: Pair) -> LinkMap.Hearing {
@@ -110,19 +135,17 @@ package struct LinkFindings {
             lines.append(describe(largest))
             rest.removeAll { pair in largest.contains { $0 == pair } }
         }
-        let more = rest.count == 1 ? "1 more path" : "\(rest.count) more paths"
-        return lines + (rest.isEmpty ? [] : ["The same applies to \(more)."])
+        let more = language.tn(
+            "The same applies to {count} more path.", "The same applies to {count} more paths.",
+            rest.count)
+        return lines + (rest.isEmpty ? [] : [more])
     }
 
-    private func route(_ group: [Pair]) -> String {
-        "from \(names(group.map(\.from))) to \(names(group.map(\.to)))"
+    private func route(_ group: [Pair]) -> [String: String] {
+        ["from": names(group.map(\.from)), "to": names(group.map(\.to))]
     }
 
     private func names(_ members: [Int]) -> String {
-        let all = Set(members).sorted().map { map.names[$0] }
-        guard let last = all.last, all.count > 1 else { return all.first ?? "" }
-        let first = all.dropLast().prefix(Self.listed - 1)
-        let rest = all.count > Self.listed ? "\(all.count - first.count) others" : last
-        return first.joined(separator: ", ") + " and " + rest
+        language.list(Set(members).sorted().map { map.names[$0] }, naming: Self.listed - 1)
     }
 }

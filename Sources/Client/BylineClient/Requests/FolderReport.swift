@@ -54,17 +54,25 @@ public struct FolderReport: Codable, Hashable, Sendable {
         /// Such as "Microsoft Office (Jo)".
         package var opener: String { program + (user.map { " (\($0))" } ?? "") }
 
-        package var ambiguity: String? {
-            alternatives.map { "the open file may instead be " + $0.joined(separator: " or ") }
+        package func ambiguity(in words: Wording) -> String? {
+            guard let alternatives, let first = alternatives.first else { return nil }
+            let files = alternatives.dropFirst().reduce(first) {
+                words.t("{first} or {second}", ["first": $0, "second": $1])
+            }
+            return words.t("The open file may instead be {files}.", ["files": files])
         }
 
         /// The warning for an editor who is about to change the file.
-        package var warning: String {
-            Wording.terminal.join([
-                "\(article) may be open outside Byline, in \(opener)", ambiguity,
-                "ask who has it open before you save it",
+        package func warning(in words: Wording) -> String {
+            let values = ["article": article, "program": opener]
+            return words.join([
+                words.t("{article} may be open outside Byline, in {program}.", values),
+                ambiguity(in: words), words.t("Ask who has it open before you save it."),
             ])
         }
+
+        /// The warning for a terminal.
+        package var warning: String { warning(in: .terminal) }
 
         /// Creates an entry.
         public init(article: String, program: String, user: String?) {
@@ -80,6 +88,10 @@ public struct FolderReport: Codable, Hashable, Sendable {
         public let article: String
         /// The known authors of the texts: "you", or a colleague's names.
         public let authors: [String]
+        /// Whether one of the texts is this editor's; nil up to 0.12.0.
+        public var own: Bool?
+        /// The ``authors`` other than this editor; nil up to 0.12.0.
+        public var others: [String]?
         /// The sentence that reports it among the warnings.
         public let text: String
 
@@ -173,6 +185,8 @@ public struct FileAlert: Codable, Hashable, Sendable {
     public var conflict: Bool?
     /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
     public var editorText: String?
+    /// For a guest, whose language only the gateway knows: ``editorText`` by language.
+    package var translations: [String: String]?
 
     /// Creates an alert.
     public init(_ event: EventName, article: String, text: String, session: String? = nil) {

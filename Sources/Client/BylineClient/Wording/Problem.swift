@@ -26,55 +26,76 @@ package struct Problem: Error, Hashable, CustomStringConvertible {
         self.forEditor = forEditor
     }
 
+    /// Creates a problem that tells a terminal and the editor the same, each in their own wording.
+    package init(_ code: Code, _ subject: String, text: (Wording) -> String) {
+        let words = Wording(about: subject)
+        self.init(
+            code, subject, detail: text(Wording(terminalAbout: subject, now: words.now)),
+            forEditor: text(words))
+    }
+
     /// The message for a terminal.
-    package var description: String { Wording.terminal.join([fact, command ?? advice]) }
+    package var description: String {
+        let words = Wording(terminalAbout: subject, now: Timestamp(milliseconds: 0))
+        return words.join([fact(words), command ?? advice(words)])
+    }
 
     /// The message for the board and for notifications.
-    package var editorText: String { forEditor ?? Wording(about: subject).join([fact, advice]) }
+    package var editorText: String {
+        let words = Wording(about: subject)
+        return forEditor ?? words.join([fact(words), advice(words)])
+    }
 
-    private var fact: String {
-        switch code {
-        case .notInFolder: "\(subject) is not in a folder, so no versions of it are kept"
-        case .notWatched: "\(subject) is not one of your folders"
-        case .folderUnavailable: "the folder of \(subject) is unavailable"
-        case .fileMissing: "\(subject) has no file on this machine"
-        case .inUseOnShare: "on this share, \(subject) cannot be read while it is in use"
-        case .outsideFolders: "\(subject) is no document in one of your folders"
-        case .conflictOutsideFolder: "a text of \(subject) is outside its folder"
-        case .notOpenable: "Byline does not open this kind of file"
-        case .cannotOpen: "\(subject) cannot be opened: \(detail)"
-        case .noVersion: "no version of \(subject) begins with \"\(detail)\""
-        case .severalVersions: "more than one version of \(subject) begins with \"\(detail)\""
-        case .nothingToCompare: "\(subject) has no conflict and no other kept version"
-        case .noConflict: "\(subject) has no open conflict"
-        case .noSuchText: "\"\(detail)\" is no text of the conflict of \(subject)"
-        case .textElsewhere: "\(detail) of \(subject) is not on this machine"
-        case .unsavedWindow: "you are editing \(subject) in another window"
-        case .fileChanged: "\(subject) has changed since you began, so nothing was written"
-        case .modeNeeded: "Byline cannot tell whether all editors open the same files in \(subject)"
-        case .nameNeeded: "colleagues use \(detail)"
-        case .hasOtherName: "\(subject) is already the folder \(detail)"
-        case .replacesFolder: "to add \(subject), Byline must \(detail)"
-        case .noPython: "comparing texts needs \(subject)"
-        case .otherVersion: "Byline has been updated"
-        case .notHeld, .pending, .invalid, .failed: detail
+    private func fact(_ words: Wording) -> String {
+        let values = ["path": subject, "detail": detail]
+        return switch code {
+        case .notInFolder: words.t("{article} is not in a folder, so no versions of it are kept.")
+        case .notWatched: words.t("{path} is not one of your folders.", values)
+        case .folderUnavailable: words.t("The folder of {article} is unavailable.")
+        case .fileMissing: words.t("{article} has no file on this machine.")
+        case .inUseOnShare: words.t("On this share, {article} cannot be read while it is in use.")
+        case .outsideFolders: words.t("{article} is no document in one of your folders.")
+        case .conflictOutsideFolder: words.t("A text of {article} is outside its folder.")
+        case .notOpenable: words.t("Byline does not open this kind of file.")
+        case .cannotOpen: words.t("{article} cannot be opened: {detail}.", values)
+        case .noVersion: words.t("No version of {article} begins with \"{detail}\".", values)
+        case .severalVersions:
+            words.t("More than one version of {article} begins with \"{detail}\".", values)
+        case .nothingToCompare: words.t("{article} has no conflict and no other kept version.")
+        case .noConflict: words.t("{article} has no open conflict.")
+        case .noSuchText: words.t("\"{detail}\" is no text of the conflict of {article}.", values)
+        case .textElsewhere where words.isForTerminal:
+            "\(detail) of \(subject) is not on this machine"
+        case .textElsewhere: words.t("The other text of {article} is not on this machine.")
+        case .unsavedWindow: words.t("You are editing {article} in another window.")
+        case .fileChanged: words.t("{article} has changed since you began, so nothing was written.")
+        case .modeNeeded:
+            words.t("Byline cannot tell whether all editors open the same files in {path}.", values)
+        case .nameNeeded: words.t("Colleagues use {folders}.", ["folders": detail])
+        case .hasOtherName: words.t("{path} is already the folder {detail}.", values)
+        case .replacesFolder where words.isForTerminal: "to add \(subject), Byline must \(detail)"
+        case .replacesFolder:
+            words.t("To add {path}, Byline must replace one of your folders.", values)
+        case .noPython: words.t("Comparing texts needs {path}.", values)
+        case .otherVersion: words.t("Byline has been updated.")
+        case .notHeld, .pending, .invalid, .failed: words.untranslated(detail)
         }
     }
 
     /// The next step, if it needs no command.
-    private var advice: String? {
+    private func advice(_ words: Wording) -> String? {
         switch code {
-        case .folderUnavailable: "check the network"
-        case .inUseOnShare: "try again later"
-        case .notOpenable: "open it in your file manager"
-        case .textElsewhere: "wait until it has been synced, or ask its author for a copy"
-        case .unsavedWindow: "save and close it first"
-        case .fileChanged, .noSuchText, .replacesFolder: "begin again"
-        case .modeNeeded: "choose how the folder is shared"
-        case .nameNeeded: "choose one of these names, or a new one"
-        case .hasOtherName: "to rename it, edit its .byline on every machine"
-        case .noPython: "install the package python3"
-        case .otherVersion: "log out and in again to restart Byline"
+        case .folderUnavailable: words.t("Check the network.")
+        case .inUseOnShare: words.t("Try again later.")
+        case .notOpenable: words.t("Open it in your file manager.")
+        case .textElsewhere: words.t("Wait until it has been synced, or ask its author for a copy.")
+        case .unsavedWindow: words.t("Save and close it first.")
+        case .fileChanged, .noSuchText, .replacesFolder: words.t("Begin again.")
+        case .modeNeeded: words.t("Choose how the folder is shared.")
+        case .nameNeeded: words.t("Choose one of these names, or a new one.")
+        case .hasOtherName: words.t("To rename it, edit its .byline on every machine.")
+        case .noPython: words.t("Install the package python3.")
+        case .otherVersion: words.t("Log out and in again to restart Byline.")
         default: nil
         }
     }

@@ -1,140 +1,159 @@
 /// The answers to an editor's requests about a lock.
 extension Wording {
     /// Nil for an outcome or a refusal without a wording of its own.
-    package func text(of answer: LockAnswer) -> String? {
-        (answer.outcome == .refused ? refusal(answer) : outcome(answer)).map {
-            join($0 + [answer.warning])
-        }
+    ///
+    /// - Parameter warnings: the editor's wording of the answer's warning.
+    package func text(of answer: LockAnswer, warnings: [String?] = []) -> String? {
+        (answer.outcome == .refused ? refusal(answer) : outcome(answer)).map { join($0 + warnings) }
     }
 
     package func text(of explanation: Explanation) -> String {
-        guard let lock = explanation.lock else { return join(["nobody holds \(article)"]) }
+        guard let lock = explanation.lock else { return t("Nobody holds {article}.") }
         let waiters = lock.line.map { name($0.who) }.joined(separator: ", ")
-        let losers = explanation.lost.map { "the claim by \(name($0.holder)) has ended" }
+        let losers = explanation.lost.map { lost -> String? in
+            if isYou(lost.holder) { return t("Your claim has ended.") }
+            return t("The claim by {name} has ended.", ["name": name(lost.holder)])
+        }
+        let takeover =
+            lock.reason.map { t("It was taken over, saying \"{reason}\".", ["reason": $0]) }
+            ?? t("It was taken over.")
         let facts: [String?] = [
             holding(lock),
-            explanation.rule == .takeover ? "it was taken over" + saying(lock.reason) : nil,
+            explanation.rule == .takeover ? takeover : nil,
             lock.changes?.state.isUnsaved == true ? unsavedChanges(in: lock) : nil,
-            lock.state == .orphaned ? "the holder is gone" : nil,
-            lock.state == .unverified ? "this is not confirmed" : nil,
-            waiters.isEmpty ? nil : "in line: " + waiters,
+            lock.state == .orphaned ? t("The holder is gone.") : nil,
+            lock.state == .unverified ? t("This is not confirmed.") : nil,
+            waiters.isEmpty ? nil : t("In line: {names}.", ["names": waiters]),
         ]
-        return join(facts + losers + (lock.handover?.clauses(self) ?? []))
+        return join(facts + losers + [lock.handover.map(text(of:))])
     }
 
     /// What the asker is told. It matches what the holder is told.
     package func outlook(forAsker outlook: AskOutlook?) -> String {
         switch outlook ?? .kept {
-        case .passes: "an agent gives way to a person, so it passes to you in a moment"
+        case .passes: t("An agent gives way to a person, so it passes to you in a moment.")
         case .passesIfIdle:
-            "if they don't and have been idle for two minutes, it passes to you"
+            // Translators: It follows "They have {time} to answer". "They" is one colleague.
+            t("If they don't and have been idle for two minutes, it passes to you.")
         case .keptWhileUnsaved:
-            "without an answer, they keep it while they may have unsaved changes"
-        default: "they keep it unless they give it"
+            t("Without an answer, they keep it while they may have unsaved changes.")
+        default: t("They keep it unless they give it.")
         }
     }
 
     private func outcome(_ answer: LockAnswer) -> [String?]? {
         let lock = answer.lock
+        let next = ["name": name(answer.next)]
         switch answer.outcome {
         case .held:
-            let doubt = "this is not confirmed, so a colleague may be editing it too"
+            let doubt =
+                lock?.state == .unverified
+                ? t("This is not confirmed, so a colleague may be editing it too.") : nil
             let handover = lock?.handover.flatMap {
                 $0.state == .unknown && $0.note == nil ? nil : $0
             }
-            return ["you now hold \(article)", lock?.state == .unverified ? doubt : nil]
-                + (handover?.clauses(self) ?? [])
+            return [t("You now hold {article}."), doubt, handover.map(text(of:))]
         case .pending:
             return [
-                "your claim of \(article) is waiting until most colleagues' machines confirm it"
+                t("Your claim of {article} is waiting until most colleagues' machines confirm it.")
             ]
-        case .released where lock != nil: return ["you withdrew your claim", holding(lock)]
+        case .released where lock != nil: return [t("You withdrew your claim."), holding(lock)]
         case .released:
-            return [
-                "you released \(article)",
-                answer.next.map { "\(name($0)) is next in line" } ?? "it is free",
-            ]
-        case .given: return ["you gave \(article) to \(name(answer.next))"]
-        case .free: return ["\(article) is free"]
+            let heir = answer.next.map { t("{name} is next in line.", ["name": subject($0)]) }
+            return [t("You released {article}."), heir ?? t("It is free.")]
+        case .given: return [t("You gave {article} to {name}.", next)]
+        case .free: return [t("{article} is free.")]
         case .waiting:
             let isBlocked = lock?.state == .orphaned && lock?.changes?.state.isUnsaved == true
-            return ["you are number \(answer.place ?? 1) in line for \(article)"]
-                + (isBlocked ? blockage(by: lock) : [])
-        case .left: return ["you left the line for \(article)"]
+            let place = ["place": "\(answer.place ?? 1)"]
+            return [
+                t("You are number {place} in line for {article}.", place),
+                isBlocked ? blockage(by: lock) : nil,
+            ]
+        case .left: return [t("You left the line for {article}.")]
         case .asked:
             return [
-                "you asked \(name(lock?.holder)) for \(article)",
-                answer.seconds.map { "they have \(Self.length(seconds: $0)) to answer" },
+                t("You asked {name} for {article}.", ["name": name(lock?.holder)]),
+                answer.seconds.map {
+                    t("They have {time} to answer.", ["time": length(seconds: $0)])
+                },
                 answer.ifUnanswered.map(outlook(forAsker:)),
             ]
-        case .answered: return ["you answered \(name(answer.next))"]
-        case .saved: return ["your save of \(article) is recorded"]
-        case .reported: return ["your colleagues now know whether \(article) has unsaved changes"]
+        case .answered: return [t("You answered {name}.", next)]
+        case .saved: return [t("Your save of {article} is recorded.")]
+        case .reported:
+            return [t("Your colleagues now know whether {article} has unsaved changes.")]
         default: return nil
         }
     }
 
     private func refusal(_ answer: LockAnswer) -> [String?]? {
         guard let refusal = answer.refusal else { return nil }
-        let (held, holder) = (holding(answer.lock), name(answer.lock?.holder))
+        let held = holding(answer.lock)
+        let who = ["name": subject(answer.lock?.holder)]
+        let withNote = ["name": holder(of: answer.lock)]
         return switch refusal {
-        case .heldByOther, .agentMustForce: [held, "ask for it, wait in line, or take it over"]
-        case .pendingOther: ["\(holder) has just claimed \(article)", "wait, or take it over"]
+        case .heldByOther, .agentMustForce: [held, t("Ask for it, wait in line, or take it over.")]
+        case .pendingOther: [t("{name} has just claimed {article}. Wait, or take it over.", who)]
         case .keptForOther:
-            ["\(article) is reserved for \(name(answer.next))", "wait in line, or take it over"]
+            [
+                t("{article} is reserved for {name}.", ["name": name(answer.next)]),
+                t("Wait in line, or take it over."),
+            ]
         case .cutOff:
             [
-                "\(holder) was the last known holder of \(article), and cannot be reached",
-                "wait for a colleague, or take it over anyway",
+                t("{name} was the last known holder of {article}, and cannot be reached.", who),
+                t("Wait for a colleague, or take it over anyway."),
             ]
         case .needsConfirmation:
-            [held + " and may be working on it", "ask for it, or take it over anyway"]
-        case .notHeld: [held + ", not you"]
-        case .heldBySelf: ["you hold \(article) yourself"]
-        case .notInLine: ["you are not in line for \(article)"]
+            [
+                t("{name} holds {article} and may be working on it.", withNote),
+                t("Ask for it, or take it over anyway."),
+            ]
+        case .notHeld: [t("{name} holds {article}, not you.", withNote)]
+        case .heldBySelf: [t("You hold {article} yourself.")]
+        case .notInLine: [t("You are not in line for {article}.")]
         case .absent:
-            ["that colleague cannot take \(article) now", "release it, or give it to someone else"]
-        case .notAsked: ["the request for \(article) has ended"]
-        case .askedByMany: ["several colleagues are asking for \(article)", "answer one of them"]
-        case .declined: ["\(holder) is keeping \(article)"]
-        case .expired: ["your request for \(article) expired"]
+            [t("That colleague cannot take {article} now. Release it, or give it to someone else.")]
+        case .notAsked: [t("The request for {article} has ended.")]
+        case .askedByMany: [t("Several colleagues are asking for {article}. Answer one of them.")]
+        case .declined: [t("{name} is keeping {article}.", who)]
+        case .expired: [t("Your request for {article} expired.")]
         case .superseded:
             [
-                "your claim of \(article) has ended",
-                "keep a copy of your text, and reload the article",
+                t("Your claim of {article} has ended."),
+                t("Keep a copy of your text, and reload the article."),
             ]
-        case .unsaved: blockage(by: answer.lock)
+        case .unsaved: [blockage(by: answer.lock)]
         case .exclusive where answer.lock?.holder.agent != nil:
-            [held, "wait until it has finished, or take it over"]
+            [held, t("Wait until it has finished, or take it over.")]
         case .exclusive:
-            ["another program on this machine is using \(article)", "close it there first"]
+            [t("Another program on this machine is using {article}. Close it there first.")]
         case .nothingToUndo:
-            ["it is too late to take \(article) back", "claim it, or take it over"]
+            [t("It is too late to take {article} back. Claim it, or take it over.")]
         default: nil
         }
     }
 
-    func unsavedChanges(in lock: Lock?) -> String {
-        let has = isYou(lock?.holder) ? "have" : "has"
-        let verb = lock?.changes?.state == .unsaved ? has : "may have"
-        return "\(holder(of: lock)) \(verb) unsaved changes in \(article)"
+    private func unsavedChanges(in lock: Lock?) -> String {
+        let who = ["name": holder(of: lock)]
+        return switch (isYou(lock?.holder), lock?.changes?.state == .unsaved) {
+        case (true, true): t("You have unsaved changes in {article}.")
+        case (true, false): t("You may have unsaved changes in {article}.")
+        case (false, true): t("{name} has unsaved changes in {article}.", who)
+        case (false, false): t("{name} may have unsaved changes in {article}.", who)
+        }
     }
 
-    func blockage(by lock: Lock?) -> [String?] {
-        [
+    func blockage(by lock: Lock?) -> String {
+        join([
             unsavedChanges(in: lock),
-            "wait until they are saved, or take the article over without them",
-        ]
-    }
-
-    /// The holder's name, with any away note.
-    package func holder(of lock: Lock?) -> String {
-        name(lock?.holder) + (lock?.away.map { " (away: \"\($0.note)\")" } ?? "")
+            t("Wait until they are saved, or take the article over without them."),
+        ])
     }
 
     private func holding(_ lock: Lock?) -> String {
-        "\(holder(of: lock)) \(isYou(lock?.holder) ? "hold" : "holds") \(article)"
+        if isYou(lock?.holder) { return t("You hold {article}.") }
+        return t("{name} holds {article}.", ["name": holder(of: lock)])
     }
-
-    private func isYou(_ holder: Holder?) -> Bool { holder?.isSelf == true && holder?.agent == nil }
 }

@@ -1,126 +1,172 @@
 /// The events that concern an editor personally.
 extension Wording {
     /// Nil for an event without a wording of its own.
-    package func text(of event: Event) -> String? { clauses(of: event).map(join) }
-
-    private func clauses(of event: Event) -> [String?]? {
-        let who = name(event.by)
+    package func text(of event: Event) -> String? {
+        let values = values(of: event)
         switch event.name {
         case .asked:
-            return [
-                "\(who) would like \(article)\(quoted(event.message))", outlook(forHolder: event),
-            ]
+            let request =
+                event.message == nil
+                ? t("{name} would like {article}.", values)
+                : t("{name} would like {article}, \"{message}\".", values)
+            return join([request, outlook(forHolder: event)])
         case .answered: return answer(event)
-        case .given: return [gift(event)] + (event.lock?.handover?.clauses(self) ?? [])
-        case .lost: return loss(event).map { [$0] + aftermath(of: event) }
+        case .given: return join([gift(event), event.lock?.handover.map(text(of:))])
+        case .lost where event.reason == .takenOver:
+            return join([takeover(event)] + aftermath(of: event))
+        case .lost:
+            guard let reason = event.reason, let loss = loss(reason, to: event.by) else {
+                return nil
+            }
+            return join([loss] + aftermath(of: event))
         case .yield:
-            return ["save \(article) now: it goes to \(name(event.to))\(within(event.seconds))"]
-        case .blocked: return ["you stay in line"] + blockage(by: event.lock)
+            let heir = ["name": name(event.to), "duration": length(seconds: event.seconds ?? 0)]
+            if event.seconds == nil { return t("Save {article} now: it goes to {name}.", heir) }
+            return t("Save {article} now: it goes to {name} within {duration}.", heir)
+        case .blocked: return join([t("You stay in line."), blockage(by: event.lock)])
         case .moved where event.goesOn == .nowhere:
-            return ["you no longer hold \(article), but a program still has it open"]
-        case .moved: return ["\(article) has moved to another of your windows"]
+            return t("You no longer hold {article}, but a program still has it open.")
+        case .moved: return t("{article} has moved to another of your windows.")
         case .revisionForked:
             guard let saves = event.saves, saves.count == 2 else { return nil }
-            return [
-                "you saved \(article) at \(time(saves[0].at)) and \(who) at \(time(saves[1].at)), "
-                    + "both from the same text",
-                "compare the two, because one may lack the other's changes",
+            let fork = [
+                "name": name(event.by), "first": time(saves[0].at), "second": time(saves[1].at),
             ]
-        case .cloned: return warning(.copiedKey, about: event.by)
-        case .joined: return ["\(name(event.member)) has joined the newsroom"]
-        case .promoted:
-            return [event.by == nil ? "you are an admin now" : "\(who) made you an admin"]
-        case .removed: return ["\(who) removed you from the newsroom\(saying(event.why))"]
+            return join([
+                t(
+                    "You saved {article} at {first} and {name} at {second}, both from the same "
+                        + "text.",
+                    fork),
+                t("Compare the two, because one may lack the other's changes."),
+            ])
+        case .cloned: return text(of: .copiedKey, about: event.by)
+        default: return membership(event)
+        }
+    }
+
+    private func values(of event: Event) -> [String: String] {
+        [
+            "name": subject(event.by), "message": event.message ?? "", "reason": event.why ?? "",
+            "duration": length(seconds: event.seconds ?? 0), "time": event.since.map(time) ?? "",
+        ]
+    }
+
+    private func membership(_ event: Event) -> String? {
+        let values = values(of: event)
+        switch event.name {
+        case .joined: return t("{name} has joined the newsroom.", ["name": subject(event.member)])
+        case .promoted where event.by == nil || isYou(event.by): return t("You are an admin now.")
+        case .promoted: return t("{name} made you an admin.", values)
+        case .removed where event.why == nil:
+            return t("{name} removed you from the newsroom.", values)
+        case .removed:
+            return t("{name} removed you from the newsroom, saying \"{reason}\".", values)
         case .rekeyed:
-            return [
-                "\(who) revoked this machine's key\(saying(event.why))",
-                "ask for the new invitation",
-            ]
+            let revocation =
+                event.why == nil
+                ? t("{name} revoked this machine's key.", values)
+                : t("{name} revoked this machine's key, saying \"{reason}\".", values)
+            return join([revocation, t("Ask for the new invitation.")])
         default: return nil
         }
     }
 
     private func outlook(forHolder event: Event) -> String {
-        switch event.ifUnanswered ?? .kept {
-        case .passes: "it passes from your agent to them\(within(event.seconds))"
+        let values = values(of: event)
+        return switch event.ifUnanswered ?? .kept {
+        case .passes where event.seconds == nil: t("It passes from your agent to them.")
+        case .passes: t("It passes from your agent to them within {duration}.", values)
+        case .passesIfIdle where event.seconds == nil:
+            t("If you stay idle and don't answer, it passes to them.")
         case .passesIfIdle:
-            "if you stay idle and don't answer\(within(event.seconds)), it passes to them"
+            t("If you stay idle and don't answer within {duration}, it passes to them.", values)
         case .keptWhileUnsaved:
-            "you keep it while you may have unsaved changes, so give it or close the document "
-                + "when you have finished"
-        default: "you keep it unless you give it"
+            t(
+                "You keep it while you may have unsaved changes, so give it or close the document "
+                    + "when you have finished.")
+        default: t("You keep it unless you give it.")
         }
     }
 
-    private func answer(_ event: Event) -> [String?]? {
-        let (who, said) = (name(event.by), quoted(event.message))
-        let line = event.lock?.line.contains(where: \.who.isSelf) == true ? "you stay in line" : nil
+    private func answer(_ event: Event) -> String? {
+        let values = values(of: event)
+        let isInLine = event.lock?.line.contains(where: \.who.isSelf) == true
+        let line = isInLine ? t("You stay in line.") : nil
         switch event.answer {
-        case .decline?: return ["\(who) declines to hand over \(article)\(said)"]
+        case .decline? where event.message == nil:
+            return t("{name} declines to hand over {article}.", values)
+        case .decline?: return t("{name} declines to hand over {article}, \"{message}\".", values)
         case .later?:
-            let delay = Self.length(seconds: event.seconds ?? 0)
-            return ["\(who) will hand over \(article) in \(delay)\(said)", line]
+            let promise =
+                event.message == nil
+                ? t("{name} will hand over {article} in {duration}.", values)
+                : t("{name} will hand over {article} in {duration}, \"{message}\".", values)
+            return join([promise, line])
         case .busy? where event.lock?.changes?.state.isUnsaved == true:
-            return ["\(unsavedChanges(in: event.lock)) and is keeping it\(said)"]
-        case .busy?: return ["\(who) did not answer, and may be working on \(article)"]
-        case .expired?: return ["your request for \(article) expired", line]
+            let who = ["name": holder(of: event.lock)]
+            let keeping =
+                event.lock?.changes?.state == .unsaved
+                ? t("{name} has unsaved changes in {article} and is keeping it.", who)
+                : t("{name} may have unsaved changes in {article} and is keeping it.", who)
+            return join([keeping, event.message.map { t("Note: \"{note}\"", ["note": $0]) }])
+        case .busy?: return t("{name} did not answer, and may be working on {article}.", values)
+        case .expired?: return join([t("Your request for {article} expired."), line])
         default: return nil
         }
     }
 
     private func gift(_ event: Event) -> String {
-        if event.reason == .takenOver { return "you took over \(article)" }
-        guard let giver = event.by else { return "you waited for \(article), and it is your turn" }
+        if event.reason == .takenOver { return t("You took over {article}.") }
+        if event.by == nil { return t("You waited for {article}, and it is your turn.") }
         return event.reason == .unanswered
-            ? "\(name(giver)) did not answer, so \(article) is yours"
-            : "\(name(giver)) handed \(article) over to you"
+            ? t("{name} did not answer, so {article} is yours.", values(of: event))
+            : t("{name} handed {article} over to you.", values(of: event))
     }
 
-    private func loss(_ event: Event) -> String? {
-        guard event.reason == .takenOver else {
-            return event.reason.flatMap { loss($0, to: event.by) }
+    private func takeover(_ event: Event) -> String {
+        let values = values(of: event)
+        return switch (event.takenBack == true, event.since, event.why) {
+        case (false, nil, nil): t("{name} took over.", values)
+        case (false, nil, _): t("{name} took over, saying \"{reason}\".", values)
+        case (false, _, nil): t("{name} took over at {time}.", values)
+        case (false, _, _): t("{name} took over at {time}, saying \"{reason}\".", values)
+        case (true, nil, nil): t("{name} took it back.", values)
+        case (true, nil, _): t("{name} took it back, saying \"{reason}\".", values)
+        case (true, _, nil): t("{name} took it back at {time}.", values)
+        case (true, _, _): t("{name} took it back at {time}, saying \"{reason}\".", values)
         }
-        let verb = event.takenBack == true ? "took it back" : "took over"
-        return "\(name(event.by)) \(verb)" + (event.since.map { " at \(time($0))" } ?? "")
-            + saying(event.why)
     }
 
-    /// The clause for a loss that is no take-over.
+    /// The message for a loss that is no take-over.
     package func loss(_ reason: LossReason, to holder: Holder?) -> String? {
-        let (lost, who) = ("you lost \(article): ", name(holder))
-        switch reason {
-        case .tie: return lost + "\(who) had claimed it too"
-        case .away: return lost + "\(who) claimed it while you were away"
-        case .outvoted: return "your claim of \(article) lost to a claim by \(who)"
-        case .unanswered: return lost + "\(who) asked for it, and you did not answer"
-        case .continued:
-            return "\(article) has moved to \(holder?.device ?? "another of your devices")"
-        case .expired: return lost + "this machine was away for more than seven days"
+        let winner = ["name": name(holder), "device": holder?.device ?? ""]
+        return switch reason {
+        case .tie: t("You lost {article}: {name} had claimed it too.", winner)
+        case .away: t("You lost {article}: {name} claimed it while you were away.", winner)
+        case .outvoted: t("Your claim of {article} lost to a claim by {name}.", winner)
+        case .unanswered:
+            t("You lost {article}: {name} asked for it, and you did not answer.", winner)
+        case .continued where holder == nil: t("{article} has moved to another of your devices.")
+        case .continued: t("{article} has moved to {device}.", winner)
+        case .expired: t("You lost {article}: this machine was away for more than seven days.")
         case .unwritten:
-            return lost + "your claim is missing from this machine's database, after a crash or "
-                + "because the database was replaced; claim it again"
-        case .removed: return lost + "this machine is no longer a member of the newsroom"
-        case .undone: return "\(article) is released, as you requested before Byline stopped"
-        default: return nil
+            t(
+                "You lost {article}: your claim is missing from this machine's database, after a "
+                    + "crash or because the database was replaced; claim it again.")
+        case .removed: t("You lost {article}: this machine is no longer a member of the newsroom.")
+        case .undone: t("{article} is released, as you requested before Byline stopped.")
+        default: nil
         }
     }
 
     private func aftermath(of event: Event) -> [String?] {
         let own: String? =
             switch event.changes {
-            case .saved?: "your changes were saved"
-            case .unsaved?: "your unsaved changes are only on this machine"
-            case .possiblyUnsaved?: "any unsaved changes are only on this machine"
+            case .saved?: t("Your changes were saved.")
+            case .unsaved?: t("Your unsaved changes are only on this machine.")
+            case .possiblyUnsaved?: t("Any unsaved changes are only on this machine.")
             default: nil
             }
-        return [own, event.savedBy.map { "\(name($0)) has saved it since" }]
-    }
-
-    func saying(_ reason: String?) -> String { reason.map { ", saying \"\($0)\"" } ?? "" }
-
-    private func quoted(_ message: String?) -> String { message.map { ", \"\($0)\"" } ?? "" }
-
-    private func within(_ seconds: Int?) -> String {
-        seconds.map { " within \(Self.length(seconds: $0))" } ?? ""
+        return [own, event.savedBy.map { t("{name} has saved it since.", ["name": subject($0)]) }]
     }
 }

@@ -2,62 +2,98 @@
 extension Wording {
     /// Nil for a code without a wording of its own.
     package func text(of code: WarningCode, about member: Holder?) -> String? {
-        warning(code, about: member).map(join)
+        guard let fact = fact(code, about: member) ?? fact(code) else { return nil }
+        return join([fact] + advice(code))
     }
 
-    func warning(_ code: WarningCode, about member: Holder?) -> [String?]? {
-        let machine = member?.isSelf == false ? "the machine of \(name(member))" : "this machine"
-        let tell = "tell your administrator"
-        let folder = article.isEmpty ? "one of your folders" : "your folder \(article)"
-        let risk = "an article that is in use may look free"
+    private func fact(_ code: WarningCode, about member: Holder?) -> String? {
+        guard let member, !member.isSelf else { return nil }
+        let who = ["name": name(member)]
         return switch code {
-        case .outdatedMember: ["Byline is too old on \(machine)", risk, tell]
-        case .outdatedNewcomer: ["a machine could not join, because its Byline is too old"]
-        case .cutOff, .unknownNetwork: ["offline: a colleague may be editing too"]
-        case .votersLost:
-            ["nobody can claim an article, because too many machines were removed", tell]
-        case .notVoter:
-            ["this machine does not confirm claims yet", "you can still claim articles"]
-        case .excluded: ["this machine is no longer in the newsroom", "ask for a new invitation"]
-        case .pendingClaim:
-            ["a claim of yours is waiting until most colleagues' machines confirm it"]
-        case .deviceOffered: ["\(machine) claims to be one of yours", "if it is not, " + tell]
-        case .adminsMissing: ["no admin has been in for a long time, so nobody can add colleagues"]
-        case .equivocation: ["\(machine) has sent messages that contradict each other", tell]
+        case .outdatedMember: t("Byline is too old on the machine of {name}.", who)
+        case .deviceOffered: t("The machine of {name} claims to be one of yours.", who)
+        case .equivocation:
+            t("The machine of {name} has sent messages that contradict each other.", who)
         case .copiedKey:
-            [
-                "\(machine) and a copy of it use the same key, so their claims are not confirmed",
-                tell,
-            ]
-        case .clockSkew: ["the clock of \(machine) seems to be wrong"]
-        case .logicalClock: ["\(machine) is out of step with the others", risk, tell]
-        case .inviteOverused:
-            ["an invitation was used too often", "check that you know every member"]
+            t(
+                "The machine of {name} and a copy of it use the same key, so their claims are not "
+                    + "confirmed.",
+                who)
+        case .clockSkew: t("The clock of the machine of {name} seems to be wrong.", who)
+        case .logicalClock: t("The machine of {name} is out of step with the others.", who)
         case .removalLapsed:
-            ["\(machine) is in the newsroom, although an admin had shut it out", "remove it again"]
-        case .withdrawalLapsed:
-            ["an invitation that \(name(member)) had withdrawn works again", "withdraw it again"]
-        case .overQuota: ["\(machine) sends more than Byline accepts", tell]
-        case .syncStalled: ["this machine is out of sync with \(machine)", risk]
-        case .cannotSync: ["a firewall blocks the connection to a colleague", risk, tell]
-        case .diskFailing: ["this machine cannot write to its disk", "free some space"]
-        case .historyFailing, .historyUnavailable:
-            ["the history is not being recorded on this machine"]
-        case .interfacesUnused, .interfaceMissing:
-            ["Byline is not using one of this machine's networks"]
-        case .undiscoverable: ["new colleagues cannot find this machine"]
-        case .diskStalled: ["this machine's disk does not answer"]
-        case .unusualPort: ["Byline uses another port than usual, which a firewall may block"]
-        case .boardUnavailable: ["the board cannot be opened on this machine", tell]
-        case .metricsUnavailable: ["this machine cannot be monitored"]
-        case .gatewayUnavailable: ["guests cannot reach this machine", tell]
-        case .hookProblem: ["a program that Byline should run for you cannot run"]
-        case .watcherStopped:
-            ["your folders are not protected, so opening a document does not claim it"]
-        case .folderProblem: ["\(folder) has a problem"]
-        case .folderUnavailable: ["\(folder) cannot be reached, so its articles are not protected"]
-        case .folderMissing: ["colleagues also work in \(article)"]
+            t("The machine of {name} is in the newsroom, although an admin had shut it out.", who)
+        case .withdrawalLapsed: t("An invitation that {name} had withdrawn works again.", who)
+        case .overQuota: t("The machine of {name} sends more than Byline accepts.", who)
+        case .syncStalled: t("This machine is out of sync with the machine of {name}.", who)
         default: nil
+        }
+    }
+
+    private func fact(_ code: WarningCode) -> String? {
+        let folder = ["folder": article]
+        return switch code {
+        case .outdatedMember: t("Byline is too old on this machine.")
+        case .outdatedNewcomer: t("A machine could not join, because its Byline is too old.")
+        case .cutOff, .unknownNetwork: t("Offline: a colleague may be editing too.")
+        case .votersLost: t("Nobody can claim an article, because too many machines were removed.")
+        case .notVoter: t("This machine does not confirm claims yet. You can still claim articles.")
+        case .excluded: t("This machine is no longer in the newsroom. Ask for a new invitation.")
+        case .pendingClaim:
+            t("A claim of yours is waiting until most colleagues' machines confirm it.")
+        case .deviceOffered: t("Another machine claims to be one of yours.")
+        case .adminsMissing:
+            t("No admin has been in for a long time, so nobody can add colleagues.")
+        case .equivocation: t("This machine has sent messages that contradict each other.")
+        case .copiedKey:
+            t("This machine and a copy of it use the same key, so their claims are not confirmed.")
+        case .clockSkew: t("The clock of this machine seems to be wrong.")
+        case .logicalClock, .syncStalled: t("This machine is out of step with the others.")
+        case .inviteOverused:
+            t("An invitation was used too often. Check that you know every member.")
+        case .removalLapsed:
+            t("This machine is in the newsroom, although an admin had shut it out.")
+        case .withdrawalLapsed: t("An invitation that you had withdrawn works again.")
+        case .overQuota: t("This machine sends more than Byline accepts.")
+        case .cannotSync: t("A firewall blocks the connection to a colleague.")
+        case .diskFailing: t("This machine cannot write to its disk. Free some space.")
+        case .historyFailing, .historyUnavailable:
+            t("The history is not being recorded on this machine.")
+        case .interfacesUnused, .interfaceMissing:
+            t("Byline is not using one of this machine's networks.")
+        case .undiscoverable: t("New colleagues cannot find this machine.")
+        case .diskStalled: t("This machine's disk does not answer.")
+        case .unusualPort: t("Byline uses another port than usual, which a firewall may block.")
+        case .boardUnavailable: t("The board cannot be opened on this machine.")
+        case .metricsUnavailable: t("This machine cannot be monitored.")
+        case .gatewayUnavailable: t("Guests cannot reach this machine.")
+        case .hookProblem: t("A program that Byline should run for you cannot run.")
+        case .watcherStopped:
+            t("Your folders are not protected, so opening a document does not claim it.")
+        case .folderProblem where article.isEmpty: t("One of your folders has a problem.")
+        case .folderProblem: t("Your folder {folder} has a problem.", folder)
+        case .folderUnavailable where article.isEmpty:
+            t("One of your folders cannot be reached, so its articles are not protected.")
+        case .folderUnavailable:
+            t("Your folder {folder} cannot be reached, so its articles are not protected.", folder)
+        case .folderMissing: t("Colleagues also work in {folder}.", folder)
+        default: nil
+        }
+    }
+
+    private func advice(_ code: WarningCode) -> [String?] {
+        let tell = t("Tell your administrator.")
+        let risk = t("An article that is in use may look free.")
+        return switch code {
+        case .outdatedMember, .logicalClock, .cannotSync: [risk, tell]
+        case .votersLost, .equivocation, .copiedKey, .overQuota, .boardUnavailable,
+            .gatewayUnavailable:
+            [tell]
+        case .syncStalled: [risk]
+        case .deviceOffered: [t("If it is not, tell your administrator.")]
+        case .removalLapsed: [t("Remove it again.")]
+        case .withdrawalLapsed: [t("Withdraw it again.")]
+        default: []
         }
     }
 }

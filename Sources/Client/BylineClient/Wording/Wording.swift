@@ -1,89 +1,116 @@
 internal import FoundationEssentials
+internal import Languages
 
 /// Writes messages about one article from codes and fields.
 ///
-/// At a terminal, a message has full names, and its clauses form one sentence. For an editor, it
-/// has short names, and each clause is a sentence.
+/// An editor gets whole sentences in her language, with short names. A terminal gets the same
+/// sentences in English, as the clauses of one sentence, with full names.
 package struct Wording: Sendable {
+    package typealias Member = (editor: String, device: String)
+
     /// What the message calls the article.
     package let article: String
     package let now: Timestamp
-    /// The editor of each member, by the member's full name; nil for a terminal.
-    private let editors: [String: String]?
+    package let isForTerminal: Bool
+    let language: Language
+    let members: [Member]
 
     package static var terminal: Wording {
         Wording(terminalAbout: "", now: Timestamp(milliseconds: 0))
     }
 
+    /// The wording for this process's editor, about no article.
+    package static var editor: Wording { Wording(about: "") }
+
     package init(terminalAbout article: String, now: Timestamp) {
         self.article = article
         self.now = now
-        editors = nil
+        isForTerminal = true
+        language = .english
+        members = []
     }
 
     /// The wording for an editor.
     ///
-    /// - Parameter folders: the names of the newsroom's folders. If there is only one, the article
-    ///   is named without it.
+    /// - Parameters:
+    ///   - folders: the names of the newsroom's folders. If there is only one, the article is
+    ///     named without it.
+    ///   - language: a language's code; by default that of this process's editor.
     package init(
-        about article: String, members: [(editor: String, device: String)] = [],
-        folders: Set<String> = [], now: Timestamp? = nil
+        about article: String, members: [Member] = [], folders: Set<String> = [],
+        now: Timestamp? = nil, language: String? = nil
     ) {
         let prefix = folders.count == 1 ? folders.joined() + "/" : ""
         self.article = article.hasPrefix(prefix) ? String(article.dropFirst(prefix.count)) : article
         self.now = now ?? Timestamp(Date())
-        editors = Dictionary(members.map { ("\($0.editor) on \($0.device)", $0.editor) }) {
-            first, _ in first
+        isForTerminal = false
+        self.language = Language.named(language) ?? .current
+        self.members = members
+    }
+
+    package var languageCode: String { language.code }
+
+    /// Translates a message, and fills in its placeholders. `{article}` needs no value.
+    package func t(_ message: String, _ values: [String: String] = [:]) -> String {
+        let values = values.merging(["article": article]) { given, _ in given }
+        guard isForTerminal else { return language.t(message, values.mapValues(\.safeForEditor)) }
+        return Placeholders.fill(Self.clauses(of: message), with: values)
+    }
+
+    /// Shows an English clause that the catalogue cannot have, such as a system's error.
+    package func untranslated(_ clause: String) -> String {
+        if isForTerminal { return clause }
+        let beginsWithName = !article.isEmpty && clause.hasPrefix(article)
+        return (beginsWithName ? clause + "." : clause.asSentence).withoutControls
+    }
+
+    /// Makes one message of several.
+    package func join(_ messages: [String?]) -> String {
+        messages.compactMap(\.self).joined(separator: isForTerminal ? "; " : " ")
+    }
+
+    /// Turns "You lost it. Ask {name}." into "you lost it; ask {name}".
+    private static func clauses(of message: String) -> String {
+        guard message.hasSuffix(".") else { return message }
+        var beginsSentence = true
+        let words = message.dropLast().split(separator: " ").map { word -> String in
+            let text = beginsSentence && word != "Byline" ? word.lowercased() : String(word)
+            beginsSentence = word.hasSuffix(".")
+            return beginsSentence ? "\(text.dropLast());" : text
         }
-    }
-
-    /// For an editor, a machine is named only if its editor has two.
-    package func name(ofMember fullName: String) -> String {
-        guard let editor = editors?[fullName], editors?.count(where: { $0.value == editor }) == 1
-        else { return fullName }
-        return editor
-    }
-
-    package func name(_ holder: Holder?) -> String {
-        holder.map { $0.description(callingMember: name(ofMember: "\($0.editor) on \($0.device)")) }
-            ?? "someone"
+        return words.joined(separator: " ")
     }
 
     package func time(_ time: Timestamp) -> String { time.minute(now: now) }
 
-    /// Makes one message of clauses that have no initial capital and no final period.
-    package func join(_ clauses: [String?]) -> String {
-        let clauses = clauses.compactMap(\.self)
-        guard let editors else { return clauses.joined(separator: "; ") }
-        // The name of a file or an editor keeps its case.
-        let names: [String] = [article] + Array(editors.values)
-        let openings = names.flatMap { name -> [String] in ["\(name) ", "\(name):", "\(name)'"] }
-        return clauses.map { clause in
-            let beginsWithName = openings.contains { clause.hasPrefix($0) }
-            return beginsWithName ? clause + "." : clause.asSentence
+    /// Formats a duration, such as "30 s", "20 min" or "2 h".
+    package func length(seconds count: Int) -> String {
+        switch count {
+        case ..<120: t("{seconds} s", ["seconds": "\(count)"])
+        case ..<7_200: t("{minutes} min", ["minutes": "\(count / 60)"])
+        default: t("{hours} h", ["hours": "\(count / 3_600)"])
         }
-        .joined(separator: " ").withoutControls
     }
 
     /// Tells an editor how much to cut from a request's field; nil if it fits into `limit` bytes.
-    package static func excess(of text: String, in field: String, over limit: Int) -> String? {
+    package func excess(of text: String, in field: String, over limit: Int) -> String? {
         var (bytes, count) = (0, 0)
         for scalar in text.unicodeScalars {
             bytes += UTF8.width(scalar)
             if bytes > limit { count += 1 }
         }
         guard count > 0 else { return nil }
-        let name = field == "title" ? "headline" : field
-        let amount = count == 1 ? "one character" : "about \(count) characters"
-        return "The \(name) is too long. Shorten it by \(amount)."
-    }
-
-    /// Formats a duration, such as "30 s", "20 min" or "2 h".
-    package static func length(seconds count: Int) -> String {
-        switch count {
-        case ..<120: "\(count) s"
-        case ..<7_200: "\(count / 60) min"
-        default: "\(count / 3_600) h"
-        }
+        let fact =
+            switch field {
+            case "title": t("The headline is too long.")
+            case "note": t("The note is too long.")
+            case "message": t("The message is too long.")
+            case "reason": t("The reason is too long.")
+            case "desk": t("The desk is too long.")
+            default: t("The text is too long.")
+            }
+        let advice = language.tn(
+            "Shorten it by one character.", "Shorten it by about {count} characters.", count)
+        return join([fact, advice])
     }
 }

@@ -3,6 +3,7 @@ internal import BylineClient
 internal import DocumentIO
 internal import EditorActions
 internal import FoundationEssentials
+internal import Languages
 
 struct CompareCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -39,14 +40,17 @@ struct CompareCommand: AsyncParsableCommand {
 
     /// Answers the window in lines of JSON, until it closes or its text is used.
     private func serveWindow() async throws {
+        Language.current =
+            .named(ProcessInfo.processInfo.environment["BYLINE_LANGUAGE"]) ?? .english
         do {
             let conflict = try await LocalConflict.required(texts.file.file, in: home.location())
             try await home.ask { _ in
                 try await ConflictEdit.holding(conflict, rival: conflict.rival(texts.other), answer)
             }
         } catch {
-            try Line(mayUse: false, reason: "You can only look. " + Problem(error).editorText)
-                .send()
+            let words = Wording.editor
+            let reason = words.join([words.t("You can only look."), Problem(error).editorText])
+            try Line(mayUse: false, reason: reason).send()
         }
     }
 
@@ -57,7 +61,7 @@ struct CompareCommand: AsyncParsableCommand {
             let path = try APICoding.decode(Line.self, from: Data(line.utf8)).use
         {
             do {
-                try Line(used: await edit.accept(Files.read(path, limit: .max)).asSentence).send()
+                try Line(used: await edit.accept(Files.read(path, limit: .max), in: .editor)).send()
                 break
             } catch {
                 await edit.report(.possiblyUnsaved)

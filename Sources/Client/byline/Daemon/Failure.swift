@@ -72,12 +72,13 @@ extension Failure {
 extension Problem {
     /// Converts any error of a command, for a page or a window.
     init(_ error: any Error) {
-        let notRunning = "Byline is not running. Choose Byline in the application menu."
+        let notRunning = Wording.editor.t(
+            "Byline is not running. Choose Byline in the application menu.")
         switch error {
         case let problem as Problem: self = problem
         case let obstacle as Obstacle: self.init(.invalid, detail: obstacle.description)
         case let error as FolderError:
-            self.init(.failed, detail: error.description, forEditor: error.cause.asSentence)
+            self.init(.failed, detail: error.description, forEditor: error.editorText)
         case let error as ClientError:
             self.init(
                 .failed, detail: error.description,

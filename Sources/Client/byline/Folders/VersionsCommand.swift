@@ -43,7 +43,7 @@ struct VersionsCommand: ParsableCommand {
     private static func explain(_ version: VersionStore.Version) -> String {
         guard let author = version.author else { return explain(version.reason) }
         if version.merged == true { return "\(author) merged two texts into it" }
-        return (author == ConflictText.you ? "your text" : "the text of \(author)")
+        return (version.own == true ? "your text" : "the text of \(author)")
             + " in a conflict"
     }
 

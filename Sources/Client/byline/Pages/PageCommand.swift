@@ -5,6 +5,7 @@ internal import Documents
 internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
+internal import Languages
 
 /// Does for pages and notifications what the daemon must not: it reads the editor's files and
 /// starts her programs. It reads one `HelperRequest`, and prints one `HelperReply`.
@@ -19,6 +20,7 @@ struct PageCommand: AsyncParsableCommand {
 
     func run() async throws {
         let home = try home.location()
+        Language.current = home.language
         // No article may be taken for a file of the daemon's directory.
         chdir("/")
         if action == "start" { return try Output.json(await Startup(home: home).board()) }

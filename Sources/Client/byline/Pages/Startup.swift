@@ -46,7 +46,7 @@ struct Startup {
         guard await DaemonProgram.launch(["setup"] + options, serving: home.setupSocket) else {
             throw Problem(
                 .failed, detail: "the set-up page cannot be served; run `byline doctor`",
-                forEditor: "The set-up page cannot be opened.")
+                forEditor: Wording.editor.t("The set-up page cannot be opened."))
         }
         return try await DaemonClient(socketPath: home.setupSocket).boardLink()
     }

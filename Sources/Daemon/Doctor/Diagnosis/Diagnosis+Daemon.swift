@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Languages
 
 /// The daemon, its home and its warnings.
 extension Diagnosis {
@@ -63,7 +64,7 @@ extension Diagnosis {
             !folderWarnings.contains(warning.text) && !Self.symptoms.contains(warning.code)
                 && !Self.covered[warning.code, default: []].contains { findings.has($0) }
         }.map {
-            Finding(
+            relayed(
                 .daemonWarning, Self.harmless.contains($0.code) ? .note : .problem,
                 cause: $0.editorText, quoting: $0.text)
         }
@@ -75,8 +76,20 @@ extension Diagnosis {
             return []
         }
         return [
-            Finding(.unprotected, .note, cause: protection.editorText, quoting: protection.text)
+            relayed(.unprotected, .note, cause: protection.editorText, quoting: protection.text)
         ]
+    }
+
+    /// A finding with a cause in the editor's words. A terminal gets that only if it is English.
+    private func relayed(
+        _ code: Code, _ severity: DoctorReport.Level, cause: String?, quoting message: String
+    ) -> Finding {
+        let isEnglish = (seen.view?.status.language ?? "en") == "en"
+        let english =
+            isEnglish ? cause?.withoutIsolates : Code.daemonWarning.editorText(in: .english)
+        var finding = Finding(code, severity, cause: english, quoting: message)
+        finding.editorText = cause ?? finding.editorText
+        return finding
     }
 
     var guestProblems: [Finding] {

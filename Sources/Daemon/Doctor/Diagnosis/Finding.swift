@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Languages
 
 /// The stable codes of findings. Each has an entry in Doctor.md, and none may ever be renamed.
 enum Code: String, CaseIterable {
@@ -53,7 +54,7 @@ extension Finding {
         self.init(
             code: code.rawValue, severity: severity, machines: machines, cause: cause, fix: fix,
             commands: commands)
-        editorText = code.editorText(about: machines.listed) ?? cause
+        editorText = code.editorText(about: machines, in: .current) ?? cause
     }
 
     /// Whether it concerns only multicast or mDNS, which links can replace.
@@ -67,9 +68,9 @@ extension Finding {
         quoting message: String
     ) {
         self.init(
-            code, severity, cause: cause ?? code.editorText(about: "") ?? "",
+            code, severity, cause: cause ?? code.editorText(in: .english) ?? "",
             fix: message.asSentence)
-        editorText = self.cause
+        editorText = cause ?? editorText
     }
 }
 
@@ -91,9 +92,6 @@ extension String {
 extension [String] {
     /// Such as "Ada, Grace and Linus". A long list ends with the number of the others.
     var listed: String {
-        let rest = count - DoctorLimits.namedMachines
-        let names = rest > 1 ? prefix(DoctorLimits.namedMachines) + ["\(rest) others"] : self
-        guard let last = names.last, names.count > 1 else { return names.first ?? "" }
-        return names.dropLast().joined(separator: ", ") + " and \(last)"
+        Language.english.list(self, naming: DoctorLimits.namedMachines).withoutIsolates
     }
 }

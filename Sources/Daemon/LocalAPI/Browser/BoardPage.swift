@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Languages
 internal import NIOCore
 internal import NIOHTTP1
 internal import Web
@@ -22,12 +23,27 @@ enum BoardPage {
         return Response(headers: headers, body: .bytes(ByteBuffer(string: text)))
     }
 
+    /// Returns a language's catalogue, or the list of languages.
+    static func catalogue(for call: Call) throws -> Response {
+        let name = call.request.path.dropFirst("/languages/".count)
+        if name == "index.json" {
+            return try .json(Language.all.map { ["code": $0.code, "name": $0.name] })
+        }
+        guard let language = Language.all.first(where: { name == "\($0.code).json" }) else {
+            throw APIError(.noRoute, "Byline has no such language; see /languages/index.json")
+        }
+        return Response(
+            headers: ["Content-Type": "application/json"],
+            body: .bytes(ByteBuffer(string: language.json)))
+    }
+
     private static let files = WebFiles.all
 
     private static func text(of name: String, isSeat: Bool) -> String? {
         guard name == "version.js" else { return files[name] }
         // The version lets an open page detect that the daemon was upgraded.
         return "export const version = \"\(Version.current)\";\nexport const isSeat = \(isSeat);\n"
+            + "export const language = \"\(Language.current.code)\";\n"
     }
 
     /// Security headers. Even if another member's text is injected into the page, it can use only

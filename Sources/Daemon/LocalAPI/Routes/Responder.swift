@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Languages
 internal import Logging
 internal import NIOCore
 internal import NIOHTTP1
@@ -27,7 +28,9 @@ struct Responder: Sendable {
             write(response)
         }
         do {
-            try answer(request, matches, promise)
+            try Language.$ofRequest.withValue(gate.language(of: request)) {
+                try answer(request, matches, promise)
+            }
         } catch {
             promise.fail(error)
         }

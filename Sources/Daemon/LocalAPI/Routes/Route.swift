@@ -196,9 +196,13 @@ public struct Route: Sendable {
 
     /// Returns the routes of the board's files, for this machine's editor or for a guest.
     package static func page(isSeat: Bool) -> [Route] {
-        ["/", "/{file}"].map { pattern in
+        let files = ["/", "/{file}"].map { pattern in
             Route(.get, pattern, for: .anyPage) { BoardPage.file(for: $0, isSeat: isSeat) }
         }
+        let catalogues = Route(.get, "/languages/{catalogue}", for: .anyPage) {
+            try BoardPage.catalogue(for: $0)
+        }
+        return files + [catalogues]
     }
 
     /// Returns a list of the routes for the error message about an unknown route.
@@ -221,6 +225,7 @@ public struct Route: Sendable {
         for (step, segment) in zip(path, segments) {
             switch step {
             case "{article}", "{session}": named = segment
+            case "{catalogue}": continue
             case "{file}": guard BoardPage.has(segment) else { return nil }
             default: guard segment == step else { return nil }
             }

@@ -1,4 +1,5 @@
 package import BylineClient
+package import Languages
 internal import NIOHTTP1
 
 /// A listener's access control: which requests it admits, and which headers it adds to responses.
@@ -15,6 +16,13 @@ package protocol Gate: Sendable {
 
     /// Adds the headers that all responses of this listener carry.
     func finish(_ response: inout Response, to request: Request)
+
+    /// The language of the request's sender; nil if the listener serves only this process's editor.
+    func language(of request: Request) -> Language?
+}
+
+extension Gate {
+    package func language(of request: Request) -> Language? { nil }
 }
 
 /// Access control for the Unix socket. The socket's mode and ``PeerCheck`` already restrict it to

@@ -13,7 +13,7 @@ internal import Synchronization
 public final class EventSinks: Sendable {
     let hooks: HookRunner
     /// Shows desktop notifications; nil with `--no-notify`.
-    private let notifier: Notifier?
+    let notifier: Notifier?
     private let logger: Logger
     private let queue = DispatchQueue(label: "byline.sinks")
     private let waiting = Mutex<[Event]>([])

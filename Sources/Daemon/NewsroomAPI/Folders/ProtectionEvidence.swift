@@ -24,15 +24,18 @@ struct ProtectionEvidence {
         if let warning = harmful.first(where: { $0.code == .excluded }) ?? harmful.first {
             return Protection(
                 .unprotected, code: warning.code, text: warning.text,
-                editorText: warning.editorText ?? "Byline has a problem.")
+                editorText: warning.editorText ?? Wording.editor.t("Byline has a problem."))
         }
         guard isConnectedOrAlone else {
             return Protection(
-                .checking, text: "looking for colleagues", editorText: "Looking for colleagues…")
+                .checking, text: "looking for colleagues",
+                editorText: Wording.editor.t("Looking for colleagues…"))
         }
-        let promise = "your colleagues will know which articles you edit"
+        let promise = { (words: Wording) in
+            words.t("Your colleagues will know which articles you edit.")
+        }
         return faultyFolder ?? missingFolder
-            ?? Protection(.protected, text: promise, editorText: promise.asSentence)
+            ?? Protection(.protected, text: promise(.terminal), editorText: promise(.editor))
     }
 
     private var faultyFolder: Protection? {

@@ -67,7 +67,10 @@ struct Reminders {
         self.outage?.isShown = true
         hasWarnedOfFolders = true
         return Event(.unprotected, protection.text) {
-            $0.editorText = protection.editorText + " Choose Byline in the application menu."
+            let words = Wording.editor
+            $0.editorText = words.join([
+                protection.editorText, words.t("Choose Byline in the application menu."),
+            ])
         }
     }
 }
@@ -82,8 +85,8 @@ extension Views {
     fileprivate func unreported(_ article: String) -> Event {
         func text(_ words: Wording) -> String {
             words.join([
-                "your program has not told Byline that \(words.article) is open",
-                "to write in it, claim it, and release it when you have finished",
+                words.t("Your program has not told Byline that {article} is open."),
+                words.t("To write in it, claim it, and release it when you have finished."),
             ])
         }
         let now = timestamp(state.now.wall)

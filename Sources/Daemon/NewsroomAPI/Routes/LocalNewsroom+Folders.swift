@@ -2,6 +2,7 @@ internal import BylineClient
 internal import LocalAPI
 internal import Newsroom
 internal import Node
+internal import Notifications
 internal import Synchronization
 
 extension LocalNewsroom {
@@ -77,6 +78,7 @@ extension LocalNewsroom {
             await node.read({ $0.locking.sessionTable.sessions[session] != nil })
         else { throw .noSession(request.session) }
         folders.replace(with: request.folders, from: session)
+        sinks.notifier?.learnNames(from: request.folders)
         // A member that may not publish, such as a removed one, still shows its folders locally.
         return try await ask(.setFolders(names.compactMap(\.self), session)) { _, state in
             folders.list(in: state)
@@ -101,7 +103,7 @@ extension LocalNewsroom {
                 $0.lock = views.lock(of: article)
                 ($0.session, $0.conflict) = (session?.description, alert.conflict)
                 $0.at = views.timestamp(state.now.wall)
-                $0.editorText = editorText?.description.withoutControls ?? $0.text.asSentence
+                $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }
             folders.add(event)
             publish(event)

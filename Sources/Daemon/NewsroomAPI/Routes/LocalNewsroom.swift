@@ -1,6 +1,7 @@
 public import BylineClient
 internal import Foundation
 internal import Hooks
+internal import Languages
 public import LocalAPI
 internal import NIOCore
 internal import Newsroom
@@ -20,6 +21,7 @@ public struct LocalNewsroom: Sendable {
     /// The journal, or why it could not be opened.
     let history: Result<Journal, StorageError>
     let folders: FolderRegistry
+    let home: HomeLocation
     /// Returns the name of the discovery backend.
     let discovery: @Sendable () -> String
     /// Returns the warnings about the daemon's listening ports.
@@ -43,6 +45,7 @@ public struct LocalNewsroom: Sendable {
         self.events = events
         self.board = board
         self.history = history
+        self.home = home
         folders = FolderRegistry(home: home)
         self.discovery = discovery
         self.portWarnings = portWarnings
@@ -54,7 +57,7 @@ public struct LocalNewsroom: Sendable {
     /// All routes except the board's own.
     public var routes: [Route] {
         readingRoutes + lockRoutes + sessionRoutes + actionRoutes + memberRoutes + peopleRoutes
-            + inviteRoutes + handoverRoutes + folderRoutes + [metricsRoute]
+            + inviteRoutes + handoverRoutes + folderRoutes + languageRoutes + [metricsRoute]
     }
 
     private var readingRoutes: [Route] {
@@ -139,6 +142,7 @@ public struct LocalNewsroom: Sendable {
             counters: await counters(state))
         status.warningDetails = summary.warningDetails
         status.protection = summary.protection
+        status.language = summary.language
         status.peerVersions = views.peerVersions
         status.connectivity = views.connectivity
         status.cutOffReason = state.peers.connectivity.cutOffReason.map { .init($0) }
@@ -170,6 +174,7 @@ public struct LocalNewsroom: Sendable {
             warnings: warnings.map(\.text))
         summary.connectivity = Views(state: state).connectivity
         summary.foldersVersion = folders.version(in: state)
+        summary.language = Language.current.code
         let details = warnings.map(Views(state: state).withEditorText)
         summary.warningDetails = details
         summary.protection = folders.evidence(with: details, in: state).verdict
@@ -314,7 +319,8 @@ public struct LocalNewsroom: Sendable {
             return try Text(value.normalFormC, limit: limit)
         } catch {
             var problem = APIError.badRequest("the \(field) \(error)", field: field)
-            problem.editorText = Wording.excess(of: value.normalFormC, in: field, over: limit)
+            problem.editorText = Wording.editor.excess(
+                of: value.normalFormC, in: field, over: limit)
             throw problem
         }
     }

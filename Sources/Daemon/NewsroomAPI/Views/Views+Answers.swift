@@ -11,7 +11,12 @@ extension Views {
     ) throws(APIError) -> LockAnswer {
         let article = command.requirements.article.map { "\($0)" } ?? "the article"
         var answer = try basicAnswer(to: command, about: article, reply, having: revision)
-        answer.editorText = wording(about: article).text(of: answer)
+        let words = wording(about: article)
+        var warnings: [String?] = []
+        if answer.warning != nil, let id = command.requirements.article {
+            warnings = self.warnings(about: id, having: revision, in: words)
+        }
+        answer.editorText = words.text(of: answer, warnings: warnings)
         return answer
     }
 
@@ -131,10 +136,17 @@ extension Views {
     }
 
     private func warning(_ claim: Claim, having copy: Text?) -> String? {
-        let stale = warning(aboutCopy: copy, of: claim.article)
-        let outside = openOutside.first { $0.article == "\(claim.article)" }?.warning
-        let warnings = [stale, outside, similarLocksWarning(for: claim.article)].compactMap { $0 }
+        let warnings = warnings(about: claim.article, having: copy, in: .terminal)
         return warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
+    }
+
+    private func warnings(about article: ArticleID, having copy: Text?, in words: Wording)
+        -> [String]
+    {
+        // Only a program names its copy's revision.
+        let stale = warning(aboutCopy: copy, of: article).map(words.untranslated)
+        let outside = openOutside.first { $0.article == "\(article)" }?.warning(in: words)
+        return [stale, outside, similarLocksWarning(for: article, in: words)].compactMap(\.self)
     }
 
     private func released(_ claim: Claim, by command: Command) -> LockAnswer {
@@ -192,7 +204,7 @@ extension Views {
         let (article, lock) = (claim.article, lock(claim))
         let ask = state.locking.waitQueue.waits[article]?.wish.ask
         let seconds = ask.map { Int($0.within.milliseconds / 1_000) }
-        let time = seconds.map(Wording.length(seconds:)) ?? "some time"
+        let time = seconds.map(Wording.terminal.length(seconds:)) ?? "some time"
         let outlook = state.locking.waitQueue.waits[article].map { self.outlook(for: $0.wish) }
         var answer = LockAnswer(
             .asked,

@@ -106,7 +106,7 @@ extension Views {
         let now = state.now.wall.millisecondsSinceEpoch
         let seconds = Int(max(0, now &- time.millisecondsSinceEpoch) / 1_000)
         let days = seconds / 86_400
-        return (days < 2 ? Wording.length(seconds: seconds) : "\(days) days") + " ago"
+        return (days < 2 ? Wording.terminal.length(seconds: seconds) : "\(days) days") + " ago"
     }
 
     private func cause(_ reason: Newsroom.CutOffReason) -> String {

@@ -233,7 +233,7 @@ extension Views {
         let isYielded = state.locking.yieldsToPerson(wish)
         let time = isYielded ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: wish)
         let seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
-        let within = seconds.map { " within \(Wording.length(seconds: $0))" } ?? ""
+        let within = seconds.map { " within \(Wording.terminal.length(seconds: $0))" } ?? ""
         let request = "for \(wish.article)\(quoted(wish.ask?.message))"
         let outlook = outlook(for: wish)
         let text =
@@ -277,7 +277,7 @@ extension Views {
             (word, text) = (.busy, "\(holder) is working on \(article) and is keeping it\(said)")
         case .later(let span):
             let count = Int(span.milliseconds / 1_000)
-            let time = Wording.length(seconds: count)
+            let time = Wording.terminal.length(seconds: count)
             seconds = count
             let line =
                 state.locking.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"

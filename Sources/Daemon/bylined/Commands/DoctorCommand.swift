@@ -4,6 +4,7 @@ internal import CSpawn
 internal import Discovery
 internal import Doctor
 internal import Foundation
+internal import Languages
 internal import StandardStreams
 internal import TimeLimits
 
@@ -29,7 +30,10 @@ struct DoctorCommand: AsyncParsableCommand {
     private func report() async throws -> DoctorReport {
         let home = try HomeLocation(home: daemon.home)
         let settings = await within(DaemonLimits.settingsRead) { [alwaysOn] in
-            await onThread { NetworkSettings(of: home, isAlwaysOn: alwaysOn) }
+            await onThread {
+                Language.current = home.language
+                return NetworkSettings(of: home, isAlwaysOn: alwaysOn)
+            }
         }
         guard let settings else { return DoctorReport(stalledDiskHolding: home.state) }
         return await Examination(home: home, isAlwaysOn: alwaysOn, settings: settings).report()

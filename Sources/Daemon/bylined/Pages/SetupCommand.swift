@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import CSpawn
+internal import Languages
 internal import LocalAPI
 internal import Logging
 internal import NIOCore
@@ -24,6 +25,7 @@ struct SetupCommand: AsyncParsableCommand {
         var logger = Logger(label: "bylined")
         logger.logLevel = .critical
         let home = try HomeLocation(home: daemon.home)
+        Language.current = home.language
         let setup = Setup(home: home, idleTime: .seconds(idleSeconds), logger: logger)
         let server = LocalServer(
             socketPath: home.setupSocket, board: setup.board, routes: setup.routes,

@@ -25,6 +25,7 @@ struct ButtonService: Service {
         }
     }
 
+    private var words: Wording { .editor }
     private var helper: Helper { Helper(home: home) }
 
     private func isMergeable(_ article: String) async -> Bool {
@@ -43,17 +44,20 @@ struct ButtonService: Service {
                 let window: OpenComparison = try await helper.ask(
                     .conflict(article: article, .compare))
                 notifier.show(
-                    "decide each difference in LibreOffice, and then press \"Use this text\" there",
+                    words.t(
+                        "Decide each difference in LibreOffice, and then press \"Use this text\" "
+                            + "there."),
                     about: article, with: window.text.map { [.resolving($0, of: article)] } ?? [])
             case .merge: try await helper.perform(.showMerge(article: article))
             case .resolve(let text):
                 try await helper.perform(.conflict(article: article, .resolve(text: text)))
             }
         } catch  where error.cause == Problem.Code.noConflict.rawValue {
-            notifier.show("this conflict has ended", about: article)
+            notifier.show(words.t("This conflict has ended."), about: article)
         } catch {
             notifier.show(
-                error.editorText ?? error.message, about: article, with: [.comparing(article)])
+                error.editorText ?? error.message.asSentence, about: article,
+                with: [.comparing(article)])
         }
     }
 
@@ -63,13 +67,13 @@ struct ButtonService: Service {
         do {
             let answer = try await DaemonClient(socketPath: home.socket).perform(
                 verb, article, request)
-            return answer.editorText ?? answer.text
+            return answer.editorText ?? answer.text.asSentence
         } catch .api(_, let error) where error.error == .noSession {
-            return "this notification is out of date; open the file again"
+            return words.t("This notification is out of date. Open the file again.")
         } catch .api(_, let error) {
-            return error.editorText ?? error.message
+            return error.editorText ?? error.message.asSentence
         } catch {
-            return "Byline could not do that; try it on the board"
+            return words.t("Byline could not do that. Try it on the board.")
         }
     }
 }

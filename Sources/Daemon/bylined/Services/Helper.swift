@@ -45,7 +45,8 @@ struct Helper {
                 Problem(
                     .failed, path,
                     detail: "\(path) has failed (\(cause)); restart or reinstall Byline",
-                    forEditor: "Byline could not do that. Log out and in again to restart it."))
+                    forEditor: Wording.editor.t(
+                        "Byline could not do that. Log out and in again to restart it.")))
         }
     }
 

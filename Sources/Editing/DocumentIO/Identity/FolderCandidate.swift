@@ -13,17 +13,24 @@ public struct FolderCandidate: Sendable {
     public init(_ directory: String, ignoring outerRoot: String? = nil) throws(FolderError) {
         root = Path.resolved(directory)
         guard !directory.isEmpty, FileStamp(root)?.isDirectory == true else {
-            throw FolderError("\(directory) is not a directory; name the one that has the articles")
+            let values = ["path": directory]
+            throw FolderError {
+                $0.t("{path} is not a directory; name the one that has the articles.", values)
+            }
         }
         _ = try Files.list(root)
         existing = try Folder.at(root)
         if existing == nil, let outer = try Folder.containing(root), outer.root != outerRoot {
-            throw FolderError(
-                "\(root) is part of the folder \(outer.name); add \(outer.root) instead")
+            let values = ["path": root, "folder": outer.name, "other": outer.root]
+            throw FolderError {
+                $0.t("{path} is part of the folder {folder}; add {other} instead.", values)
+            }
         }
         if existing == nil, let inner = Self.folder(below: root) {
-            throw FolderError(
-                "\(root) contains the folder \(inner.name); add \(inner.root) instead")
+            let values = ["path": root, "folder": inner.name, "other": inner.root]
+            throw FolderError {
+                $0.t("{path} contains the folder {folder}; add {other} instead.", values)
+            }
         }
     }
 

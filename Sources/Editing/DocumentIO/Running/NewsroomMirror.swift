@@ -10,6 +10,8 @@ package final class NewsroomMirror: Sendable {
         /// Every member by its id, including those who are gone.
         fileprivate var members: [String: Presence] = [:]
 
+        /// The code of the daemon's language; nil until it has answered.
+        package fileprivate(set) var language: String?
         fileprivate var connectivity: Connectivity?
         fileprivate var awaySince: ContinuousClock.Instant? = .now
 
@@ -38,9 +40,13 @@ package final class NewsroomMirror: Sendable {
         }
 
         package func wording(about article: String) -> Wording {
+            wording(about: article, in: language)
+        }
+
+        package func wording(about article: String, in language: String?) -> Wording {
             Wording(
                 about: article, members: members.values.map { ($0.editor, $0.device) },
-                folders: Set(members.values.flatMap { $0.folders ?? [] }))
+                folders: Set(members.values.flatMap { $0.folders ?? [] }), language: language)
         }
 
         package func view(of article: String, in folder: Folder) -> ArticleView {
@@ -97,6 +103,7 @@ package final class NewsroomMirror: Sendable {
 
     private static func apply(_ event: Event, to view: inout View) {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
+        view.language = event.daemon?.language ?? view.language
         for member in event.presence ?? [] { view.members[member.member] = member }
         view.snapshot.follow(event)
         if event.name == .snapshot { view.awaySince = nil }

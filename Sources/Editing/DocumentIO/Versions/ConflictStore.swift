@@ -90,7 +90,7 @@ package struct ConflictStore: Sendable {
     /// - Parameter isShared: colleagues learn of it at the next ``synchronize(through:)``.
     package func resolve(_ resolution: Resolution, isShared: Bool) throws(FolderError) -> Entry {
         try edit([resolution.article]) {
-            $0[0].conflict.apply(resolution, by: ConflictText.you)
+            $0[0].conflict.apply(resolution, by: .thisEditor)
             guard isShared else { return }
             $0[0].announced = ($0[0].announced ?? []).filter(\.isRecent) + [resolution]
         }[0]
@@ -116,7 +116,7 @@ package struct ConflictStore: Sendable {
             let report = try? APICoding.decode(
                 AncestryReport.self, from: APICoding.encode(payload)), report.isPlausible
         {
-            _ = try? update(report.article) { $0.apply(report, by: "\(sender)") }
+            _ = try? update(report.article) { $0.apply(report, by: TextAuthor(sender)) }
         }
         guard !sender.isSelf, let resolution = Resolution(action) else { return }
         let moved = entry(resolution.article.shortHash)?.movedTo
@@ -126,7 +126,7 @@ package struct ConflictStore: Sendable {
                     return
                 }
                 $0[0].heard = ($0[0].heard ?? [:]).merging([sender.member: resolution.at]) { $1 }
-                $0[0].conflict.apply(resolution, by: "\(sender)")
+                $0[0].conflict.apply(resolution, by: TextAuthor(sender))
             }
         }
     }

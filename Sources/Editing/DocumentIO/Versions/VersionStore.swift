@@ -33,12 +33,14 @@ public struct VersionStore: Sendable {
         public let bytes: Int64
         /// The author of a text that was part of a conflict, or of a merge.
         package var author: String?
+        /// True if that author is this editor.
+        package var own: Bool?
         /// True if it is the result of a merge.
         package var merged: Bool?
         package let digest: String
         package let path: String
 
-        private enum CodingKeys: CodingKey { case revision, at, reason, bytes, author, merged }
+        private enum CodingKeys: CodingKey { case revision, at, reason, bytes, author, own, merged }
     }
 
     private let objects: String

@@ -89,7 +89,7 @@ extension Document {
         let base = save.isByProgram ? save.base : nil
         if isTold {
             storeConflict(
-                text(save.revision, by: ConflictText.you, from: base),
+                text(save.revision, by: .thisEditor, from: base),
                 heldText(lock.lastRevision?.revision ?? save.base))
         }
         if isTold || !save.isAnnounced {

@@ -2,11 +2,17 @@ package import BylineClient
 
 /// One competing text of a conflict, with its author, time, location and ancestors.
 package struct ConflictText: Codable, Hashable, Sendable {
-    package static let you = "you"
+    private enum CodingKeys: String, CodingKey {
+        case revision, localAuthor, at, file, directory, lineage, ancestry, origin, isBesideFile
+        case authorName = "author"
+        case storedTitle = "name"
+    }
 
     package let revision: String?
-    /// "you", or a colleague's name and machine, such as "Grace on host-2".
-    package var author: String?
+    /// The ``author`` if that is a colleague, in the field that every version reads.
+    private var authorName: String?
+    /// The ``author`` if that is this editor or her agent.
+    private var localAuthor: TextAuthor?
     package var at: Timestamp?
     /// The name of the sync tool's conflict file that contains this text.
     package var file: String?
@@ -17,20 +23,21 @@ package struct ConflictText: Codable, Hashable, Sendable {
     /// The save records from which ``lineage`` was computed. They move to the ``OpenConflict`` when
     /// this text is added to it.
     var ancestry: Ancestry?
-    /// The label to show while the author is unknown.
-    var name: String?
+    var origin: TextOrigin?
+    /// The English title that records up to 0.12.0 have instead of an ``origin``.
+    private var storedTitle: String?
     /// Whether this text is in the conflict only because the article's file contained it when a
     /// sync tool created a conflict file.
     var isBesideFile: Bool?
 
-    package init(_ revision: String?, author: String? = nil, at: Timestamp? = nil) {
+    package init(_ revision: String?, author: TextAuthor? = nil, at: Timestamp? = nil) {
         self.revision = revision
         self.author = author
         self.at = at
     }
 
     package init(_ save: Revision) {
-        self.init(save.revision, author: "\(save.by)", at: save.at)
+        self.init(save.revision, author: TextAuthor(save.by), at: save.at)
         lineage = save.base.map { [$0] }
         ancestry = Ancestry([save])
     }
@@ -48,37 +55,67 @@ package struct ConflictText: Codable, Hashable, Sendable {
         extendLineage(from: SaveGraph(ancestry))
     }
 
+    package var author: TextAuthor? {
+        get { localAuthor ?? authorName.map(TextAuthor.init(stored:)) }
+        set {
+            authorName = nil
+            localAuthor = nil
+            if case .colleague(let name) = newValue {
+                authorName = name
+            } else {
+                localAuthor = newValue
+            }
+        }
+    }
+
+    /// Whether both texts have one author or, without authors, one origin.
+    func hasSameSource(as other: Self) -> Bool {
+        guard author == other.author else { return false }
+        return author != nil || originTitle(.terminal) == other.originTitle(.terminal)
+    }
+
     /// Identifies the text within its conflict.
     package var key: String { revision ?? file ?? "" }
-    package var isOwn: Bool { author == Self.you }
+    package var isOwn: Bool { author == .thisEditor }
     package var isOnlyTheFile: Bool { isBesideFile == true }
     var ancestors: [String] { lineage ?? [] }
 
     /// Returns the member who is the ``author``.
     package func member(among members: [Presence]) -> Presence? {
-        members.first { $0.isSelf ? isOwn : author == "\($0.editor) on \($0.device)" }
+        members.first {
+            $0.isSelf ? isOwn : author == .colleague(name: "\($0.editor) on \($0.device)")
+        }
     }
 
     /// Returns the text's name for messages, such as "your text (09:12)".
     package func label(now: Timestamp) -> String { label(Wording(terminalAbout: "", now: now)) }
 
-    func label(_ wording: Wording) -> String {
+    package func label(_ wording: Wording) -> String {
         guard let at else { return title(wording) }
         return "\(title(wording)) (\(wording.time(at)))"
     }
 
     private func title(_ wording: Wording) -> String {
-        if isOwn { return "your text" }
-        if let author { return "the text of \(wording.name(ofMember: author))" }
-        if let name { return name }
-        return file == nil ? "the article's text" : "the displaced text"
+        if isOwn { return wording.t("your text") }
+        if let name = author?.name(in: wording) {
+            return wording.t("the text of {name}", ["name": name])
+        }
+        if let title = originTitle(wording) { return title }
+        return file == nil ? wording.t("the article's text") : wording.t("the displaced text")
+    }
+
+    private func originTitle(_ wording: Wording) -> String? {
+        storedTitle ?? origin?.title(wording)
     }
 
     /// Fills in missing details from another record of the same text.
     mutating func learn(from other: Self) {
         author = author ?? other.author
         at = at ?? other.at
-        name = name ?? other.name
+        if origin == nil, storedTitle == nil {
+            origin = other.origin
+            storedTitle = other.storedTitle
+        }
         if other.file != nil {
             file = other.file
             directory = other.directory
@@ -110,23 +147,22 @@ extension Document {
     ///
     /// - Parameters:
     ///   - base: the revision that the text was made from, if a marker or a report has shown it.
-    ///   - name: the text's label if its author is unknown.
+    ///   - origin: names the text if its author is unknown.
     func text(
-        _ revision: String?, by author: String? = nil, from base: String? = nil,
-        called name: String? = nil
+        _ revision: String?, by author: TextAuthor? = nil, from base: String? = nil,
+        origin: TextOrigin? = nil
     ) -> ConflictText {
         let saves = (revisions?.saves ?? []) + [lock?.lastRevision].compactMap(\.self)
         var text = ConflictText(revision, madeFrom: base, among: saves)
         text.author = text.author ?? author
-        text.name = name
+        text.origin = origin
         text.at = text.at ?? Timestamp(since1970: now.wall)
         return text
     }
 
     /// Returns the conflict text for the holder's revision: the one that she opened, or saved last.
     func heldText(_ revision: String?) -> ConflictText {
-        let name = lock.map { "the text that \($0.holder) had" }
-        var text = text(revision, called: name)
+        var text = text(revision, origin: lock.map { .held(by: TextAuthor($0.holder)) })
         if text.author == nil { text.at = lock?.since ?? text.at }
         return text
     }

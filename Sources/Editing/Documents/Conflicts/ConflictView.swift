@@ -27,7 +27,7 @@ package struct ConflictView: Sendable {
         }
         for text in texts { current.inherit(from: text) }
         current.file = nil
-        current.name = current.name ?? "the article's text"
+        current.origin = current.origin ?? .article
 
         article = conflict.article
         self.conflict = conflict
@@ -91,11 +91,12 @@ package struct ConflictView: Sendable {
     }
 
     /// Returns a rival's position in the list, such as "1 of 2"; nil if it is the only rival.
-    package func position(of rival: ConflictText) -> String? {
+    package func position(of rival: ConflictText, in words: Wording = .terminal) -> String? {
         guard rivals.count > 1, let index = rivals.firstIndex(where: { $0.key == rival.key }) else {
             return nil
         }
-        return "\(index + 1) of \(rivals.count)"
+        return words.t(
+            "{number} of {total}", ["number": "\(index + 1)", "total": "\(rivals.count)"])
     }
 
     /// The result of discarding a rival, or of merging it with the file's text into a new revision.

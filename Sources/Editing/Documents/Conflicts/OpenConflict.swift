@@ -28,7 +28,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     }
 
     /// The author of a text that is, or was, part of this conflict.
-    package func author(of revision: String) -> String? {
+    package func author(of revision: String) -> TextAuthor? {
         ((authors ?? []) + texts).last { $0.revision == revision && $0.author != nil }?.author
     }
 
@@ -130,7 +130,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     /// Records a merge. Call this before writing the merged file, so that the watcher recognizes
     /// the new text.
-    package mutating func record(_ merge: Merge, by author: String) {
+    package mutating func record(_ merge: Merge, by author: TextAuthor) {
         var result = ConflictText(merge.result, author: author)
         result.lineage = [merge.file]
         remember(merge.result == merge.file ? [] : [result])
@@ -168,9 +168,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     /// Whether one text continues the other. Two texts by the same author are assumed to do so,
     /// unless the later text's lineage shows a different base.
     private func areOneLine(_ one: ConflictText, _ other: ConflictText) -> Bool {
-        let oneSource = one.author ?? one.name
-        let otherSource = other.author ?? other.name
-        guard oneSource == otherSource else { return false }
+        guard one.hasSameSource(as: other) else { return false }
         let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)
         if last.ancestors.contains(first.key) { return true }
         // A script has written both, and somebody has saved over its first text in between.
@@ -220,7 +218,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     /// Stores the save history that a colleague has sent, without opening a conflict. Reported
     /// texts that have no known author are attributed to the sender.
-    package mutating func apply(_ report: AncestryReport, by sender: String) {
+    package mutating func apply(_ report: AncestryReport, by sender: TextAuthor) {
         remember(
             report.texts.map { text in
                 var named = ConflictText(text.revision, author: author(of: text.key) ?? sender)
@@ -243,7 +241,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     }
 
     /// Records that a person has merged or discarded a text, here or on another machine.
-    package mutating func apply(_ resolution: Resolution, by author: String) {
+    package mutating func apply(_ resolution: Resolution, by author: TextAuthor) {
         if let merge = resolution.merge { record(merge, by: author) }
         end(resolution.ended)
         let isContinued = { (text: ConflictText) in

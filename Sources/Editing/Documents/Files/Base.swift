@@ -66,7 +66,7 @@ extension Document {
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
         // A save under somebody else's lock is reported as `savedWithoutLock` instead.
         guard newsroom.obstacle == nil else { return }
-        storeConflict(text(revision, by: ConflictText.you, from: base), text(save?.revision))
+        storeConflict(text(revision, by: .thisEditor, from: base), text(save?.revision))
         alert(.savedOverNewer(save))
         guard let save else { return }
         var notice = ChangeNotice(article: article, kind: .written, revision: revision)

@@ -1,4 +1,4 @@
-internal import BylineClient
+package import BylineClient
 
 /// The lock messages for a window, which shows each as a bar with buttons and reloads by itself.
 /// The editor may never have used a terminal, so no bar names a command or the daemon.
@@ -11,50 +11,54 @@ extension LockView {
             + askers.map(bar)
     }
 
-    /// Why the window must not save; nil if it may.
-    package var saveRefusal: String? { document.refusal(naming: name)?.withoutControls }
-
-    private func name(_ holder: Holder) -> String {
-        let isPerson = holder.agent == nil && holder.kind != .agent && !holder.isSelf
-        return isPerson && !namesakes.contains(holder.editor) ? holder.editor : "\(holder)"
+    /// Why the window must not save, as an English clause; nil if it may.
+    package var saveRefusal: String? {
+        document.refusal { hasShortName($0) ? $0.editor : "\($0)" }?.withoutControls
     }
 
-    /// Returns the holder's name, capitalized for the beginning of a sentence.
-    private func subject(_ holder: Holder) -> String {
-        let name = name(holder)
-        return name.hasPrefix(holder.editor) ? name : name.prefix(1).uppercased() + name.dropFirst()
+    package var words: Wording { Wording(about: "", now: now, language: language) }
+
+    private func hasShortName(_ holder: Holder) -> Bool {
+        holder.kind != .agent && !holder.isSelf && !namesakes.contains(holder.editor)
+    }
+
+    /// The values for a sentence that begins with the holder's name.
+    private func values(_ holder: Holder, at time: Timestamp? = nil, note: String? = nil)
+        -> [String: String]
+    {
+        [
+            "name": hasShortName(holder) ? holder.editor : words.subject(holder),
+            "time": time.map(words.time) ?? "", "note": note ?? "",
+        ]
     }
 
     private var absenceBar: Message {
-        let holder = document.newsroom.obstacle.map { " \(subject($0.holder)) had it last." }
-        var bar = Message(
-            .unverified, .warning,
-            "Byline is not running, so a colleague may be editing this document too."
-                + (holder ?? ""))
-        bar.actions = [(.start, "Start Byline", nil)]
+        let text = words.join([
+            words.t("Byline is not running, so a colleague may be editing this document too."),
+            document.newsroom.obstacle.map { words.t("{name} had it last.", values($0.holder)) },
+        ])
+        var bar = Message(.unverified, .warning, text)
+        bar.actions = [(.start, words.t("Start Byline"), nil)]
         return bar
     }
 
     /// The error bar for unsaved changes that must not be saved to the file.
     private var dangerBar: Message? {
-        let advice = "Save a copy to keep your changes."
+        let advice = words.t("Save a copy to keep your changes.")
         let isLockedOut = document.claim.isLost || document.newsroom.obstacle != nil
         var bar: Message
-        if document.window?.saving == .refused, let saveRefusal {
-            bar = Message(
-                .refused, .error, "The document was not saved, because \(saveRefusal). \(advice)")
+        if document.window?.saving == .refused, saveRefusal != nil {
+            bar = Message(.refused, .error, words.join([refusalText, advice]))
         } else if isDirty, isLockedOut {
-            var kept = ""
+            var kept: String?
             if case .answered(.copied, let moment)? = document.window?.yield {
                 let time = Timestamp(since1970: document.now.wall - document.age(of: moment))
-                kept = "Byline kept your text at \(time.minute(now: now)). "
+                kept = words.t("Byline kept your text at {time}.", ["time": words.time(time)])
             }
-            bar = Message(.lost, .error, "Your changes are not in the file. " + kept + advice)
+            let loss = words.t("Your changes are not in the file.")
+            bar = Message(.lost, .error, words.join([loss, kept, advice]))
         } else if isDirty, document.isBehindFile, !document.isSaving {
-            let change = document.othersSave(of: document.revision).map(sentence)
-            bar = Message(
-                .stale, .error,
-                "\(change ?? "The file may have changed since you opened it"). \(advice)")
+            bar = Message(.stale, .error, words.join([changeText, advice]))
         } else {
             return nil
         }
@@ -62,44 +66,60 @@ extension LockView {
         return bar
     }
 
-    private func sentence(about save: Revision) -> String {
-        "\(subject(save.by)) saved a newer version at \(save.at.minute(now: now))"
+    private var refusalText: String {
+        guard let holder = document.blockingHolder else {
+            return words.t(
+                "The document was not saved, because the file may have changed since you opened it."
+            )
+        }
+        let name = hasShortName(holder) ? holder.editor : words.name(holder)
+        return words.t("The document was not saved, because {name} holds it.", ["name": name])
+    }
+
+    private var changeText: String {
+        guard let save = document.othersSave(of: document.revision) else {
+            return words.t("The file may have changed since you opened it.")
+        }
+        let values = values(save.by, at: save.at)
+        if save.by.isThisEditor { return words.t("You saved a newer version at {time}.", values) }
+        return words.t("{name} saved a newer version at {time}.", values)
     }
 
     private var holderBar: Message? {
         guard let lock = document.newsroom.obstacle else { return nil }
-        let holder = subject(lock.holder)
-        let since = lock.since.minute(now: now)
+        let holder = values(lock.holder, at: lock.since, note: lock.away?.note)
         let hasSaved = document.window?.savedForTenure == lock.since && !isDirty
         let isUnreachable = document.claim.mayTakeOffline(lock.claim)
-        let beginning =
+        let changes = lock.changes?.state
+        let sentences: [String?] = [
             hasSaved
-            ? "\(holder) took over at \(since)" : "\(holder) has had this document since \(since)"
-        let details = [
-            beginning,
-            lock.changes?.state == .unsaved ? "has unsaved changes" : nil,
-            lock.changes?.state == .possiblyUnsaved ? "may have unsaved changes" : nil,
-            lock.state == .orphaned ? "is offline" : nil,
-            lock.away.map { "is away: \"\($0.note)\"" },
-        ]
-        let hasAsked = lock.line.contains { $0.who.isThisEditor && $0.asks }
-        let sentences = [
-            details.compactMap(\.self).joined(separator: ", and ") + ".",
-            hasSaved ? "Your changes were saved." : nil,
-            isUnreachable ? "\(holder) cannot be reached, and may still be editing." : nil,
-            placeInLine.map {
-                "You \(hasAsked ? "asked for it, and " : "")are number \($0) in line."
-            },
-            lock.note.map { "Note: \"\($0)\"" },
+                ? words.t("{name} took over at {time}.", holder)
+                : words.t("{name} has had this document since {time}.", holder),
+            hasSaved ? words.t("Your changes were saved.") : nil,
+            changes == .unsaved ? words.t("{name} has unsaved changes.", holder) : nil,
+            changes == .possiblyUnsaved ? words.t("{name} may have unsaved changes.", holder) : nil,
+            lock.state == .orphaned ? words.t("{name} is offline.", holder) : nil,
+            lock.away == nil ? nil : words.t("{name} is away: \"{note}\".", holder),
+            isUnreachable
+                ? words.t("{name} cannot be reached, and may still be editing.", holder) : nil,
+            placeText(in: lock), lock.note.map { words.t("Note: \"{note}\"", ["note": $0]) },
         ]
         let severityIfClean: Severity = hasSaved ? .information : .warning
-        var bar = Message(
-            .held, isDirty ? .error : severityIfClean,
-            sentences.compactMap(\.self).joined(separator: " "))
-        let take = isUnreachable ? "Take over anyway" : "Take over"
-        let titles: [LockAction: String] = [.ask: "Ask", .wait: "Wait", .take: take]
+        var bar = Message(.held, isDirty ? .error : severityIfClean, words.join(sentences))
+        let titles: [LockAction: String] = [
+            .ask: words.t("Ask"), .wait: words.t("Wait"), .unwait: words.t("Leave the line"),
+            .take: isUnreachable ? words.t("Take over anyway") : words.t("Take over"),
+        ]
         bar.actions = actions.map { ($0.action, titles[$0.action] ?? $0.title, $0.member) }
         return bar
+    }
+
+    private func placeText(in lock: Lock) -> String? {
+        guard let placeInLine else { return nil }
+        let place = ["place": "\(placeInLine)"]
+        let hasAsked = lock.line.contains { $0.who.isThisEditor && $0.asks }
+        if hasAsked { return words.t("You asked for it, and are number {place} in line.", place) }
+        return words.t("You are number {place} in line.", place)
     }
 
     /// The bar for a reason to wait other than a lock: another window, or a save on its way.
@@ -107,48 +127,69 @@ extension LockView {
         let reason = document.readOnlyReason
         var bar: Message
         if reason == .laterViewer {
-            bar = Message(
-                .held, .information, "A colleague has opened this document too. Nobody holds it.")
+            let text = words.t("A colleague has opened this document too. Nobody holds it.")
+            bar = Message(.held, .information, text)
         } else if let since = document.window?.markedSince,
             document.age(of: since) > DocumentLimits.reopening
         {
             bar = Message(.held, .warning, markerText)
         } else if let save = document.missingSave, reason != .held {
-            bar = Message(
-                .stale, .warning,
-                "\(sentence(about: save)), which \(save.absence) yet.")
+            bar = Message(.stale, .warning, text(ofMissing: save))
         } else {
             return nil
         }
         if [.laterViewer, .marker, .missingSave].contains(reason) {
-            bar.actions = [(.edit, reason == .laterViewer ? "Edit" : "Edit anyway", nil)]
+            let title = reason == .laterViewer ? words.t("Edit") : words.t("Edit anyway")
+            bar.actions = [(.edit, title, nil)]
         }
         return bar
     }
 
+    private func text(ofMissing save: Revision) -> String {
+        let values = values(save.by, at: save.at)
+        if save.isUnnamed {
+            return words.t(
+                "{name} saved a newer version at {time}, which may not have reached this machine "
+                    + "yet.",
+                values)
+        }
+        return words.t(
+            "{name} saved a newer version at {time}, which has not reached this machine yet.",
+            values)
+    }
+
     private var markerText: String {
         if let last = lock?.handover?.from, document.newsroom.viewers.contains(last.member) {
-            return "\(subject(last)) still has this document open. You can edit it once that "
-                + "window is closed."
+            return words.t(
+                "{name} still has this document open. You can edit it once that window is closed.",
+                values(last))
         }
-        let user = document.openOutside?.user.map { " (\($0))" } ?? ""
-        return "This document may be open in another window\(user), or was when that crashed."
+        guard let user = document.openOutside?.user else {
+            return words.t("This document may be open in another window, or was when that crashed.")
+        }
+        return words.t(
+            "This document may be open in another window ({name}), or was when that crashed.",
+            ["name": user])
     }
 
     /// The bar for a claim of this editor that is unverified, pending or has failed.
     private var claimBar: Message? {
         guard document.newsroom.obstacle == nil else { return nil }
-        let risk = "a colleague may be editing this document too."
         if lock?.state == .unverified {
-            return Message(.unverified, .warning, "Not confirmed: \(risk)")
+            return Message(
+                .unverified, .warning,
+                words.t("Not confirmed: a colleague may be editing this document too."))
         }
         if document.claim.isPending {
             return Message(
                 .pending, .information,
-                "This document is yours once your colleagues' machines have confirmed it.")
+                words.t("This document is yours once your colleagues' machines have confirmed it."))
         }
         guard document.claim.problem != nil, document.claim.isRequested else { return nil }
-        return Message(.unprotected, .error, "Byline could not tell your colleagues, so \(risk)")
+        let text = words.t(
+            "Byline could not tell your colleagues, so a colleague may be editing this document "
+                + "too.")
+        return Message(.unprotected, .error, text)
     }
 
     /// Shows the previous holder's note and unsaved changes, until this editor's first save.
@@ -156,24 +197,32 @@ extension LockView {
         guard let lock, lock.isEditorsOwn, let handover = lock.handover, !handover.from.isSelf
         else { return nil }
         if let save = lock.lastRevision, save.by.isSelf, save.at >= lock.since { return nil }
-        let last = subject(handover.from)
-        let isUnsaved = handover.state.isUnsaved
-        let verb = handover.state == .unsaved ? "has" : "may have"
-        let sentences = [
-            isUnsaved ? "\(last) \(verb) changes that are not in this document." : nil,
-            handover.note.map { "\(last) left a note: \"\($0)\"" },
-        ].compactMap(\.self)
-        guard !sentences.isEmpty else { return nil }
-        return Message(.note, isUnsaved ? .warning : .information, sentences.joined(separator: " "))
+        let last = values(handover.from, note: handover.note)
+        let changes: String? =
+            switch handover.state {
+            case .unsaved: words.t("{name} has changes that are not in this document.", last)
+            case .possiblyUnsaved:
+                words.t("{name} may have changes that are not in this document.", last)
+            default: nil
+            }
+        let note = handover.note == nil ? nil : words.t("{name} left a note: \"{note}\"", last)
+        guard changes != nil || note != nil else { return nil }
+        return Message(
+            .note, changes == nil ? .information : .warning, words.join([changes, note]))
     }
 
     private func bar(for asker: Holder) -> Message {
-        let message = messages[asker.member].map { ": \"\($0)\"" } ?? "."
-        var bar = Message(
-            .asked, .warning, "\(subject(asker)) asks you for this document\(message)")
+        let message = messages[asker.member]
+        let values = values(asker, note: message)
+        let text =
+            message == nil
+            ? words.t("{name} asks you for this document.", values)
+            : words.t("{name} asks you for this document: \"{note}\"", values)
+        let later = words.t("In {minutes} min", ["minutes": "\(DocumentLimits.laterMinutes)"])
+        var bar = Message(.asked, .warning, text)
         bar.actions = [
-            (.give, "Give", asker.member), (.decline, "Decline", asker.member),
-            (.later, "In \(DocumentLimits.laterMinutes) min", asker.member),
+            (.give, words.t("Give"), asker.member), (.decline, words.t("Decline"), asker.member),
+            (.later, later, asker.member),
         ]
         return bar
     }

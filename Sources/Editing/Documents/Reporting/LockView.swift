@@ -38,7 +38,7 @@ package struct LockView {
         init(_ code: Code, _ severity: Severity, _ text: String) {
             self.code = code
             self.severity = severity
-            self.text = text.withoutControls
+            self.text = text.safeForEditor
         }
     }
 
@@ -54,6 +54,8 @@ package struct LockView {
     package var messages: [String: String] = [:]
     /// The names of the editors who use more than one machine.
     package var namesakes: Set<String> = []
+    /// The code of the language of the bars. Diagnostics are English.
+    package var language = "en"
 
     package init(of document: Document) { self.document = document }
 

@@ -264,10 +264,11 @@ extension Document {
     /// Why the window must not save; nil if it may.
     private var refusal: String? { refusal { "\($0)" } }
 
+    /// The holder whose lock forbids a save.
+    var blockingHolder: Holder? { isDaemonAway || claim.isHeld ? nil : newsroom.obstacle?.holder }
+
     func refusal(naming name: (Holder) -> String) -> String? {
-        if let lock = newsroom.obstacle, !isDaemonAway, !claim.isHeld {
-            return "\(name(lock.holder)) holds it"
-        }
+        if let blockingHolder { return "\(name(blockingHolder)) holds it" }
         return isBehindFile ? "the file may have changed since you opened it" : nil
     }
 }

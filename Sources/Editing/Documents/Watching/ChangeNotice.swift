@@ -24,13 +24,4 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
 
     /// Identifies the change by its result, so that each change is reported only once.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }
-
-    /// The change as a phrase for messages: "was overwritten", "was deleted" or "was renamed to X".
-    var passive: String {
-        switch kind {
-        case .written: "was overwritten"
-        case .deleted: "was deleted"
-        case .renamed: "was renamed to \(to ?? "another name")"
-        }
-    }
 }

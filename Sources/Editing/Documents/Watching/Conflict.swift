@@ -21,10 +21,10 @@ package struct Conflict: Hashable, Sendable {
         case thisEditor, unknown
         case other(Holder)
 
-        fileprivate var name: String? {
+        fileprivate var stored: TextAuthor? {
             switch self {
-            case .thisEditor: ConflictText.you
-            case .other(let author): "\(author)"
+            case .thisEditor: .thisEditor
+            case .other(let author): TextAuthor(author)
             case .unknown: nil
             }
         }
@@ -38,10 +38,12 @@ package struct Conflict: Hashable, Sendable {
     let texts: [ConflictText]
 
     func description(_ words: Wording) -> String {
-        let first = current == .unknown ? "one text" : texts[0].label(words)
-        let second = displaced == .unknown ? "another" : texts[1].label(words)
-        return "\(words.article) has a sync conflict: it has \(first), and \(file.name) beside "
-            + "it has \(second)"
+        let first = current == .unknown ? words.t("one text") : texts[0].label(words)
+        // Translators: Another text, in the sentence about a sync conflict.
+        let second = displaced == .unknown ? words.t("another") : texts[1].label(words)
+        return words.t(
+            "{article} has a sync conflict: it has {first}, and {file} beside it has {second}.",
+            ["first": first, "file": file.name, "second": second])
     }
 }
 
@@ -87,10 +89,10 @@ extension Document {
         var texts = [revision, other.revision].map {
             ConflictText($0, among: revisions?.saves ?? [])
         }
-        texts[0].author = current.name
+        texts[0].author = current.stored
         texts[0].isBesideFile = true
         texts[0].at = file.stamp.map { Timestamp(since1970: $0.modified) }
-        texts[1].author = displaced.name
+        texts[1].author = displaced.stored
         texts[1].at = other.modified
         texts[1].file = other.name
         return Conflict(file: other, displaced: displaced, current: current, texts: texts)

@@ -34,16 +34,3 @@ package struct OutsideOpenings: Sendable {
         return markers.count > 1 || isAnotherUser ? .openedElsewhere(marker) : nil
     }
 }
-
-extension ChangeNotice {
-    /// The message that tells a guest of a change to an article that she holds. It says "may",
-    /// because her host cannot see her own copy.
-    package func textForGuest(sender: String, _ words: Wording) -> String {
-        let place = byEditor == true ? "by \(sender)" : "on the machine of \(sender)"
-        return words.join([
-            "\(words.article) \(passive) \(place) while you hold it",
-            "your changes may be missing from the file",
-            "save your text under another name, and talk to them",
-        ])
-    }
-}

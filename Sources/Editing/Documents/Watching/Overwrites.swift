@@ -47,8 +47,8 @@ extension Document {
         storeConflict(
             heldText(revision == notice.revision ? lock.lastRevision?.revision : revision),
             text(
-                notice.revision, by: notice.byEditor == true ? "\(sender)" : nil,
-                from: notice.base, called: "the text on \(sender.device)"))
+                notice.revision, by: notice.byEditor == true ? TextAuthor(sender) : nil,
+                from: notice.base, origin: .copy(device: sender.device)))
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
@@ -63,7 +63,8 @@ extension Document {
                 revisions?.saves?.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
                     == true
             else { continue }
-            storeConflict(text(replaced), text(notice.revision, by: "\(sender)", from: notice.base))
+            storeConflict(
+                text(replaced), text(notice.revision, by: TextAuthor(sender), from: notice.base))
             alert(.replaced(revision: replaced, by: sender))
         }
         return .done

@@ -107,10 +107,13 @@ extension Document {
         let isKept = keep(old, because: .replaced)
         keep(file.content, because: .conflicting)
         if isByAnotherEditor(facts) {
-            let place = facts.origin == .local ? "this machine" : "another machine"
-            let name = facts.origin == .unknown ? "over it" : "on \(place)"
-            storeConflict(
-                heldText(old?.revision), text(revision, called: "the text written \(name)"))
+            let origin: TextOrigin =
+                switch facts.origin {
+                case .local: .writtenHere
+                case .unknown: .writtenOver
+                default: .writtenElsewhere
+                }
+            storeConflict(heldText(old?.revision), text(revision, origin: origin))
         }
         let notice = ChangeNotice(article: article, kind: .written, revision: revision)
         raise(

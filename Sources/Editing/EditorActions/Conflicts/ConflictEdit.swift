@@ -53,7 +53,7 @@ package struct ConflictEdit {
     }
 
     /// Makes a text the article's, ends the rival, and returns a sentence about that.
-    package func accept(_ text: [UInt8]) async throws -> String {
+    package func accept(_ text: [UInt8], in words: Wording) async throws -> String {
         let resolution = conflict.view.resolution(of: rival, into: text.revision, at: .now)
         let ended = conflict.view.textsEnded(byMerging: rival, resolution)
         do {
@@ -74,10 +74,12 @@ package struct ConflictEdit {
             _ = try? await conflict.client.saved(file.article, request)
         }
         try? versions.keep(text: text, of: file.article, because: .saved)
-        let remaining = try await conflict.end(rival, resolution, isShared: true)
-        let done =
-            "\(file.article) has the merged text, and both earlier texts are kept as versions"
-        return Wording.terminal.join([done] + ended.map(removeConflictFile) + [remaining])
+        let remaining = try await conflict.end(rival, resolution, isShared: true, in: words)
+        let done = words.t(
+            "{article} has the merged text, and both earlier texts are kept as versions.",
+            ["article": file.article])
+        let leftovers = ended.map { removeConflictFile(of: $0, words) }
+        return words.join([done] + leftovers + [remaining])
     }
 
     private func write(_ text: [UInt8], as merge: Merge?) throws {
@@ -85,7 +87,7 @@ package struct ConflictEdit {
             // If the write is refused, a record about a text that exists would falsify its
             // ancestry.
             if let merge, !conflict.kept.contains(merge.result) {
-                try conflict.store.update(file.article) { $0.record(merge, by: ConflictText.you) }
+                try conflict.store.update(file.article) { $0.record(merge, by: .thisEditor) }
             }
             let found = try versions.keep(file.path, of: file.article, because: .replaced)
             try conflict.view.checkFile(is: found.revision)
@@ -93,15 +95,16 @@ package struct ConflictEdit {
     }
 
     /// Returns why the text's conflict file stays.
-    private func removeConflictFile(of text: ConflictText) -> String? {
+    private func removeConflictFile(of text: ConflictText, _ words: Wording) -> String? {
         guard let path = conflict.entry.conflictFile(of: text), !Files.isMissing(path) else {
             return nil
         }
         let revision = VersionStore.content(of: path, isIdle: true)?.revision
         guard conflict.path(ofVersion: revision) != nil else {
-            return "\(path) has changed, so it stays"
+            return words.t("{path} has changed, so it stays.", ["path": path])
         }
-        return unlink(path) == 0 ? nil : FolderError(cannot: "remove \(path)").description
+        return unlink(path) == 0
+            ? nil : words.untranslated(FolderError(cannot: "remove \(path)").description)
     }
 
     private func claim() async throws {
@@ -132,9 +135,9 @@ extension Problem {
         switch refusal {
         case .unsavedWindow: self.init(.unsavedWindow, article)
         case .fileChanged: self.init(.fileChanged, article)
-        case .openOutside(let outside): self.init(.notHeld, article, detail: outside.warning)
+        case .openOutside(let outside): self.init(.notHeld, article, text: outside.warning(in:))
         case .lacks(let save):
-            self.init(.failed, article, detail: Alert.stale(save).text(about: article, now: .now))
+            self.init(.failed, article) { Alert.stale(save).text(about: article, $0) }
         }
     }
 }

@@ -27,7 +27,7 @@ package struct ConflictListing: Encodable {
             Text(
                 place: conflict.place(of: text), path: conflict.path(of: text),
                 revision: text.revision,
-                author: text.author, at: text.at,
+                author: text.author?.description, at: text.at,
                 number: conflict.view.rivals.firstIndex { $0.key == text.key }.map { $0 + 1 },
                 base: conflict.view.base(of: text))
         }

@@ -1,6 +1,7 @@
 package import BylineClient
 internal import DocumentIO
 package import Documents
+internal import Languages
 
 /// An open conflict, with the path of each text on this machine.
 package struct LocalConflict {
@@ -110,13 +111,12 @@ package struct LocalConflict {
 
     func sides(with rival: ConflictText) throws(Problem) -> (file: TextFile, other: TextFile) {
         guard let path else { throw Problem(.folderUnavailable, article) }
-        let label = rival.label(now: .now)
         guard let other = self.path(of: rival) else {
-            throw Problem(.textElsewhere, article, detail: label)
+            throw Problem(.textElsewhere, article, detail: rival.label(now: .now))
         }
         return (
-            TextFile(path: path, label: view.current.label(now: .now)),
-            TextFile(path: other, label: label)
+            TextFile(path: path, label: view.current.label(.editor)),
+            TextFile(path: other, label: rival.label(.editor))
         )
     }
 
@@ -130,18 +130,32 @@ package struct LocalConflict {
             isShared: view.sharesDiscarding(of: rival, kept: kept))
     }
 
-    func end(_ rival: ConflictText, _ resolution: Resolution, isShared: Bool) async throws
+    func end(
+        _ rival: ConflictText, _ resolution: Resolution, isShared: Bool,
+        in words: Wording = .terminal
+    ) async throws
         -> String?
     {
         let entry = try store.resolve(resolution, isShared: isShared)
         await store.synchronize(through: client)
-        let others = view.rivals.filter { $0.key != rival.key }.map { $0.label(now: .now) }
+        let others = view.rivals.filter { $0.key != rival.key }
         guard entry.conflict.isOpen, !others.isEmpty else { return nil }
-        let text = "\(article) still has a conflict with \(others.joined(separator: " and "))"
-            .withoutControls
+        let terminal = Wording(terminalAbout: article, now: .now)
+        let text = remainder(others, in: terminal).withoutControls
         var alert = FileAlert(.fileChanged, article: article, text: text)
         alert.conflict = true
+        alert.editorText = remainder(
+            others, in: Wording(about: article, language: home.language.code))
         try? await client.alert(alert)
-        return text
+        return words.isForTerminal ? text : remainder(others, in: words)
+    }
+
+    private func remainder(_ texts: [ConflictText], in words: Wording) -> String {
+        let labels = texts.map { $0.label(words) }
+        let list = labels.dropFirst().reduce(labels[0]) {
+            words.t("{names} and {last}", ["names": $0, "last": $1])
+        }
+        return words.t(
+            "{article} still has a conflict with {texts}.", ["article": article, "texts": list])
     }
 }

@@ -58,14 +58,16 @@ package struct MergeProposal {
         let members = (try? await conflict.client.presence()) ?? []
         let authors = [view.current, rival].map { text in
             Report.Author(
-                author: text.author, editor: text.member(among: members)?.editor, own: text.isOwn,
+                author: text.author?.description, editor: text.member(among: members)?.editor,
+                own: text.isOwn,
                 at: text.at)
         }
         report = Report(
             article: view.article, revision: view.current.revision, text: rival.key,
             base: view.base(of: rival), authors: authors)
         guard file != nil || Mount(of: sides.file.path).isSafeToRead else {
-            report.reason = "on this share, the file can be read only while you hold it"
+            report.reason = Wording.editor.t(
+                "on this share, the file can be read only while you hold it")
             return
         }
         do {
@@ -75,12 +77,16 @@ package struct MergeProposal {
                     ? sides.file.path : conflict.path(ofVersion: base)
             else { throw MissingBase.notKept }
             try await merge(
-                [TextFile(path: path, label: "the earlier text"), sides.file, sides.other],
+                [
+                    TextFile(path: path, label: Wording.editor.t("the earlier text")), sides.file,
+                    sides.other,
+                ],
                 hasColours: hasColours)
-        } catch let missing as MissingBase {
-            report.reason =
-                "the text that both were made from is "
-                + (missing == .unknown ? "not known" : "not kept on this machine")
+        } catch MissingBase.unknown {
+            report.reason = Wording.editor.t("the text that both were made from is not known")
+        } catch is MissingBase {
+            report.reason = Wording.editor.t(
+                "the text that both were made from is not kept on this machine")
         }
     }
 
@@ -131,7 +137,7 @@ extension LocalConflict {
                 hasColours: hasColours)
             try review(proposal)
             guard let text = proposal.text else { return proposal }
-            proposal.outcome = try await edit.accept(text)
+            proposal.outcome = try await edit.accept(text, in: .terminal)
             proposal.report.merged = true
             return proposal
         }

@@ -21,6 +21,8 @@ package struct DirectoryReport: Encodable, Sendable {
     private(set) var rulesFiles: [String] = []
     /// Why it cannot be added.
     private(set) var problem: String?
+    /// The problem in the editor's language.
+    private(set) var editorText: String?
     /// The names of its subdirectories, for browsing.
     private(set) var directories: [String]?
 
@@ -43,6 +45,7 @@ package struct DirectoryReport: Encodable, Sendable {
             rulesFiles = tools.filter { !$0.ignoresMarkers }.compactMap(\.rulesFile)
         } catch {
             problem = error.cause
+            editorText = error.editorText
         }
     }
 
@@ -54,9 +57,10 @@ package struct DirectoryReport: Encodable, Sendable {
             return report
         }
         guard let report else {
-            throw Problem(
-                .failed, directory,
-                detail: "the server of \(directory) does not answer; check the network")
+            throw Problem(.failed, directory) {
+                $0.t(
+                    "The server of {path} does not answer. Check the network.", ["path": directory])
+            }
         }
         self = report
     }

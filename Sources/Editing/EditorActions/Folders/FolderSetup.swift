@@ -49,9 +49,13 @@ package struct FolderSetup: Sendable {
     /// Refuses the editor's home directory and those above it.
     package func refuseHome(_ path: String) throws(FolderError) {
         guard Path.ancestors(from: Path.resolved(userHome)).contains(path) else { return }
-        throw FolderError(
-            "\(path) has your private files, whose names colleagues would see; "
-                + "choose the folder that has only the articles")
+        let values = ["path": path]
+        throw FolderError {
+            $0.t(
+                "{path} has your private files, whose names colleagues would see; choose the "
+                    + "folder that has only the articles.",
+                values)
+        }
     }
 
     /// - Parameter givenName: the name that the editor has chosen for it.

@@ -2,6 +2,7 @@ internal import BylineClient
 internal import DocumentIO
 internal import FoundationEssentials
 internal import Glibc
+internal import Languages
 internal import Subprocess
 internal import SystemPackage
 
@@ -27,10 +28,11 @@ enum ComparisonProgram: String {
     /// Runs the command, and returns what it prints.
     func run(_ options: [String], _ texts: [TextFile]) async throws -> Data {
         guard access(Self.python, X_OK) == 0 else { throw Problem(.noPython, Self.python) }
-        let operands = texts.flatMap { [$0.path, $0.label.withoutControls] }
+        let operands = texts.flatMap { [$0.path, $0.label.withoutIsolates.withoutControls] }
         let arguments = ["-I", "-B", try Self.directory(), rawValue] + options + ["--"] + operands
         let result = try await Subprocess.run(
             .path(FilePath(Self.python)), arguments: Arguments(arguments),
+            environment: .inherit.updating(["BYLINE_LANGUAGE": Language.current.code]),
             output: .bytes(limit: ActionLimits.reportBytes),
             error: .fileDescriptor(.standardError, closeAfterSpawningProcess: false))
         let output = Data(result.standardOutput)

@@ -48,7 +48,9 @@ package struct KeptVersions {
         let conflict = ConflictStore(in: home.state).conflict(of: article)
         return store.versions(of: article).map { kept in
             var version = kept
-            version.author = conflict?.author(of: kept.revision)
+            let author = conflict?.author(of: kept.revision)
+            version.author = author?.description
+            if author == .thisEditor { version.own = true }
             if conflict?.merges.contains(where: { $0.result == kept.revision }) == true {
                 version.merged = true
             }
@@ -72,7 +74,8 @@ package struct KeptVersions {
         else {
             throw Problem(.nothingToCompare, article)
         }
-        return TextFile(path: found.path, label: "the version of \(found.at.minute(now: .now))")
+        let label = Wording.editor.t("the version of {time}", ["time": found.at.minute(now: .now)])
+        return TextFile(path: found.path, label: label)
     }
 
     private func version(_ prefix: String) throws -> VersionStore.Version {

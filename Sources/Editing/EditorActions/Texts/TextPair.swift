@@ -63,7 +63,8 @@ package struct TextPair {
             options += [
                 "--resolver", String(decoding: try APICoding.encode(resolver), as: UTF8.self),
             ]
-            options += conflict.view.position(of: rival).map { ["--position", $0] } ?? []
+            options +=
+                conflict.view.position(of: rival, in: .editor).map { ["--position", $0] } ?? []
         }
         return String(
             decoding: try await ComparisonProgram.compare.run(options, [file, other]), as: UTF8.self

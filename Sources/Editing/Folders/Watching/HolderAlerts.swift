@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import DocumentIO
 internal import Documents
+internal import Languages
 
 /// Delivers alerts to the holder of an article, who is this machine's editor or one of its guests.
 final class HolderAlerts {
@@ -12,6 +13,11 @@ final class HolderAlerts {
             .fileChanged, article: lock.article,
             text: text(Wording(terminalAbout: lock.article, now: .now)).withoutControls)
         alert.editorText = text(newsroom.wording(about: lock.article))
+        if !lock.holder.isSelf {
+            alert.translations = Language.all.reduce(into: [String: String]()) {
+                $0[$1.code] = text(newsroom.wording(about: lock.article, in: $1.code))
+            }
+        }
         pending = pending.suffix(FolderLimits.pendingAlerts - 1) + [(lock.holder, alert)]
     }
 

@@ -31,10 +31,14 @@ extension WatchedFolder {
 
     private var openConflicts: [FolderReport.Conflict] {
         context.conflicts.map(\.conflict).filter { folder.remainder(of: $0.article) != nil }
-            .prefix(FolderLimits.conflictFiles).map {
-                FolderReport.Conflict(
-                    article: $0.article, authors: $0.texts.compactMap(\.author),
-                    text: $0.text(now: .now).withoutControls)
+            .prefix(FolderLimits.conflictFiles).map { conflict in
+                let authors = conflict.texts.compactMap(\.author)
+                var entry = FolderReport.Conflict(
+                    article: conflict.article, authors: authors.map(\.description),
+                    text: conflict.text(now: .now).withoutControls)
+                entry.own = authors.contains(.thisEditor)
+                entry.others = authors.compactMap { $0.name(in: .terminal) }
+                return entry
             }
     }
 

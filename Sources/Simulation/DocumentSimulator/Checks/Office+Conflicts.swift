@@ -24,7 +24,8 @@ extension Office {
                 let resolution = view.resolution(of: rival, at: Timestamp(since1970: clock.wall))
                 for other in machines {
                     let listed = other.conflict.texts
-                    other.conflict.apply(resolution, by: view.current.author ?? "")
+                    other.conflict.apply(
+                        resolution, by: view.current.author ?? .colleague(name: ""))
                     check(listed, on: other, wereSeenIn: [rival, view.current])
                 }
                 record.resolved.append(Texts.text(of: rival.revision) ?? 0)

@@ -47,7 +47,8 @@ extension Machine {
             let author = machine.state.flatMap { theirs in
                 state.map { ProgramView(theirs).holder($0.member) }
             }
-            machine.conflict.apply(resolution, by: author.map { "\($0)" } ?? "")
+            machine.conflict.apply(
+                resolution, by: author.map(TextAuthor.init) ?? .colleague(name: ""))
         }
         for operation in [
             FileOperation.create(".tmp"), .write(".tmp"), .rename(".tmp", Directory.article),

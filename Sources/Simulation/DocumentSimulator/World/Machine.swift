@@ -153,7 +153,7 @@ final class Machine {
             let index = Int(String(decoding: action.payload, as: UTF8.self)) ?? 0
             let sender = view.holder(action.id.member)
             if "\(action.type)" == AncestryReport.actionType {
-                conflict.apply(office.record.reports[index], by: "\(sender)")
+                conflict.apply(office.record.reports[index], by: TextAuthor(sender))
             } else if let watcher,
                 conflict.recordNotice(stamp: action.id.lamport.value, from: sender.member)
             {

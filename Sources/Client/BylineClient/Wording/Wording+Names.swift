@@ -1,0 +1,51 @@
+/// What messages call a member. Only a terminal has "you" as a name.
+extension Wording {
+    /// For an editor, a machine is named only if its editor has two.
+    ///
+    /// - Parameter fullName: such as "Grace on host-2".
+    package func name(ofMember fullName: String) -> String {
+        members.first { "\($0.editor) on \($0.device)" == fullName }.map(name(of:)) ?? fullName
+    }
+
+    package func name(_ holder: Holder?) -> String {
+        guard let holder else { return t("someone") }
+        if isForTerminal { return holder.description }
+        let member = name(of: (holder.editor, holder.device))
+        guard let agent = holder.agent else {
+            return holder.isNamedAsAgent ? t("the agent {name}", ["name": member]) : member
+        }
+        if holder.isSelf { return t("your agent {agent}", ["agent": agent]) }
+        return t("the agent {agent} of {name}", ["agent": agent, "name": member])
+    }
+
+    /// The name for the beginning of a sentence. A person's name keeps its case.
+    package func subject(_ holder: Holder?) -> String {
+        if isForTerminal { return name(holder) }
+        guard let holder else { return t("Someone") }
+        let member = name(of: (holder.editor, holder.device))
+        guard let agent = holder.agent else {
+            return holder.isNamedAsAgent ? t("The agent {name}", ["name": member]) : member
+        }
+        if holder.isSelf { return t("Your agent {agent}", ["agent": agent]) }
+        return t("The agent {agent} of {name}", ["agent": agent, "name": member])
+    }
+
+    /// The holder's name for the beginning of a sentence, with any away note.
+    package func holder(of lock: Lock?) -> String {
+        let name = subject(lock?.holder)
+        guard let away = lock?.away else { return name }
+        return t("{name} (away: \"{note}\")", ["name": name, "note": away.note])
+    }
+
+    func isYou(_ holder: Holder?) -> Bool { holder?.isSelf == true && holder?.agent == nil }
+
+    private func name(of member: Member) -> String {
+        let devices = Set(members.filter { $0.editor == member.editor }.map(\.device))
+        if devices == [member.device] { return member.editor }
+        return t("{editor} on {device}", ["editor": member.editor, "device": member.device])
+    }
+}
+
+extension Holder {
+    fileprivate var isNamedAsAgent: Bool { kind == .agent && !isSelf }
+}

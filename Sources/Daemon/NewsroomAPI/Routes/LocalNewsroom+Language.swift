@@ -1,0 +1,48 @@
+internal import BylineClient
+internal import DurableFiles
+internal import Languages
+internal import LocalAPI
+
+/// The routes for the editor's language.
+extension LocalNewsroom {
+    private struct LanguageRequest: Decodable { let language: String? }
+
+    var languageRoutes: [Route] {
+        [
+            Route(.get, "/v1/language", openTo: [.editor, .guest]) { _ in
+                await runOffLoop { languageSetting }
+            },
+            Route(.post, "/v1/language", openTo: [.editor, .guest]) { call in
+                let code = try call.decode(LanguageRequest.self).language
+                return try await runOffLoop { () async throws(APIError) in
+                    try choose(language: code)
+                    return languageSetting
+                }
+            },
+        ]
+    }
+
+    private var languageSetting: [String: String?] {
+        ["language": Language.current.code, "chosen": home.chosenLanguage?.code]
+    }
+
+    /// - Parameter code: nil to follow the locale.
+    private func choose(language code: String?) throws(APIError) {
+        if let code, Language.named(code) == nil {
+            let known = Language.all.map(\.code).joined(separator: ", ")
+            throw .badRequest(
+                "Byline has no language \"\(code.prefix(64))\"; use one of \(known)",
+                field: "language")
+        }
+        do {
+            if code == nil { try DurableFile.delete(home.languageFile) }
+            // A guest's board repeats her choice whenever it loads.
+            if let code, code != home.chosenLanguage?.code {
+                try DurableFile.replace(home.languageFile, with: "\(code)\n".utf8)
+            }
+        } catch {
+            throw .unavailable("\(error)")
+        }
+        Language.current = home.language
+    }
+}

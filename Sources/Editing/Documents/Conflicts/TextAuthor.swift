@@ -1,0 +1,61 @@
+package import BylineClient
+
+/// Who wrote a text of a conflict.
+package enum TextAuthor: Codable, Hashable, Sendable, CustomStringConvertible {
+    case thisEditor
+    case ownAgent(name: String)
+    /// A colleague's name and machine, such as "Grace on host-2".
+    case colleague(name: String)
+
+    private static let you = "you"
+    private static let agentPrefix = "your agent "
+
+    package init(_ holder: Holder) {
+        guard holder.isSelf else {
+            self = .colleague(name: "\(holder)")
+            return
+        }
+        self = holder.agent.map(Self.ownAgent) ?? .thisEditor
+    }
+
+    /// Reads the name that records up to 0.12.0 have for every author.
+    init(stored name: String) {
+        if name.hasPrefix(Self.agentPrefix) {
+            self = .ownAgent(name: String(name.dropFirst(Self.agentPrefix.count)))
+        } else {
+            self = name == Self.you ? .thisEditor : .colleague(name: name)
+        }
+    }
+
+    /// The name for a terminal, and for the API's `author` fields.
+    package var description: String { name(in: .terminal) ?? Self.you }
+
+    /// Nil for this editor, who needs a sentence of her own.
+    package func name(in words: Wording) -> String? {
+        switch self {
+        case .thisEditor: nil
+        case .ownAgent(let name): words.t("your agent {agent}", ["agent": name])
+        case .colleague(let name): words.name(ofMember: name)
+        }
+    }
+}
+
+/// What is known of a text whose author is unknown.
+enum TextOrigin: Codable, Hashable, Sendable {
+    case article, writtenHere, writtenElsewhere, writtenOver
+    case held(by: TextAuthor)
+    case copy(device: String)
+
+    func title(_ words: Wording) -> String {
+        switch self {
+        case .article: words.t("the article's text")
+        case .writtenHere: words.t("the text written on this machine")
+        case .writtenElsewhere: words.t("the text written on another machine")
+        case .writtenOver: words.t("the text written over it")
+        case .held(let holder):
+            holder.name(in: words).map { words.t("the text that {name} had", ["name": $0]) }
+                ?? words.t("the text that you had")
+        case .copy(let device): words.t("the text on {device}", ["device": device])
+        }
+    }
+}

@@ -48,8 +48,6 @@ package struct Wording: Sendable {
         self.members = members
     }
 
-    package var languageCode: String { language.code }
-
     /// Translates a message, and fills in its placeholders. `{article}` needs no value.
     package func t(_ message: String, _ values: [String: String] = [:]) -> String {
         let values = values.merging(["article": article]) { given, _ in given }

@@ -80,7 +80,7 @@ extension FolderReport.OpenOutside {
     var sentence: String {
         let verb = alternatives == nil ? "is" : "may be"
         return Wording.terminal.join([
-            "\(article) \(verb) open outside Byline, in \(opener)", ambiguity,
+            "\(article) \(verb) open outside Byline, in \(opener)", ambiguity(in: .terminal),
         ]) + "."
     }
 }

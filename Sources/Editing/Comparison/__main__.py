@@ -3,7 +3,7 @@
     /usr/bin/python3 -I -B DIRECTORY diff|merge|compare OPTIONS -- PATH LABEL ...
 
 If `diff` or `compare` fails, it exits with 1, and its only output is {error, editorText}: the message
-for a terminal, and whole sentences without a command.
+for a terminal, and whole sentences without a command. BYLINE_LANGUAGE names the editor's language.
 """
 
 import importlib

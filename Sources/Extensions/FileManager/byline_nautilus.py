@@ -11,11 +11,11 @@ import os
 from pathlib import Path
 from typing import Any
 
+from byline.languages import locale_language, set_language, t
 from gi.repository import Gio, GLib, GObject, Nautilus  # type: ignore[import-not-found]
 
 FEED = Path(__file__).parent / "byline" / "lock_feed.py"
 ATTRIBUTE = "byline_holder"
-ACTION_LABELS = {"ask": "Ask for This Article", "wait": "Wait for This Article", "unwait": "Stop Waiting"}
 # Files that are listed within this time share one message.
 BATCH_MILLISECONDS = 100
 RESTART_SECONDS = 5
@@ -50,8 +50,11 @@ class BylineExtension(
         self.start_feed()
 
     def get_columns(self) -> list[Nautilus.Column]:
+        # Files asks only once, before the daemon's language is known.
+        set_language(locale_language())
         return [Nautilus.Column(
-            name="Byline::holder", attribute=ATTRIBUTE, label="Held By", description="Who holds the article")]
+            name="Byline::holder", attribute=ATTRIBUTE, label=t("Held By"),
+            description=t("Who holds the article"))]
 
     def update_file_info(self, file: Nautilus.FileInfo) -> None:
         uri = file.get_uri()
@@ -68,14 +71,14 @@ class BylineExtension(
         if len(files) != 1 or (uri := files[0].get_uri()) not in self.badges:
             return []
         items = []
-        for verb in self.badges[uri]["actions"]:
-            items.append(Nautilus.MenuItem(name=f"Byline::{verb}", label=ACTION_LABELS[verb]))
+        for verb, label in self.badges[uri]["actions"].items():
+            items.append(Nautilus.MenuItem(name=f"Byline::{verb}", label=label))
             items[-1].connect("activate", lambda _, chosen: self.send(chosen, uri), verb)
         return items
 
     def start_feed(self) -> None:
         pipes = Gio.SubprocessFlags.STDIN_PIPE | Gio.SubprocessFlags.STDOUT_PIPE
-        self.feed = Gio.Subprocess.new(["/usr/bin/python3", "-I", str(FEED)], pipes)
+        self.feed = Gio.Subprocess.new(["/usr/bin/python3", "-EsB", str(FEED)], pipes)
         os.set_blocking(self.feed.get_stdin_pipe().get_fd(), False)
         self.read(Gio.DataInputStream.new(self.feed.get_stdout_pipe()))
 

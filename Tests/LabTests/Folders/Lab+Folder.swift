@@ -74,7 +74,7 @@ extension Lab {
         }
         try Command.run("install", "-d", "-m", "755", "\(scratch)/share/byline")
         try Command.run(
-            "cp", "-r", "\(Command.root.path)/Sources/Editing/Comparison",
+            "cp", "-rL", "\(Command.root.path)/Sources/Editing/Comparison",
             "\(scratch)/share/byline/comparison")
         try await body(scratch)
     }

@@ -104,7 +104,7 @@ extension LabSuite {
                 }
                 let message = try grace.finish(
                     "arguments[0]([\(Self.bar).querySelector('p').textContent])")
-                #expect(message == ["Ada on host-1 saved it as revision 1."])
+                #expect(message == ["Ada saved it."])
                 for browser in [ada, grace] {
                     let text = try browser.finish(
                         "arguments[0]([document.querySelector('textarea').value])")

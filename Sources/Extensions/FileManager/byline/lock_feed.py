@@ -1,8 +1,8 @@
 """Tells a file manager which of its files are held. It ends when its standard input closes.
 
 Each input line is a JSON array of [VERB, URI] pairs. VERB is "follow", or one of a badge's actions.
-Each output line is {"badges": {URI: {text, emblem, actions}}}, with all followed files that are held,
-or {"answer": SENTENCE}, with the result of an action.
+Each output line is {"badges": {URI: {text, emblem, actions: {VERB: LABEL}}}}, with all followed files that
+are held, or {"answer": SENTENCE}, with the result of an action.
 """
 
 import contextlib
@@ -22,6 +22,8 @@ import unicodedata
 import urllib.parse
 from pathlib import Path
 from typing import Any
+
+from languages import set_language, t
 
 # The event stream has a heartbeat every second.
 TIMEOUT_SECONDS = 5
@@ -99,25 +101,38 @@ def articles_in(directory: Path, names: set[str]) -> dict[str, str]:
     return articles | dict(zip(unusual, folder_ids([directory / name for name in unusual]), strict=True))
 
 
+def holder_name(holder: dict[str, Any]) -> str:
+    if not holder.get("agent"):
+        return t("You") if holder["self"] else holder["editor"]
+    return t("You, agent {agent}", holder) if holder["self"] else t("{editor}, agent {agent}", holder)
+
+
+def state_name(state: str) -> str:
+    names = {"pending": t("pending"), "unverified": t("unverified"), "orphaned": t("orphaned")}
+    return names.get(state, state)
+
+
 def badge(lock: Lock, connectivity: str | None) -> dict[str, object]:
     """Describes a lock. `connectivity` is None while the daemon does not answer."""
     holder = lock["holder"]
     is_current = connectivity == "connected" or (connectivity == "alone" and holder["self"])
     is_own = holder["self"] and not holder.get("agent")
-    text = "You" if holder["self"] else holder["editor"]
-    if holder.get("agent"):
-        text += f", agent {holder['agent']}"
+    remark = ""
     place = next((one for one in lock["line"] if one["who"]["self"] and not one["who"].get("agent")), None)
     emblem, actions = "changes-prevent-symbolic", ["ask", "wait"]
     if not is_current or lock["state"] != "held":
         emblem, actions = "dialog-question-symbolic", ["unwait"] if place else []
-        text += f" ({lock['state'] if is_current else 'last known'})"
+        remark = state_name(lock["state"]) if is_current else t("last known")
     elif is_own:
         emblem, actions = "document-edit-symbolic", []
     elif place:
         actions = ["unwait"] if place["asks"] else ["ask", "unwait"]
-        text += " (you asked)" if place["asks"] else " (you are waiting)"
-    return {"text": text, "emblem": emblem, "actions": actions}
+        remark = t("you asked") if place["asks"] else t("you are waiting")
+    text = holder_name(holder) + (f" ({remark})" if remark else "")
+    labels = {
+        "ask": t("Ask for This Article"), "wait": t("Wait for This Article"), "unwait": t("Stop Waiting"),
+    }
+    return {"text": text, "emblem": emblem, "actions": {verb: labels[verb] for verb in actions}}
 
 
 class Feed:
@@ -184,7 +199,9 @@ class Feed:
                 # A lock takes precedence over pending claims on its article.
                 ordered = sorted(request("/v1/locks"), key=lambda lock: lock["state"] != "pending")
                 locks = {lock["article"]: lock for lock in ordered}
-                connectivity = request("/v1/status").get("connectivity")
+                status = request("/v1/status")
+                connectivity = status.get("connectivity")
+                set_language(status.get("language"))
             with self.mutex:
                 self.locks, self.connectivity = locks, connectivity
                 self.publish()
@@ -193,11 +210,11 @@ class Feed:
     def perform(self, verb: str, article: str) -> None:
         try:
             answer = request(f"/v1/locks/{urllib.parse.quote(article, safe='')}/{verb}", "{}")
-            text = answer.get("text") or answer["detail"]
+            text = answer.get("editorText") or answer.get("text") or answer["detail"]
         except DAEMON_ERRORS:
-            text = f"your daemon did not answer the request for {article}; run `byline doctor`"
+            text = t("Byline did not answer. Choose Byline in the application menu to find out why.")
         with self.mutex:
-            print(json.dumps({"answer": text[0].upper() + text[1:]}), flush=True)
+            print(json.dumps({"answer": text}), flush=True)
 
 
 def path_of(uri: str) -> Path:

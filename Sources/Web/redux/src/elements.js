@@ -2,6 +2,7 @@
 // module also runs where there is no HTMLElement.
 
 import { listenWithFrames } from "./frames.js";
+import { followLanguage, languageWatchers } from "./language.js";
 import { LockBar } from "./lock-bar.js";
 import { LockControl } from "./lock-control.js";
 import { holderView } from "./lock-view.js";
@@ -29,11 +30,13 @@ const lockElementClass = (parts) => class extends HTMLElement {
     const { signal } = this.#removal = new AbortController();
     listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], (event) => this.#noteInput(event), signal);
     this.#submissions.watch(signal);
+    languageWatchers.add(this.#render);
     this.#plan();
   }
 
   disconnectedCallback() {
     this.#removal.abort();
+    languageWatchers.delete(this.#render);
     this.#plan();
   }
 
@@ -51,14 +54,14 @@ const lockElementClass = (parts) => class extends HTMLElement {
       const article = shownArticle(this);
       if (article === this.#control?.article) return;
       this.#control?.end();
-      this.#control = article ? new LockControl(article, this, parts, () => this.#render()) : null;
+      this.#control = article ? new LockControl(article, this, parts, this.#render) : null;
       this.#control?.begin(this.#hasDraft);
       this.#hasDraft &&= !article;
       this.#render();
     });
   }
 
-  #render() {
+  #render = () => {
     const control = this.#control;
     // A new article has no id yet, so nobody else can have it.
     const view = control?.view ?? { state: "editing", text: "" };
@@ -68,7 +71,7 @@ const lockElementClass = (parts) => class extends HTMLElement {
     this.#bar.guard.set(isEditable ? "editable" : lockedMode);
     this.#bar.show(view);
     if (this.getAttribute("state") !== view.state) this.setAttribute("state", view.state);
-  }
+  };
 };
 
 /** @param {ElementParts} parts */
@@ -77,21 +80,25 @@ const holderElementClass = ({ store }) => class extends HTMLElement {
   #unwatch = () => {};
 
   connectedCallback() {
-    this.#unwatch = store.watch(() => this.#render());
+    this.#unwatch = store.watch(this.#render);
+    languageWatchers.add(this.#render);
     this.#render();
   }
 
-  disconnectedCallback() { this.#unwatch(); }
+  disconnectedCallback() {
+    this.#unwatch();
+    languageWatchers.delete(this.#render);
+  }
 
   attributeChangedCallback() {
     if (this.isConnected) this.#render();
   }
 
-  #render() {
+  #render = () => {
     const { state, text } = holderView(store.state, shownArticle(this));
     if (this.textContent !== text) this.textContent = text;
     if (this.getAttribute("state") !== state) this.setAttribute("state", state);
-  }
+  };
 };
 
 /** @type {ElementParts | undefined} */
@@ -104,6 +111,7 @@ export function defineElements(parts) {
     throw new Error("another Byline client has defined the elements of this page; use one client for each page");
   }
   elementParts = parts;
+  followLanguage(document.documentElement, parts);
   customElements.define("byline-lock", lockElementClass(parts));
   customElements.define("byline-holder", holderElementClass(parts));
 }

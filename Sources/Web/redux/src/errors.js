@@ -1,8 +1,10 @@
 // Why a request failed, as a code and a sentence.
 
 import { sleep } from "./async.js";
+import { t, untranslated } from "./language.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
+/** @import { Formatter } from "./language.js" */
 /** @typedef {{status: "connecting" | "live" | "away" | "refused", cause: string | null, code: string | null}} Status */
 
 /** An error response from the daemon. */
@@ -28,26 +30,38 @@ export const isPermanent = (/** @type {unknown} */ error) => error instanceof Re
 
 export const timeoutError = () => new DOMException("the daemon did not answer in time", "TimeoutError");
 
-/** @type {Record<string, string>} */
-const causes = {
-  timeout: "The daemon does not answer in time. Other pages of this browser may use up its six "
-    + "connections to the daemon; close some of them",
-  localNetworkDenied: "The browser does not let this page reach Byline. Allow access to the local "
-    + "network (or to apps on this device) in the site settings",
-  localNetworkPrompt: "The daemon does not answer. If the browser asks for access to the local network "
-    + "(or to apps on this device), allow it; otherwise start bylined",
-  insecureOrigin: "The daemon does not answer, or the browser blocks it because this page does not use "
-    + "HTTPS. Serve the page over HTTPS, and check that bylined runs",
-  originNotAllowed: "Byline does not allow this page yet. If it is your CMS, choose Byline in the application "
-    + `menu, allow ${globalThis.location?.origin} under Details, and reload this page`,
-  blockedByPolicy: "This page's Content Security Policy does not let it reach Byline. Ask the site's administrator "
-    + "to add Byline's address to connect-src",
-  unauthorized: "This page is not signed in to Byline. Reload it to sign in",
-  gatewayUnreachable: "Byline cannot be reached. Check that you are on the office's network, and that your "
-    + "Byline board opens in this browser",
-  gatewayOriginNotAllowed: "Your newsroom does not allow this page to use Byline. Ask your administrator to "
-    + `allow ${globalThis.location?.origin}`,
-};
+/** @type {(t: Formatter) => Record<string, string>} */
+const causes = (t) => ({
+  timeout: t("The daemon does not answer in time. Other pages of this browser may use up its six "
+    + "connections to the daemon; close some of them"),
+  localNetworkDenied: t("The browser does not let this page reach Byline. Allow access to the local "
+    + "network (or to apps on this device) in the site settings"),
+  localNetworkPrompt: t("The daemon does not answer. If the browser asks for access to the local network "
+    + "(or to apps on this device), allow it; otherwise start bylined"),
+  insecureOrigin: t("The daemon does not answer, or the browser blocks it because this page does not use "
+    + "HTTPS. Serve the page over HTTPS, and check that bylined runs"),
+  originNotAllowed: t("Byline does not allow this page yet. If it is your CMS, choose Byline in the application "
+    + "menu, allow {origin} under Details, and reload this page", { origin: globalThis.location?.origin }),
+  blockedByPolicy: t("This page's Content Security Policy does not let it reach Byline. Ask the site's administrator "
+    + "to add Byline's address to connect-src"),
+  unauthorized: t("This page is not signed in to Byline. Reload it to sign in"),
+  gatewayUnreachable: t("Byline cannot be reached. Check that you are on the office's network, and that your "
+    + "Byline board opens in this browser"),
+  gatewayOriginNotAllowed: t("Your newsroom does not allow this page to use Byline. Ask your administrator to "
+    + "allow {origin}", { origin: globalThis.location?.origin }),
+  noAnswer: t("The daemon does not answer. If it was stopped, start bylined again"),
+});
+
+const englishCauses = causes(untranslated);
+
+/**
+ * Programs and other tabs get a cause in English, and only the elements translate it.
+ * @param {string} cause
+ */
+export function translatedCause(cause) {
+  const code = Object.keys(englishCauses).find((one) => englishCauses[one] === cause);
+  return code ? causes(t)[code] : cause;
+}
 
 const loopbackHost = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/;
 
@@ -75,7 +89,7 @@ export function codeOf(error) {
  */
 export function causeOf(error) {
   if (error instanceof Refused && error.code !== "unauthorized") return error.message;
-  return causes[codeOf(error) ?? ""] ?? "The daemon does not answer. If it was stopped, start bylined again";
+  return englishCauses[codeOf(error) ?? ""] ?? englishCauses.noAnswer;
 }
 
 /** @type {(error: unknown) => Status} */

@@ -94,6 +94,17 @@ export class HTTPClient {
   }
 
   /**
+   * A JSON file that needs no token.
+   * @param {string} path
+   * @returns {Promise<any>}
+   */
+  async publicFile(path) {
+    const response = await this.#fetch(path, { signal: AbortSignal.timeout(this.timeout) });
+    if (!response.ok) throw new Refused(response.status);
+    return response.json();
+  }
+
+  /**
    * Prepares a failure that `send` has not seen for `causeOf`.
    * @param {unknown} error
    */

@@ -1,6 +1,7 @@
 // The inside of <byline-lock>: a bar with a message and buttons, above the page's form.
 
 import { FormGuard } from "./form-guard.js";
+import { t } from "./language.js";
 
 /** @import { LockView } from "./lock-view.js" */
 
@@ -60,7 +61,7 @@ export class LockBar {
   // It stays in the page while it is empty, or screen readers would miss its first text.
   #message = makeElement("p", { part: "message", role: "status", tabindex: "-1" });
   #choices = makeElement("div", { class: "choices" });
-  #dock = makeElement("button", { type: "button", part: "button", class: "dock" }, "Dismiss");
+  #dock = makeElement("button", { type: "button", part: "button", class: "dock" });
   #bar = makeElement("div", {}, this.#message, this.#choices, this.#dock);
   /** What the bar last floated for. Once dismissed, it stays in its place until there is other news. */
   #news = "";
@@ -94,6 +95,7 @@ export class LockBar {
     this.#bar.className = `bar ${text ? state : "empty"}`;
     this.#bar.setAttribute("part", text ? "bar" : "");
     if (this.#message.textContent !== text) this.#message.textContent = text;
+    if (this.#dock.textContent !== t("Dismiss")) this.#dock.textContent = t("Dismiss");
     if (this.#verbs !== choices.join()) {
       this.#verbs = choices.join();
       this.#choices.replaceChildren(...choices.map(([verb, label]) => {

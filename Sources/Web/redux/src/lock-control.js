@@ -1,8 +1,9 @@
 // One article in a <byline-lock>: its claim, and what the element's buttons do.
 
 import { randomID } from "./async.js";
-import { causeOf } from "./errors.js";
-import { asSentence, lockView, openRequest } from "./lock-view.js";
+import { causeOf, translatedCause } from "./errors.js";
+import { t } from "./language.js";
+import { asSentence, handoverText, lockView, openRequest } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
 
 /** @import { ExplainedAnswer as Answer, EditingDetails, LockElement } from "../byline-redux.js" */
@@ -124,7 +125,7 @@ export class LockControl {
     try {
       await commands[verb]();
     } catch (error) {
-      this.#remark = asSentence(causeOf(error));
+      this.#remark = asSentence(translatedCause(causeOf(error)));
     }
     this.#go(this.#step);
   }
@@ -147,7 +148,7 @@ export class LockControl {
 
   /** @param {Answer} answer */
   #explain({ isDone, editorText, text }) {
-    if (!isDone) this.#remark = asSentence(editorText ?? text);
+    if (!isDone) this.#remark = editorText ?? asSentence(translatedCause(text));
   }
 
   /** @type {(verb: string, body: object) => Promise<void>} */
@@ -167,8 +168,8 @@ export class LockControl {
     const answer = await this.#startWithoutText(details);
     if (this.#ended.signal.aborted) return;
     this.#parts.editor.line.leave(this.article);
-    const handover = answer.isDone && answer.lock?.handover?.text;
-    this.#remark = handover ? asSentence(handover) : "";
+    const handover = answer.isDone && answer.lock?.handover;
+    this.#remark = handover ? handoverText(handover) : "";
     if (answer.refusal !== "heldByOther") this.#explain(answer);
     this.#isLoadDue = mayReplaceText;
     this.#step = answer.outcome === "refused" ? null : "load";
@@ -191,7 +192,8 @@ export class LockControl {
       this.#parts.editor.setAwaitsText(this.article, next !== null);
       this.#go(next);
     } catch (error) {
-      this.#remark = asSentence(`The text could not be loaded: ${/** @type {Error} */ (error)?.message ?? error}`);
+      const detail = /** @type {Error} */ (error)?.message ?? error;
+      this.#remark = asSentence(t("The text could not be loaded: {error}", { error: detail }));
       this.#go("load");
     }
   }
@@ -223,7 +225,7 @@ export class LockControl {
   #hear(event) {
     if (event?.article !== this.article) return;
     if (event.event === "lost") this.#loss = event;
-    if (event.event === "answered") this.#remark = asSentence(event.editorText ?? event.text);
+    if (event.event === "answered") this.#remark = event.editorText ?? asSentence(event.text);
     else if (["lost", "asked", "released"].includes(event.event)) this.#remark = "";
     this.#go(this.#step);
   }

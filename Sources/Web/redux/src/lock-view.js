@@ -1,9 +1,11 @@
 // What the custom elements say and offer, as a function of the state.
 
+import { translatedCause } from "./errors.js";
+import { t } from "./language.js";
 import { findEntity } from "./reducer.js";
 import { createSelectors, isActive } from "./selectors.js";
 
-/** @import { Holder, Lock, NewsroomEvent, NewsroomState } from "../byline-redux.js" */
+/** @import { Handover, Holder, Lock, NewsroomEvent, NewsroomState } from "../byline-redux.js" */
 
 /**
  * What only the element knows.
@@ -23,21 +25,18 @@ import { createSelectors, isActive } from "./selectors.js";
 
 const sliceSelectors = createSelectors((state) => state);
 
-/**
- * A colleague's text must not reverse the sentence around it.
- * @param {string} text
- */
-const withoutDirections = (text) => text.replace(/\p{Bidi_Control}/gu, "");
-
 /** @param {Holder} holder */
-const holderName = ({ editor, agent }) => withoutDirections(agent ? `${editor}'s agent ${agent}` : editor);
+const named = ({ editor, agent }) => ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
 
 /** @param {string} text */
 export const asSentence = (text) =>
-  withoutDirections(`${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?…]$/.test(text) ? "" : "."}`);
+  `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?…]$/.test(text) ? "" : "."}`.replace(/\p{Bidi_Control}/gu, "");
+
+/** @param {unknown[]} sentences */
+const joinSentences = (...sentences) => sentences.filter(Boolean).join(" ");
 
 /** @param {Lock} lock */
-const unsavedRemark = ({ changes }) => (changes?.state === "unsaved" ? ", with unsaved changes" : "");
+const hasUnsavedChanges = ({ changes }) => changes?.state === "unsaved";
 
 /**
  * @param {NewsroomState} state
@@ -48,16 +47,37 @@ export function holderView(state, article) {
   const lock = findEntity(state.locks, article);
   const isLive = state.connection.status === "live";
   if (!lock || !isActive(lock)) return { state: isLive ? "free" : "offline", text: "" };
-  if (!isLive) return { state: "offline", text: `Last seen with ${lock.holder.self ? "you" : holderName(lock.holder)}` };
-  if (lock.holder.self) return { state: "mine", text: `You are editing${unsavedRemark(lock)}` };
-  return { state: "locked", text: `${holderName(lock.holder)} is editing${unsavedRemark(lock)}` };
+  const holder = named(lock.holder);
+  const isUnsaved = hasUnsavedChanges(lock);
+  if (!isLive) {
+    return { state: "offline", text: lock.holder.self ? t("Last seen with you") : t("Last seen with {name}", holder) };
+  }
+  if (lock.holder.self) {
+    return { state: "mine", text: isUnsaved ? t("You are editing, with unsaved changes") : t("You are editing") };
+  }
+  const text = isUnsaved ? t("{name} is editing, with unsaved changes", holder) : t("{name} is editing", holder);
+  return { state: "locked", text };
+}
+
+/** @param {Handover} handover */
+export function handoverText({ from, state, note }) {
+  const values = { ...named(from), machine: from.device, note };
+  /** @type {Record<string, string>} */
+  const results = {
+    saved: from.self ? t("You saved it.") : t("{name} saved it.", values),
+    unchanged: from.self ? t("You had nothing to save.") : t("{name} had nothing to save.", values),
+    unsaved: t("Unsaved changes by {name} remain on {machine}.", values),
+    possiblyUnsaved: t("Unsaved changes by {name} may remain on {machine}.", values),
+  };
+  if (note) return joinSentences(t("{name} left a note: “{note}”", values), results[state]);
+  return results[state] ?? t("It is unknown whether {name} had unsaved changes.", values);
 }
 
 /** @type {(state: NewsroomState, article: string) => NewsroomEvent | undefined} */
 export const openRequest = ({ questions }, article) =>
   Object.values(questions.entities).find((question) => question.article === article);
 
-const copyAdvice = "Your text is still below: copy what you want to keep.";
+const copyAdvice = () => t("Your text is still below: copy what you want to keep.");
 
 /**
  * @param {NewsroomState} state
@@ -67,46 +87,61 @@ const copyAdvice = "Your text is still below: copy what you want to keep.";
  */
 export function lockView(state, article, progress) {
   const { status, cause } = state.connection;
-  if (status !== "live") return { state: "offline", text: asSentence(cause ?? "Connecting to Byline…") };
+  if (status !== "live") {
+    return { state: "offline", text: cause ? asSentence(translatedCause(cause)) : t("Connecting to Byline…") };
+  }
   const editing = findEntity(state.editing, article)?.status;
-  if (progress.step === "loading") return { state: "waiting", text: "Loading the text…" };
+  if (progress.step === "loading") return { state: "waiting", text: t("Loading the text…") };
   if (editing === "refused" || editing === "lost") return lockedView(state, article, progress, editing === "lost");
-  if (editing === "yielding") return { state: "waiting", text: "This article is passing to a colleague…" };
+  if (editing === "yielding") return { state: "waiting", text: t("This article is passing to a colleague…") };
   if (progress.step === "busy" || editing !== "held" && editing !== "stale") {
-    return { state: "waiting", text: "Claiming the article…" };
+    return { state: "waiting", text: t("Claiming the article…") };
   }
   if (progress.step === "load" || editing === "stale") {
-    const cause = progress.hasNewerSave ? "A newer text has been saved." : "A newer text may have been saved.";
-    const news = progress.step === "load" ? "The article is yours now." : cause;
-    const text = progress.hasOwnText ? `${news} ${copyAdvice}` : news;
-    return { state: "outdated", text, choices: [["load", "Load the current text"]], isUrgent: progress.hasOwnText };
+    const cause = progress.hasNewerSave ? t("A newer text has been saved.") : t("A newer text may have been saved.");
+    const news = progress.step === "load" ? t("The article is yours now.") : cause;
+    const text = progress.hasOwnText ? `${news} ${copyAdvice()}` : news;
+    return { state: "outdated", text, choices: [["load", t("Load the current text")]], isUrgent: progress.hasOwnText };
   }
   if (findEntity(state.locks, article)?.state === "unverified") {
-    const text = "Byline cannot check whether a colleague has this article.";
-    return { state: "offline", text, choices: [["confirm", "Edit anyway"]] };
+    const text = t("Byline cannot check whether a colleague has this article.");
+    return { state: "offline", text, choices: [["confirm", t("Edit anyway")]] };
   }
-  if (!sliceSelectors.isMine(state, article)) return { state: "waiting", text: "Claiming the article…" };
+  if (!sliceSelectors.isMine(state, article)) return { state: "waiting", text: t("Claiming the article…") };
   return editingView(openRequest(state, article), progress);
 }
 
 /** @type {(request: NewsroomEvent | undefined, progress: LockProgress) => LockView} */
 function editingView(request, { needsSubmission }) {
   if (!request?.by) return { state: "editing", text: "" };
-  const message = request.message ? `: “${withoutDirections(request.message)}”` : ".";
-  const outlook = request.ifUnanswered === "kept" ? "" : " If you do not answer, it may pass to them.";
-  const advice = needsSubmission ? " Save your changes before you hand it over." : "";
+  const values = { ...named(request.by), message: request.message };
+  const question = request.message
+    ? t("{name} asks for this article: “{message}”", values) : t("{name} asks for this article.", values);
+  const outlook = request.ifUnanswered !== "kept" && t("If you do not answer, it may pass to them.");
+  const advice = needsSubmission && t("Save your changes before you hand it over.");
   return {
-    state: "editing", text: `${holderName(request.by)} asks for this article${message}${outlook}${advice}`,
-    choices: [["give", "Hand over"], ["decline", "Keep it"]], isUrgent: true,
+    state: "editing", text: joinSentences(question, outlook, advice),
+    choices: [["give", t("Hand over")], ["decline", t("Keep it")]], isUrgent: true,
   };
 }
 
 /** @param {NewsroomEvent | null} event */
 function lossText(event) {
-  if (event?.by && event.reason === "takenOver") return `${holderName(event.by)} took this article over.`;
-  if (event?.by && event.reason === "tie") return `${holderName(event.by)} opened this article at the same time.`;
-  if (event?.reason === "unanswered") return "This article passed on, because a request for it was not answered.";
-  return "You no longer have this article.";
+  if (event?.by && event.reason === "takenOver") return t("{name} took this article over.", named(event.by));
+  if (event?.by && event.reason === "tie") return t("{name} opened this article at the same time.", named(event.by));
+  if (event?.reason === "unanswered") return t("This article passed on, because a request for it was not answered.");
+  return t("You no longer have this article.");
+}
+
+/** @type {(lock: Lock, isLost: boolean) => string} */
+function holdingText(lock, isLost) {
+  const holder = named(lock.holder);
+  if (!hasUnsavedChanges(lock)) {
+    return isLost ? t("{name} is editing it.", holder) : t("{name} is editing this article.", holder);
+  }
+  return isLost
+    ? t("{name} is editing it, with unsaved changes.", holder)
+    : t("{name} is editing this article, with unsaved changes.", holder);
 }
 
 /** @type {(state: NewsroomState, article: string, progress: LockProgress, isLost: boolean) => LockView} */
@@ -115,22 +150,22 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
   /** @type {(news: string, ...choices: [string, string][]) => LockView} */
   const view = (news, ...choices) => ({
     state: isLost ? "lost" : "locked", choices, isUrgent: isLost,
-    text: [isLost && lossText(loss), news, isLost && hasOwnText && copyAdvice].filter(Boolean).join(" "),
+    text: joinSentences(isLost && lossText(loss), news, isLost && hasOwnText && copyAdvice()),
   });
-  if (!lock || !isActive(lock)) return view("Nobody is editing it now.", ["edit", "Edit"]);
-  if (lock.holder.self) return view("You have it open elsewhere.", ["edit", "Edit here"]);
-  const name = holderName(lock.holder);
+  if (!lock || !isActive(lock)) return view(t("Nobody is editing it now."), ["edit", t("Edit")]);
+  if (lock.holder.self) return view(t("You have it open elsewhere."), ["edit", t("Edit here")]);
   if (step === "take") {
-    const question = `Take this article from ${name}? Changes that are not saved in time stay on their screen.`;
-    return view(question, ["takeNow", "Take over"], ["cancel", "Cancel"]);
+    const question = t(
+      "Take this article from {name}? Changes that are not saved in time stay on their screen.", named(lock.holder));
+    return view(question, ["takeNow", t("Take over")], ["cancel", t("Cancel")]);
   }
-  const holding = `${name} is editing ${isLost ? "it" : "this article"}${unsavedRemark(lock)}.`;
+  const holding = holdingText(lock, isLost);
   const waiters = sliceSelectors.waitersOf(state, article);
   const place = waiters.findIndex(({ who }) => who.self);
-  if (place < 0) return view(holding, ["ask", "Ask"], ["wait", "Wait"], ["take", "Take over"]);
-  const turn = place === 0 ? "You are next." : `You are number ${place + 1} in line.`;
+  if (place < 0) return view(holding, ["ask", t("Ask")], ["wait", t("Wait")], ["take", t("Take over")]);
+  const turn = place === 0 ? t("You are next.") : t("You are number {place} in line.", { place: place + 1 });
   /** @type {[string, string][]} */
-  const choices = [["unwait", "Stop waiting"], ["take", "Take over"]];
-  if (waiters[place].asks) return view(`${holding} You have asked for it. ${turn}`, ...choices);
-  return view(`${holding} ${turn}`, ["ask", "Ask"], ...choices);
+  const choices = [["unwait", t("Stop waiting")], ["take", t("Take over")]];
+  if (waiters[place].asks) return view(joinSentences(holding, t("You have asked for it."), turn), ...choices);
+  return view(`${holding} ${turn}`, ["ask", t("Ask")], ...choices);
 }

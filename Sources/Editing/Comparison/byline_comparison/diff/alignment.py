@@ -7,6 +7,7 @@ import tempfile
 import unicodedata
 
 from byline_comparison.failure import USE_COMPARE, Failure
+from byline_comparison.languages import t
 
 # Up to this product of two lengths, difflib is faster than starting diff.
 MAX_DIFFLIB_PAIRS = 20_000
@@ -46,6 +47,6 @@ def differences(old: list[str], new: list[str]) -> list[tuple[slice, slice]]:
         result = subprocess.run([*command, file.name, "-"], input=lines[1], capture_output=True)
     if result.returncode not in (0, 1):
         message = result.stderr.decode(errors="replace").strip()
-        raise Failure("the program diff failed", command=USE_COMPARE, detail=message)
+        raise Failure(t("the program diff failed"), command=USE_COMPARE, detail=message)
     bounds = [list(map(int, line.split())) for line in result.stdout.splitlines()]
     return [(slice(*edit[:2]), slice(*edit[2:])) for edit in bounds]

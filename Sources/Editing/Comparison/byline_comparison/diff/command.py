@@ -22,10 +22,12 @@ from byline_comparison.diff.report import render_report
 from byline_comparison.diff.words import compare
 from byline_comparison.failure import USE_COMPARE, Failure, report_failure
 from byline_comparison.formats.texts import MAX_SECONDS, printable, read
+from byline_comparison.languages import t
 
 
 def time_out(*_: object) -> None:
-    raise Failure(f"the comparison took more than {MAX_SECONDS} seconds", command=USE_COMPARE)
+    raise Failure(
+        t("the comparison took more than {seconds} seconds", {"seconds": MAX_SECONDS}), command=USE_COMPARE)
 
 
 def parse_arguments(arguments: Sequence[str]) -> argparse.Namespace:
@@ -64,7 +66,7 @@ def main(arguments: Sequence[str]) -> int:
         print_differences(options)
         return 0
     except OSError as error:
-        cause = "the comparison cannot be written"
-        return report_failure(Failure(cause, "check the free disk space", detail=str(error)))
+        cause = t("the comparison cannot be written")
+        return report_failure(Failure(cause, t("check the free disk space"), detail=str(error)))
     except Exception as error:
         return report_failure(error)

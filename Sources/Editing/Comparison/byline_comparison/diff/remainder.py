@@ -32,6 +32,7 @@ from byline_comparison.formats.texts import (
     read,
     reading,
 )
+from byline_comparison.languages import t
 
 
 class Word(NamedTuple):
@@ -145,9 +146,9 @@ def story_changes(old: list[Line], new: list[Line], has_same_words: bool) -> Ite
 def plain_changes(old: Text, new: Text) -> Iterator[str]:
     before, after = (re.findall("\r\n|\r|\n", decode(text.data)) for text in (old, new))
     if before and after and (before != after if len(before) == len(after) else set(before) != set(after)):
-        yield "line ends"
+        yield t("line ends")
     if len({(plain_encoding(text.data) or "utf-8", detect_encoding(text.data)) for text in (old, new)}) > 1:
-        yield "the encoding"
+        yield t("the encoding")
 
 
 def described(text: Text) -> Description:
@@ -168,7 +169,8 @@ def other_differences(old: Text, new: Text) -> list[str]:
         return []
     before, after = described(old), described(new)
     if before.kind != after.kind:
-        return [f"the file format ({before.kind} and {after.kind})"]
+        kinds = [t("plain text") if one.kind == "plain text" else one.kind for one in (before, after)]
+        return [t("the file format ({old} and {new})", {"old": kinds[0], "new": kinds[1]})]
     names = unequal(sorted(before.attachments), sorted(after.attachments))
     if any(after.settings.get(key, value) != value for key, value in before.settings.items()):
         names.add(SETTINGS)

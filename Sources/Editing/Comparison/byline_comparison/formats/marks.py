@@ -34,37 +34,41 @@ from byline_comparison.formats.texts import (
     is_odt_archive,
     printable,
 )
+from byline_comparison.languages import t
 
-FORMATTING = "formatting"
-SPACING = "spaces or line breaks"
-HIDDEN_TEXT = "hidden text"
-TRACKED = "tracked changes"
-LINK = "a link's target"
-PROPERTIES = "the document's properties"
-SETTINGS = "the document's settings"
-IMPORTED = "embedded HTML or other imported text"
+FORMATTING = t("formatting")
+SPACING = t("spaces or line breaks")
+HIDDEN_TEXT = t("hidden text")
+TRACKED = t("tracked changes")
+LINK = t("a link's target")
+PROPERTIES = t("the document's properties")
+SETTINGS = t("the document's settings")
+IMPORTED = t("embedded HTML or other imported text")
 # These patterns only name a difference. An element or member that matches none counts all the same.
 NAMES = {name: re.compile(pattern) for name, pattern in {
-    "a chart or other embedded object": r"draw:object.*|c:chart|w:object|Object.*|word/(chart|embedding).*",
-    "a picture": r"draw:image|pic:pic|v:imagedata|(Pictures|word/media)/.*",
-    "a frame or drawing": r"draw:(?!control).*|w:(drawing|pict)|mc:AlternateContent",
+    t("a chart or other embedded object"):
+        r"draw:object.*|c:chart|w:object|Object.*|word/(chart|embedding).*",
+    t("a picture"): r"draw:image|pic:pic|v:imagedata|(Pictures|word/media)/.*",
+    t("a frame or drawing"): r"draw:(?!control).*|w:(drawing|pict)|mc:AlternateContent",
     IMPORTED: r"w:altChunk.*",
-    "a formula": r"m:.*",
-    "a form field": r"field:.*|office:forms|draw:control|loext:content-control|text:drop-down|w:(sdt|ffData)",
-    "a field": r"w:(fld.*|instrText)|text:(date|time|page-\w+|.*-(ref|count|name|decls)|title|subject|chapter"
-               r"|(variable|user|database)-.*|sequence|placeholder|text-input|conditional-text|expression)",
+    t("a formula"): r"m:.*",
+    t("a form field"):
+        r"field:.*|office:forms|draw:control|loext:content-control|text:drop-down|w:(sdt|ffData)",
+    t("a field"):
+        r"w:(fld.*|instrText)|text:(date|time|page-\w+|.*-(ref|count|name|decls)|title|subject|chapter"
+        r"|(variable|user|database)-.*|sequence|placeholder|text-input|conditional-text|expression)",
     TRACKED: r"text:(tracked-changes|change.*)|w:(ins|del|move\w+|\w+Change)",
     HIDDEN_TEXT: r"text:hidden-\w+",
-    "a table's layout": r"table:.*|w:tbl",
-    "a list": r"text:list",
-    "a section or index": r"text:(section|table-of-content|.*-index|.*-mark(-start|-end)?|bibliography)",
-    "a bookmark": r"(text|w):bookmark.*",
-    "a footnote's place": r"text:note|w:(foot|end)note(s|Ref|Reference)?",
-    "a comment's place or details": r"office:annotation.*|w:comment.*|word/(comments\w+|people)\.xml",
-    "page layout or styles": r"office:(master-)?styles|w:(sectPr|hdr|ftr)|word/theme/.*",
-    "a page break": r"w:br",
-    "a special character": r"w:(sym|softHyphen)",
-    "macros": r"office:scripts|(Basic|Scripts)/.*|word/vba.*",
+    t("a table's layout"): r"table:.*|w:tbl",
+    t("a list"): r"text:list",
+    t("a section or index"): r"text:(section|table-of-content|.*-index|.*-mark(-start|-end)?|bibliography)",
+    t("a bookmark"): r"(text|w):bookmark.*",
+    t("a footnote's place"): r"text:note|w:(foot|end)note(s|Ref|Reference)?",
+    t("a comment's place or details"): r"office:annotation.*|w:comment.*|word/(comments\w+|people)\.xml",
+    t("page layout or styles"): r"office:(master-)?styles|w:(sectPr|hdr|ftr)|word/theme/.*",
+    t("a page break"): r"w:br",
+    t("a special character"): r"w:(sym|softHyphen)",
+    t("macros"): r"office:scripts|(Basic|Scripts)/.*|word/vba.*",
     SETTINGS: r"word/(webS|s)ettings\.xml",
 }.items()}
 # Elements whose name comes from what they contain.
@@ -139,7 +143,8 @@ def element_name(element: Element, owner: str) -> str:
         inside = {known_name(tag) for tag in {node.tag for node in element.iter()}}
         return next(name for name in NAMES if name in inside)
     is_detail = owner and element.tag.startswith(("draw:", "mc:")) and element.tag != "draw:control"
-    return (owner if is_detail else known_name(element.tag)) or owner or f"the element {element.tag}"
+    name = owner if is_detail else known_name(element.tag)
+    return name or owner or t("the element {name}", {"name": element.tag})
 
 
 def formatting(place: Place) -> frozenset[Mark]:
@@ -348,6 +353,6 @@ def describe(data: bytes) -> Description:
         elif not HARMLESS_MEMBERS.fullmatch(name) and package.archive.getinfo(name).file_size:
             # Members that are referred to by their digests may be renamed.
             key = "" if name.startswith(("Pictures/", "word/media/", "word/charts/")) else name
-            label = known_name(name) or f"the part {printable(name)}"
+            label = known_name(name) or t("the part {name}", {"name": printable(name)})
             description.attachments.append(Mark(label, key + package.digest(name)))
     return description

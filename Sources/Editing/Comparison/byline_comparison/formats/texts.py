@@ -19,6 +19,7 @@ from typing import NamedTuple
 from xml.parsers import expat
 
 from byline_comparison.failure import USE_COMPARE, Failure, Unreadable
+from byline_comparison.languages import t
 
 MIB = 1 << 20
 MAX_FILE_BYTES = 128 * MIB  # Includes pictures, which are never unpacked.
@@ -29,11 +30,11 @@ MAX_DEPTH = 128  # Of XML elements. A table inside a text box inside a table tak
 MAX_SECONDS = 60
 
 # Each is the cause and the advice of a failure.
-DAMAGED = "it is damaged", "try to repair it in LibreOffice", "choose a text from `byline versions`"
-ENCRYPTED = "it is encrypted", "save a copy without a password, and compare that"
-UNSUPPORTED = "it is not plain text, ODT or DOCX", "", "for a spreadsheet, use `byline compare`"
-OLD_FORMAT = "it is not plain text, ODT or DOCX, but an older format such as .doc", "", USE_COMPARE
-RTF = "it is not plain text, ODT or DOCX, but RTF", "", USE_COMPARE
+DAMAGED = t("it is damaged"), t("try to repair it in LibreOffice"), "choose a text from `byline versions`"
+ENCRYPTED = t("it is encrypted"), t("save a copy without a password, and compare that")
+UNSUPPORTED = t("it is not plain text, ODT or DOCX"), "", "for a spreadsheet, use `byline compare`"
+OLD_FORMAT = t("it is not plain text, ODT or DOCX, but an older format such as .doc"), "", USE_COMPARE
+RTF = t("it is not plain text, ODT or DOCX, but RTF"), "", USE_COMPARE
 
 ZIP_SIGNATURE = b"PK\x03\x04"
 BODY = "Text"
@@ -59,13 +60,20 @@ Document = dict[str, list[str]]
 
 def check_size(size: int, limit: int, unit: str) -> None:
     if size > limit:
-        raise Failure(f"it is too large, with more than {limit:,} {unit}", "compare it in LibreOffice")
+        values = {"limit": f"{limit:,}"}
+        causes = {
+            "bytes": t("it is too large, with more than {limit} bytes", values),
+            "bytes of XML": t("it is too large, with more than {limit} bytes of XML", values),
+            "XML elements": t("it is too large, with more than {limit} XML elements", values),
+            "characters": t("it is too large, with more than {limit} characters", values),
+        }
+        raise Failure(causes[unit], t("compare it in LibreOffice"))
 
 
 def check_depth(depth: int) -> None:
     if depth > MAX_DEPTH:
-        cause = f"it is nested too deeply, with more than {MAX_DEPTH} levels of XML"
-        raise Failure(cause, "compare it in LibreOffice")
+        cause = t("it is nested too deeply, with more than {limit} levels of XML", {"limit": MAX_DEPTH})
+        raise Failure(cause, t("compare it in LibreOffice"))
 
 
 class Scope(NamedTuple):
@@ -200,7 +208,7 @@ def plain_encoding(data: bytes) -> str | None:
 def read_bytes(path: Path) -> bytes:
     status = path.stat()
     if not stat.S_ISREG(status.st_mode):
-        raise Failure("it is not a regular file", "name a document")
+        raise Failure(t("it is not a regular file"), t("name a document"))
     check_size(status.st_size, MAX_FILE_BYTES, "bytes")
     # Read at once: on SMB, an open handle endangers a colleague's save.
     return path.read_bytes()
@@ -231,7 +239,7 @@ def reading(label: str) -> Iterator[None]:
     except Failure as failure:
         raise Unreadable(label, failure) from None
     except OSError as error:
-        raise Unreadable(label, Failure(str(error.strerror), "check its path and permissions")) from None
+        raise Unreadable(label, Failure(str(error.strerror), t("check its path and permissions"))) from None
     except (zipfile.BadZipFile, zlib.error, expat.error, EOFError, ValueError, LookupError, RuntimeError):
         raise Unreadable(label, Failure(*DAMAGED)) from None
 

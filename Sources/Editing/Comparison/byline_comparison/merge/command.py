@@ -27,6 +27,7 @@ from byline_comparison.formats.texts import (
     read,
     text_of,
 )
+from byline_comparison.languages import DIRECTION_CONTROL, t
 from byline_comparison.merge.diff3 import Overlap
 from byline_comparison.merge.odt.document import merge_odt
 from byline_comparison.merge.plain import merge_plain
@@ -46,9 +47,9 @@ def format_of(text: Text) -> str:
 def merge_texts(texts: list[Text]) -> bytes:
     formats = set(map(format_of, texts))
     if "DOCX" in formats:
-        raise Failure("only plain text and ODT can be merged, and not DOCX")
+        raise Failure(t("only plain text and ODT can be merged, and not DOCX"))
     if len(formats) > 1:
-        raise Failure("the texts are not all in the same format")
+        raise Failure(t("the texts are not all in the same format"))
     return merge_odt(texts) if "ODT" in formats else merge_plain(texts)
 
 
@@ -59,7 +60,7 @@ def merge_files(paths: list[Path], labels: list[str], report: Report) -> bytes:
         changes.paragraphs = list(compare(base.document, side.document))
         changes.other_differences = other_differences(base, side)
     merged = merge_texts([base, *sides])
-    report.result = list(marked_result([base, *sides, text_of(merged, "the merged text")]))
+    report.result = list(marked_result([base, *sides, text_of(merged, t("the merged text"))]))
     return merged
 
 
@@ -69,18 +70,19 @@ def write_result(output: Path, merged: bytes) -> None:
     except OSError as error:
         with contextlib.suppress(OSError):
             output.unlink()
-        raise Failure(f"the result cannot be written: {str(error.strerror).lower()}") from None
+        raise Failure(t(
+            "the result cannot be written: {error}", {"error": str(error.strerror).lower()})) from None
 
 
 def time_out(*_: object) -> None:
-    raise Failure(f"the merge took more than {MAX_SECONDS} seconds")
+    raise Failure(t("the merge took more than {seconds} seconds", {"seconds": MAX_SECONDS}))
 
 
 def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
     report = Report([Changes(label, [], []) for label in labels[1:]])
     try:
         if output.exists() and any(path.exists() and output.samefile(path) for path in paths):
-            raise Failure("the result would overwrite one of the texts")
+            raise Failure(t("the result would overwrite one of the texts"))
         signal.signal(signal.SIGALRM, time_out)
         signal.alarm(MAX_SECONDS)
         try:
@@ -92,16 +94,19 @@ def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
         report.overlaps = list(dict.fromkeys(map(quotation, overlap.passages)))
         report.reason = overlap.cause
     except Unreadable as failure:
-        report.reason = f"cannot read {failure.label}: {failure.cause[:1].lower()}{failure.cause[1:]}"
+        cause = failure.cause[:1].lower() + failure.cause[1:]
+        report.reason = t("cannot read {label}: {cause}", {"label": failure.label, "cause": cause})
     except Failure as failure:
-        report.reason = printable(failure.cause)
+        report.reason = printable(DIRECTION_CONTROL.sub("", failure.cause))
     except OSError as error:
-        report.reason = printable(f"{error.filename or 'a file'} cannot be used: {error.strerror}")
+        name = printable(str(error.filename or t("a file")))
+        report.reason = t("{file} cannot be used: {error}", {"file": name, "error": error.strerror})
     except MemoryError:
-        report.reason = "there is not enough memory"
+        report.reason = t("there is not enough memory")
     except Exception as error:
         # Valid XML can still lack what ODF requires. The caller needs a report in every case.
-        report.reason = f"one of the texts has markup that cannot be merged ({type(error).__name__})"
+        report.reason = t(
+            "one of the texts has markup that cannot be merged ({error})", {"error": type(error).__name__})
     return report
 
 

@@ -9,6 +9,7 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from typing import NamedTuple, TypeVar, cast
 
 from byline_comparison.failure import Failure
+from byline_comparison.languages import t
 from byline_comparison.merge.edits import Edit, Unit, run_diffutils
 
 DIFF3 = ["/usr/bin/diff3", "--merge", "--show-overlap", "--diff-program=/usr/bin/diff"]
@@ -20,7 +21,7 @@ class Overlap(Failure):
     """Both sides changed these passages."""
 
     def __init__(self, *passages: str) -> None:
-        super().__init__("the changes overlap")
+        super().__init__(t("the changes overlap"))
         self.passages = passages
 
 
@@ -35,7 +36,7 @@ def choose(base: Value, file: Value, other: Value, part: str) -> Value:
         return file
     if file == base:
         return other
-    raise Failure(f"both texts changed {part}")
+    raise Failure(t("both texts changed {part}", {"part": part}))
 
 
 def repeats(base: Sequence[Hashable], indices: Iterable[int], pattern: Sequence[Hashable]) -> int:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import NamedTuple, TypeVar, cast
 
 from byline_comparison.failure import Failure
+from byline_comparison.languages import t
 
 # A unit that keeps less than this share of its words was replaced, and not revised.
 MIN_SIMILARITY = 0.5
@@ -39,7 +40,8 @@ def output_of(command: tuple[str, ...], contents: tuple[str, ...]) -> str:
             path.write_text(content)
         result = subprocess.run([*command, *paths], capture_output=True, text=True, errors="replace")
     if result.returncode not in (0, 1):
-        raise Failure(f"{command[0]} failed with status {result.returncode}")
+        raise Failure(t(
+            "{program} failed with status {status}", {"program": command[0], "status": result.returncode}))
     return result.stdout
 
 

@@ -9,6 +9,7 @@ from byline_comparison.formats.delimited import Tables, split_row
 from byline_comparison.formats.plain import BOM, LINE_END, plain_outline, split_blocks, split_lines
 from byline_comparison.formats.sentences import words
 from byline_comparison.formats.texts import Text, plain_encoding
+from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import Overlap, combine
 from byline_comparison.merge.edits import applied, edits_in_place, find_edits, shortest_edits
 from byline_comparison.merge.rules.checks import check_rules
@@ -60,7 +61,7 @@ def merge_plain(texts: Sequence[Text]) -> bytes:
     encodings = []
     for text in texts:
         if not (encoding := plain_encoding(text.data)):
-            raise Failure(f"the encoding of {text.label} can only be guessed")
+            raise Failure(t("the encoding of {label} can only be guessed", {"label": text.label}))
         encodings.append(encoding)
     decoded = [text.data.decode(encoding) for text, encoding in zip(texts, encodings, strict=True)]
     original, *sides = with_shared_wrapping(*map(normalized, decoded))

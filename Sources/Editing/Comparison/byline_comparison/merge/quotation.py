@@ -1,6 +1,7 @@
 """Shortens a document's words for a message."""
 
 from byline_comparison.formats.texts import printable
+from byline_comparison.languages import t
 
 QUOTATION_LENGTH = 70
 
@@ -10,4 +11,4 @@ def shorten(text: str, length: int) -> str:
 
 
 def quotation(passage: str) -> str:
-    return shorten(printable(" ".join(passage.split())), QUOTATION_LENGTH) or "(a passage without words)"
+    return shorten(printable(" ".join(passage.split())), QUOTATION_LENGTH) or t("(a passage without words)")

@@ -5,8 +5,9 @@ from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field
 
 from byline_comparison.diff.report import mark
-from byline_comparison.diff.words import ChangedParagraph
+from byline_comparison.diff.words import ChangedParagraph, Run
 from byline_comparison.formats.texts import BODY
+from byline_comparison.languages import t
 from byline_comparison.merge.quotation import quotation, shorten
 from byline_comparison.merge.result import MergedParagraph, MergedRun, Sides
 
@@ -41,6 +42,11 @@ def excerpts(result: list[MergedParagraph], color: bool) -> Iterator[str]:
                 yield "  [...]"
 
 
+def described(run: Run) -> str:
+    values = {"words": quotation(run.text)}
+    return t("added “{words}”", values) if run.change == "added" else t("removed “{words}”", values)
+
+
 @dataclass
 class Changes:
     """What one side changed in the base."""
@@ -51,8 +57,9 @@ class Changes:
 
     def summary(self) -> str:
         runs = (run for paragraph in self.paragraphs for run in paragraph.runs if run.change != "same")
-        changes = [*(f"{run.change} “{quotation(run.text)}”" for run in runs), *self.other_differences]
-        return shorten(f"{self.label}: {', '.join(changes) or 'no words changed'}", SUMMARY_LENGTH // 2 - 1)
+        changes = [*map(described, runs), *self.other_differences]
+        listed = ", ".join(changes) or t("no words changed")
+        return shorten(f"{self.label}: {listed}", SUMMARY_LENGTH // 2 - 1)
 
 
 @dataclass
@@ -83,9 +90,10 @@ class Report:
     def summary(self) -> str:
         if self.overlaps:
             passages = ", ".join(f"“{passage}”" for passage in self.overlaps)
-            return shorten(f"Both texts changed {passages}", SUMMARY_LENGTH)
+            return shorten(t("Both texts changed {passages}", {"passages": passages}), SUMMARY_LENGTH)
         if self.reason:
-            return shorten(f"The texts cannot be merged: {self.reason}.", SUMMARY_LENGTH)
+            return shorten(
+                t("The texts cannot be merged: {reason}.", {"reason": self.reason}), SUMMARY_LENGTH)
         return "\n".join(side.summary() for side in self.changes)
 
     def as_json(self, color: bool) -> dict[str, object]:

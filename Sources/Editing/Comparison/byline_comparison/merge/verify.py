@@ -10,9 +10,10 @@ from collections.abc import Callable, Hashable, Sequence
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.sentences import WORD
+from byline_comparison.languages import t
 from byline_comparison.merge.edits import Edit, applied, shortest_edits
 
-UNVERIFIED = "the changes are too entangled to be combined safely"
+UNVERIFIED = t("the changes are too entangled to be combined safely")
 TOKEN = re.compile(f"{WORD.pattern}|.", re.DOTALL)
 # This many words in a row identify a passage that was moved.
 MOVED_WORDS = 3

@@ -15,6 +15,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from byline_comparison.failure import Failure, report_failure
+from byline_comparison.languages import t
 from byline_comparison.office.connection import running_office
 from byline_comparison.office.copies import make_copy
 from byline_comparison.office.marks import Comparison
@@ -39,12 +40,10 @@ def parse_arguments(arguments: Sequence[str]) -> argparse.Namespace:
 
 def reason_to_only_look(comparison: Comparison, resolver: Resolver | None) -> str | None:
     if not resolver:
-        return "Neither file changes."
+        return t("Neither file changes.")
     if not resolver.greeting["mayUse"]:
         return one_line(resolver.greeting["reason"])
-    if comparison.obstacles:
-        return f"This window cannot replace the article, because {comparison.obstacles[0]}."
-    return None
+    return comparison.obstacles[0] if comparison.obstacles else None
 
 
 def compare(options: argparse.Namespace, let_go: Callable[[], None]) -> None:
@@ -59,8 +58,9 @@ def compare(options: argparse.Namespace, let_go: Callable[[], None]) -> None:
         other = make_copy(options.other_path, options.other_label, scratch / "other")
         if file.format.program != other.format.program:
             raise Failure(
-                f"of {file.label} and {other.label}, only one is a spreadsheet",
-                "name two files of the same kind")
+                t("of {file} and {other}, only one is a spreadsheet",
+                  {"file": file.label, "other": other.label}),
+                t("name two files of the same kind"))
         office = cleanup.enter_context(running_office())
         window = office.on_main_thread(lambda: Window(Comparison(office, file, other), title))
         window.finish_opening()

@@ -16,6 +16,7 @@ from concurrent.futures import Future
 from typing import Any, TypeVar
 
 from byline_comparison.failure import USE_DIFF, Failure
+from byline_comparison.languages import t
 
 try:
     import uno
@@ -25,7 +26,8 @@ try:
     from com.sun.star.task import XInteractionHandler
     from com.sun.star.util import XCloseListener
 except ImportError:
-    raise Failure("LibreOffice cannot be controlled without python3-uno", "install it", USE_DIFF) from None
+    raise Failure(
+        t("LibreOffice cannot be controlled without python3-uno"), t("install it"), USE_DIFF) from None
 
 # UNO's objects have no static types.
 UnoObject = Any
@@ -50,7 +52,7 @@ def properties(**values: object) -> tuple[UnoObject, ...]:
 
 def failure_of(error: UnoObject) -> Failure:
     """UNO's exceptions cannot pass a generator's `with` block, which sets their traceback."""
-    return Failure("LibreOffice failed", "try again", USE_DIFF, detail=error.Message)
+    return Failure(t("LibreOffice failed"), t("try again"), USE_DIFF, detail=error.Message)
 
 
 class Button(unohelper.Base, XSingleComponentFactory, XServiceInfo):  # type: ignore[misc]
@@ -130,7 +132,7 @@ class Office:
             if not result.done():
                 raise
         if not result.done():
-            raise Failure("this version of LibreOffice cannot be controlled", command=USE_DIFF)
+            raise Failure(t("this version of LibreOffice cannot be controlled"), command=USE_DIFF)
         return result.result()
 
     def dispatch(self, document: UnoObject, command: str, **arguments: object) -> None:
@@ -151,9 +153,9 @@ def start_office(*options: str) -> subprocess.Popen[bytes]:
     """Starts LibreOffice without a window. If it already runs, the process passes on the options."""
     program = shutil.which("soffice") or shutil.which("libreoffice")
     if not program:
-        raise Failure("LibreOffice is not in PATH", "install libreoffice-writer", USE_DIFF)
+        raise Failure(t("LibreOffice is not in PATH"), t("install libreoffice-writer"), USE_DIFF)
     if not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
-        raise Failure("there is no display for LibreOffice", "run this on your desktop", USE_DIFF)
+        raise Failure(t("there is no display for LibreOffice"), t("run this on your desktop"), USE_DIFF)
     # With a Python extension, LibreOffice crashes if another python3 is first in PATH.
     environment = {**os.environ, "PATH": f"/usr/bin:{os.environ.get('PATH', os.defpath)}"}
     return subprocess.Popen(
@@ -168,10 +170,12 @@ def connect(address: str, process: subprocess.Popen[bytes]) -> UnoObject:
         with contextlib.suppress(UnoError):
             return resolver.resolve(f"uno:{address}StarOffice.ServiceManager")
         if process.poll():
-            raise Failure("LibreOffice could not start", command=f"run `soffice` to see why, or {USE_DIFF}")
+            raise Failure(
+                t("LibreOffice could not start"), command=f"run `soffice` to see why, or {USE_DIFF}")
         time.sleep(0.1)
     raise Failure(
-        f"LibreOffice did not answer in {CONNECT_SECONDS} seconds", "close its dialogs and try again")
+        t("LibreOffice did not answer in {seconds} seconds", {"seconds": CONNECT_SECONDS}),
+        t("close its dialogs and try again"))
 
 
 @contextlib.contextmanager

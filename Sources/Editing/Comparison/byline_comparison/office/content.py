@@ -7,13 +7,17 @@ from pathlib import Path
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
-BODY, TABLES, HEADERS, FIELDS, LINKS = "paragraphs", "tables", "headers and footers", "fields", "link targets"
+from byline_comparison.languages import t
+
+BODY, TABLES, HEADERS = t("paragraphs"), t("tables"), t("headers and footers")
+FIELDS, LINKS = t("fields"), t("link targets")
 # The XML names in this module lack their namespaces.
 PART_OF_ELEMENT = {
-    "note": "footnotes", "annotation": "comments", "table": TABLES, "text-box": "frames and captions",
-    "master-styles": HEADERS, "forms": "form controls",
-    **dict.fromkeys(("image", "object", "object-ole"), "pictures and charts"),
-    **dict.fromkeys(("custom-shape", "line", "rect", "ellipse", "path", "polygon", "connector"), "drawings"),
+    "note": t("footnotes"), "annotation": t("comments"), "table": TABLES,
+    "text-box": t("frames and captions"), "master-styles": HEADERS, "forms": t("form controls"),
+    **dict.fromkeys(("image", "object", "object-ole"), t("pictures and charts")),
+    **dict.fromkeys(
+        ("custom-shape", "line", "rect", "ellipse", "path", "polygon", "connector"), t("drawings")),
 }
 CHARACTERS = {"s": " ", "tab": "\t", "line-break": "\n"}
 # Bookkeeping, and what changes with the layout or the clock.
@@ -135,7 +139,7 @@ class Content:
         names = [name for name in self.parts | other.parts if self.parts[name] != other.parts[name]]
         shared = self.formats.keys() & other.formats.keys()
         is_reformatted = any(self.formats[text].isdisjoint(other.formats[text]) for text in shared)
-        return sorted(names) + ["formatting"] * is_reformatted
+        return sorted(names) + [t("formatting")] * is_reformatted
 
     def tracked_changes(self) -> set[tuple[str, ...]]:
         """The kind, author and time of each tracked change."""

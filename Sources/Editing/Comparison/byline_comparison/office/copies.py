@@ -8,16 +8,17 @@ import re
 import stat
 import zipfile
 from pathlib import Path
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.texts import DAMAGED, ENCRYPTED, MIB, plain_encoding, reading
+from byline_comparison.languages import t
 
 # Packed or unpacked. A larger document could exhaust the LibreOffice that holds the editor's other work.
 MAX_BYTES = 512 * MIB
 
-OVERSIZED = f"it is larger than {MAX_BYTES // MIB} MiB", "open both files side by side"
-UNSUPPORTED = "it is not a text document or a spreadsheet", "open both files side by side"
+OVERSIZED = t("it is larger than {limit} MiB", {"limit": MAX_BYTES // MIB}), t("open both files side by side")
+UNSUPPORTED = t("it is not a text document or a spreadsheet"), t("open both files side by side")
 LINE_END = re.compile("\r\n|\r|\n")
 BOM = "\ufeff"
 
@@ -29,7 +30,7 @@ class Format(NamedTuple):
     filter: str
     options: str = ""
     # Why a merged text cannot be stored in this format.
-    obstacle: str = ""
+    obstacle: Literal["variant", "encoding", ""] = ""
 
 
 TEXT = Format("Writer", "Text (encoded)", "UTF8,LF")
@@ -73,7 +74,7 @@ def archive_format(archive: zipfile.ZipFile) -> Format:
     # These are opened with the filter of an ordinary document, which would store them as one.
     types = beginning("mimetype") + beginning("[Content_Types].xml")
     is_variant = re.search(rb"-(template|master|web)$|(template|macroEnabled\w*)\.main", types)
-    obstacle = "is a template or has macros" if is_variant else ""
+    obstacle: Literal["variant", ""] = "variant" if is_variant else ""
     for media_type, found in ODF_TYPES.items():
         if media_type in beginning("mimetype"):
             return found._replace(obstacle=obstacle)
@@ -95,7 +96,7 @@ def detect_format(data: bytes) -> Format:
                 return found
     if data.startswith(b"{\\rtf"):
         return Format("Writer", "Rich Text Format")
-    return TEXT if plain_encoding(data) else TEXT._replace(obstacle="has an encoding that is only a guess")
+    return TEXT if plain_encoding(data) else TEXT._replace(obstacle="encoding")
 
 
 def as_utf8(data: bytes) -> bytes:
@@ -133,7 +134,7 @@ def make_copy(source: Path, label: str, target: Path) -> Copy:
     with reading(label):
         status = source.stat()
         if not stat.S_ISREG(status.st_mode):
-            raise Failure("it is not a regular file", "name a document")
+            raise Failure(t("it is not a regular file"), t("name a document"))
         if status.st_size > MAX_BYTES:
             raise Failure(*OVERSIZED)
         data = source.read_bytes()
@@ -143,5 +144,5 @@ def make_copy(source: Path, label: str, target: Path) -> Copy:
         try:
             target.write_bytes(as_utf8(data) if copy.is_plain else data)
         except OSError as error:
-            raise Failure(str(error.strerror), "check the free disk space") from None
+            raise Failure(str(error.strerror), t("check the free disk space")) from None
         return copy

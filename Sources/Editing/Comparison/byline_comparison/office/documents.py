@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from byline_comparison.failure import Failure
+from byline_comparison.languages import t
 from byline_comparison.office.connection import Office, UnoError, UnoObject, constant, failure_of, properties
 from byline_comparison.office.content import Content
 from byline_comparison.office.copies import FLAT, Copy, Format
@@ -28,9 +29,9 @@ def load(office: Office, copy: Copy, **options: object) -> UnoObject:
         if document := office.desktop.loadComponentFromURL(copy.path.as_uri(), "_blank", 0, arguments):
             return document
     raise Failure(
-        f"LibreOffice cannot open {copy.label}",
-        f"check that libreoffice-{copy.format.program.lower()} is installed, "
-        "and that the file is not damaged")
+        t("LibreOffice cannot open {label}", {"label": copy.label}),
+        t("check that {package} is installed, and that the file is not damaged",
+          {"package": f"libreoffice-{copy.format.program.lower()}"}))
 
 
 @contextlib.contextmanager

@@ -3,6 +3,7 @@
 import time
 
 from byline_comparison.failure import USE_DIFF, Failure
+from byline_comparison.languages import t
 from byline_comparison.office.connection import Office, UnoObject, constant, struct
 from byline_comparison.office.content import BODY, TABLES, Content
 from byline_comparison.office.copies import NATIVE, TEXT, Copy, like_original
@@ -35,7 +36,7 @@ def add_preamble(document: UnoObject, lines: tuple[str, ...]) -> None:
 def remove_preamble(document: UnoObject) -> None:
     for line in PREAMBLE:
         if first_paragraph(document).String != line:
-            raise Failure("Writer could not compare the beginnings of the texts", command=USE_DIFF)
+            raise Failure(t("Writer could not compare the beginnings of the texts"), command=USE_DIFF)
         # A paragraph's `dispose` would also delete the footnotes of the next one.
         first_paragraph(document).String = ""
         cursor = document.Text.createTextCursorByRange(document.Text.Start)
@@ -53,7 +54,7 @@ class Comparison:
         self.converted, self.native = file.path.with_name("converted"), NATIVE[file.format.program]
         self.has_preamble = False
         # LibreOffice gives insertions and deletions the same author.
-        self.author = f"Accept: {file.label}. Reject: {other.label}"
+        self.author = t("Accept: {file}. Reject: {other}", {"file": file.label, "other": other.label})
         self.warnings: list[str] = []
         # Why the window's text must not replace the article.
         self.obstacles: list[str] = []
@@ -78,12 +79,20 @@ class Comparison:
 
     def inspect(self, document: UnoObject, copy: Copy) -> tuple[Content, Content]:
         """Returns the content before and after accepting its tracked changes, as a comparison does."""
-        if copy.format.obstacle:
-            self.obstacles.append(f"{copy.label} {copy.format.obstacle}")
+        if copy.format.obstacle == "variant":
+            self.obstacles.append(t(
+                "This window cannot replace the article, because "
+                "{label} is a template or has macros.", {"label": copy.label}))
+        elif copy.format.obstacle == "encoding":
+            self.obstacles.append(t(
+                "This window cannot replace the article, because "
+                "{label} has an encoding that is only a guess.", {"label": copy.label}))
         elif copy.is_plain:
             exported = store(document, copy.path.with_name("plain"), TEXT).read_bytes()
             if like_original(exported, copy.original) != copy.original:
-                self.obstacles.append(f"{copy.label} has characters or lines that Writer would change")
+                self.obstacles.append(t(
+                    "This window cannot replace the article, because "
+                    "{label} has characters or lines that Writer would change.", {"label": copy.label}))
         content = content_of(document, copy)
         if not (self.is_writer and content.changes):
             return content, content
@@ -135,33 +144,44 @@ class Comparison:
             names = self.rehearse("Reject").differing_parts(wanted)
         self.warn_of_unmarked(names)
         if BODY in names:
-            self.warnings.append(f"A paragraph of {self.other.label} may be missing, or out of place.")
+            self.warnings.append(t(
+                "A paragraph of {label} may be missing, or out of place.", {"label": self.other.label}))
 
     def check_accepting(self, wanted: Content) -> None:
         accepted = self.rehearse("Accept")
         if wanted.words - accepted.words:
-            self.obstacles.append(f"the comparison has dropped words of {self.file.label}")
+            self.obstacles.append(t(
+                "This window cannot replace the article, because "
+                "the comparison has dropped words of {label}.", {"label": self.file.label}))
         if names := accepted.differing_parts(wanted):
-            self.warnings.append(f"Even Accept All changes these in {self.file.label}: {', '.join(names)}.")
+            self.warnings.append(t(
+                "Even Accept All changes these in {label}: {parts}.",
+                {"label": self.file.label, "parts": ", ".join(names)}))
 
     def warn_of_unmarked(self, names: list[str]) -> None:
         if names:
-            self.warnings.append(
-                f"Differences that are not fully marked: {', '.join(names)}. "
-                f"Where there is no mark, this window has {self.file.label}.")
+            self.warnings.append(t(
+                "Differences that are not fully marked: {parts}. "
+                "Where there is no mark, this window has {label}.",
+                {"parts": ", ".join(names), "label": self.file.label}))
 
     def check_tracked_changes(self, own: Content, foreign: Content, marked: Content) -> None:
         earlier = own.tracked_changes()
         if not self.is_writer and own.pending_ids():
-            self.obstacles.append(f"{self.file.label} has tracked changes, which Calc drops in a comparison")
+            self.obstacles.append(t(
+                "This window cannot replace the article, because "
+                "{label} has tracked changes, which Calc drops in a comparison.", {"label": self.file.label}))
         elif self.is_writer and earlier - marked.tracked_changes():
-            self.obstacles.append(f"{self.file.label} has tracked changes that the marks have replaced")
+            self.obstacles.append(t(
+                "This window cannot replace the article, because "
+                "{label} has tracked changes that the marks have replaced.", {"label": self.file.label}))
         elif self.is_writer and earlier:
-            self.warnings.append(
-                f"The earlier tracked changes in {self.file.label} can stay undecided. "
-                "Accept All and Reject All decide them too.")
+            self.warnings.append(t(
+                "The earlier tracked changes in {label} can stay undecided. "
+                "Accept All and Reject All decide them too.", {"label": self.file.label}))
         if foreign.tracked_changes() - earlier:
-            self.warnings.append(f"Tracked changes that only {self.other.label} has count as accepted.")
+            self.warnings.append(t(
+                "Tracked changes that only {label} has count as accepted.", {"label": self.other.label}))
 
     def count_undecided(self, content: Content) -> int:
         if not self.is_writer:

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import IO, Any, cast
 
 from byline_comparison.failure import Failure
+from byline_comparison.languages import t
 
 Message = dict[str, Any]
 
@@ -47,13 +48,14 @@ def running_resolver(command: list[str]) -> Iterator[Resolver]:
             process = subprocess.Popen(
                 command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, bufsize=0)
         except OSError as error:
-            raise Failure("a part of Byline cannot run", "install it again", detail=str(error)) from None
+            raise Failure(
+                t("a part of Byline cannot run"), t("install it again"), detail=str(error)) from None
         resolver = Resolver(process)
         try:
             if not resolver.greeting:
                 errors.seek(0)
                 message = errors.read().decode(errors="replace").strip()
-                raise Failure("the article could not be claimed", "try again", detail=message)
+                raise Failure(t("the article could not be claimed"), t("try again"), detail=message)
             yield resolver
         finally:
             resolver.release()

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from byline_comparison.failure import Failure
+from byline_comparison.languages import t, tn
 from byline_comparison.office.connection import (
     Button,
     CloseListener,
@@ -22,9 +23,9 @@ from byline_comparison.office.documents import content_of, hidden, store
 from byline_comparison.office.marks import Comparison
 from byline_comparison.office.resolver import Message, Resolver
 
-BUTTON = "Use this text"
-DECIDE = f'Decide each mark. Then "{BUTTON}" replaces the article.'
-SAVE_AS = "To keep this text, use Save As."
+BUTTON = t("Use this text")
+DECIDE = t('Decide each mark. Then "Use this text" replaces the article.')
+SAVE_AS = t("To keep this text, use Save As.")
 MAIN_BAR, ANSWER_BAR = "byline-compare", "byline-answer"
 # How often to check that LibreOffice has not crashed.
 CHECK_SECONDS = 1
@@ -47,8 +48,11 @@ class Window:
         # What the window had when its text went to the resolver, until the answer comes.
         self.sent: Content | None = None
         file, other = comparison.file, comparison.other
-        self.document.Title = f"{title}: {file.label} against {other.label}"
-        self.explanation = [f"Accept keeps {file.label}.", f"Reject keeps {other.label}."]
+        self.document.Title = t(
+            "{title}: {file} against {other}", {"title": title, "file": file.label, "other": other.label})
+        self.explanation = [
+            t("Accept keeps {label}.", {"label": file.label}),
+            t("Reject keeps {label}.", {"label": other.label})]
         self.opening = NewDocumentListener()
         self.document.addDocumentEventListener(self.opening)
 
@@ -87,7 +91,7 @@ class Window:
 
     def answer(self, sentence: str) -> None:
         if self.is_open:
-            self.show_bar(ANSWER_BAR, "Not used", sentence, "WARNING")
+            self.show_bar(ANSWER_BAR, t("Not used"), sentence, "WARNING")
 
     def current_content(self) -> Content:
         if not self.comparison.is_writer:
@@ -98,7 +102,7 @@ class Window:
     def store_text(self, content: Content) -> Path:
         """Stores the window's text in the article's format, and verifies that it has all its words."""
         file = self.comparison.file
-        result = file._replace(path=file.path.with_name("merged"), label="the stored text")
+        result = file._replace(path=file.path.with_name("merged"), label=t("the stored text"))
         store(self.document, result.path, file.format)
         with hidden(self.office, result) as document:
             if not self.comparison.is_writer and not self.comparison.was_recording:
@@ -110,9 +114,10 @@ class Window:
             # A word can seem to be missing only because a footnote's number is attached to it.
             stored = " ".join(kept)
             named = [word for word in missing if word not in stored] or missing
-            raise Failure(
-                f"The article's format would drop words: {', '.join(named[:MAX_NAMED_WORDS])}. "
-                "Move them into the main text or delete them, and press the button again.")
+            raise Failure(t(
+                "The article's format would drop words: {words}. "
+                "Move them into the main text or delete them, and press the button again",
+                {"words": ", ".join(named[:MAX_NAMED_WORDS])}))
         if file.is_plain:
             result.path.write_bytes(like_original(result.path.read_bytes(), file.original))
         return result.path
@@ -124,18 +129,22 @@ class Window:
         try:
             content = self.current_content()
             if count := self.comparison.count_undecided(content):
-                remain = "1 mark remains" if count == 1 else f"{count} marks remain"
-                raise Failure(f"{remain}. Accept or reject each in Edit > Track Changes > Manage.")
+                self.answer(tn(
+                    "{count} mark remains. Accept or reject each in Edit > Track Changes > Manage.",
+                    "{count} marks remain. Accept or reject each in Edit > Track Changes > Manage.", count))
+                return
             resolver.use(self.store_text(content))
             self.sent = content
-        except (Failure, OSError, UnoError) as error:
-            self.answer(str(error) if isinstance(error, Failure) else f"The text was not stored: {error}")
+        except Failure as failure:
+            self.answer(failure.editor_text)
+        except (OSError, UnoError) as error:
+            self.answer(t("The text was not stored: {error}", {"error": error}))
 
     def close_unless_changed(self, sentence: str) -> None:
         if not self.is_open or not self.sent:
             return
         if self.current_content().differing_parts(self.sent):
-            self.explain(f"{sentence} It lacks what you have changed since. {SAVE_AS}")
+            self.explain(" ".join([sentence, t("It lacks what you have changed since."), SAVE_AS]))
         else:
             self.explain(sentence)
             self.document.setModified(False)
@@ -178,6 +187,6 @@ class Window:
             self.office.had_window = True
             with contextlib.suppress(UnoError):
                 if self.is_open and not is_used:
-                    advice = f"Byline has stopped, and no longer holds the article. {SAVE_AS}"
+                    advice = t("Byline has stopped, and no longer holds the article.") + " " + SAVE_AS
                     on_main_thread(lambda: self.explain(advice))
                 self.office.services.remove(self.button)

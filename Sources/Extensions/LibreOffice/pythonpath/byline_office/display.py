@@ -45,12 +45,12 @@ class Display:
             for bar in self._reporter.state.get("bars", [])
         ]
         if not self._server.is_available:
-            current = [messages.NO_SERVER]
+            current = [messages.no_server()]
         if self._window.is_modified():
             if self._window.is_detached and all(bar.severity != ERROR_SEVERITY for bar in current):
-                current.append(messages.DETACHED)
+                current.append(messages.detached())
             if self._window.would_drop_words:
-                current.append(messages.FORMAT_DROPS_WORDS)
+                current.append(messages.format_drops_words())
         elif self._reloader.needs_reload() and (reason := self._reloader.reason_to_wait()):
             current.append(reason)
         message = self._message

@@ -89,7 +89,7 @@ class Document:
             with contextlib.suppress(Exception):
                 step()
         with contextlib.suppress(Exception):
-            bars = [messages.OFF, messages.DETACHED] if window.is_detached else [messages.OFF]
+            bars = [messages.off(), messages.detached()] if window.is_detached else [messages.off()]
             is_told = self._display.bars.replace(bars, self.model)
         return is_told
 
@@ -103,7 +103,7 @@ class Document:
             self._reloader.try_again()
         elif action["command"] == "byline.saveCopy":
             if saving.has_password(self.model):
-                self.show_message(messages.COPY_NEEDS_PASSWORD)
+                self.show_message(messages.copy_needs_password())
             office.run_command(self.model.getCurrentController(), ".uno:SaveACopy")
         else:
             self._server.execute(

@@ -15,6 +15,7 @@ from .connection import Json
 from .document import Document
 from .files import is_in_folder, is_writable, path_of
 from .focus import focus_opened
+from .languages import set_language
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
 from .office import EventListener, controllers_of, format_of, service, value_of
@@ -53,6 +54,7 @@ class Extension(unohelper.Base, XTerminateListener):
     def receive(self, method: str, params: Json, reply: Reply) -> bool:
         document = self._documents.get(path_of(params.get("uri", "")))
         if method == "byline/state":
+            set_language(params.get("language"))
             if document:
                 document.set_state(params)
         elif method == "byline/yield":

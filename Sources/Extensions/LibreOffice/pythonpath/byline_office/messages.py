@@ -5,24 +5,48 @@ from collections.abc import Callable
 
 from . import limits, unknown_api
 from .bars import ERROR_SEVERITY, INFO_SEVERITY, WARNING_SEVERITY, Bar
+from .languages import t
 from .main_thread import MainThread
 
-NO_SERVER = Bar(
-    WARNING_SEVERITY,
-    "Byline is not answering, so colleagues may not see that you are editing. You can still work and save.")
-OFF = Bar(ERROR_SEVERITY, unknown_api.NOTICE)
-WAITS_FOR_DIALOG = Bar(INFO_SEVERITY, "This window will be updated when you close the dialog or menu.")
-WAITS_FOR_CELL = Bar(INFO_SEVERITY, "This window will be updated when you finish the other sheet’s cell.")
-RELOAD_FAILED = Bar(
-    WARNING_SEVERITY, "This window could not be updated, so its text may be out of date.",
-    ({"title": "Try again", "command": "byline.reload"},))
-FORMAT_DROPS_WORDS = Bar(
-    WARNING_SEVERITY,
-    "Byline did not save this file, because its format cannot hold all of your text. Save your copy in "
-    "LibreOffice’s own format.")
-DETACHED = Bar(ERROR_SEVERITY, "This window cannot save to its file. Use Save As to keep your changes.")
-COPY_NEEDS_PASSWORD = Bar(
-    WARNING_SEVERITY, "This document has a password. The copy gets one only with “Save with password”.")
+
+def no_server() -> Bar:
+    return Bar(WARNING_SEVERITY, t(
+        "Byline is not answering, so colleagues may not see that you are editing. "
+        "You can still work and save."))
+
+
+def off() -> Bar:
+    return Bar(ERROR_SEVERITY, unknown_api.notice())
+
+
+def waits_for_dialog() -> Bar:
+    return Bar(INFO_SEVERITY, t("This window will be updated when you close the dialog or menu."))
+
+
+def waits_for_cell() -> Bar:
+    return Bar(INFO_SEVERITY, t("This window will be updated when you finish the other sheet’s cell."))
+
+
+def reload_failed() -> Bar:
+    return Bar(
+        WARNING_SEVERITY, t("This window could not be updated, so its text may be out of date."),
+        ({"title": t("Try again"), "command": "byline.reload"},))
+
+
+def format_drops_words() -> Bar:
+    return Bar(WARNING_SEVERITY, t(
+        "Byline did not save this file, because its format cannot hold all of your text. Save your copy in "
+        "LibreOffice’s own format."))
+
+
+def detached() -> Bar:
+    return Bar(ERROR_SEVERITY, t("This window cannot save to its file. Use Save As to keep your changes."))
+
+
+def copy_needs_password() -> Bar:
+    return Bar(
+        WARNING_SEVERITY,
+        t("This document has a password. The copy gets one only with “Save with password”."))
 
 
 class PassingMessage:

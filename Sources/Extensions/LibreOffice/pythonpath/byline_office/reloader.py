@@ -36,10 +36,10 @@ class Reloader:
 
     def reason_to_wait(self) -> Bar | None:
         if self._window.has_reload_failed:
-            return messages.RELOAD_FAILED
+            return messages.reload_failed()
         if is_dialog_open():
-            return messages.WAITS_FOR_DIALOG
-        return messages.WAITS_FOR_CELL if cells.is_in_other_spreadsheet(self._window.model) else None
+            return messages.waits_for_dialog()
+        return messages.waits_for_cell() if cells.is_in_other_spreadsheet(self._window.model) else None
 
     def reload_or_wait(self) -> None:
         if self._scheduler.is_office_busy():

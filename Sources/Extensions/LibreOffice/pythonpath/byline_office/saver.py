@@ -46,7 +46,8 @@ class Saver:
         # Asking the server without a reason would claim the article that she is leaving.
         if event == "OnSaveAs" and refusal and not self._window.is_hidden():
             is_refused = self._reporter.permission_to_save() is False
-            return is_refused and not saving.confirms_other_name(self._window.model, refusal)
+            reasons = [bar["message"] for bar in self._reporter.state.get("bars", [])]
+            return is_refused and not saving.confirms_other_name(self._window.model, reasons)
         return False
 
     def _did_save(self, is_saved: bool) -> None:

@@ -18,6 +18,7 @@ from com.sun.star.uno import Exception as UnoException
 from . import formats
 from .connection import RequestError
 from .files import path_of
+from .languages import t
 from .office import configuration, format_of, properties, service, value_of
 from .server import Server
 
@@ -63,11 +64,10 @@ def veto() -> NoReturn:
     raise ErrorCodeIOException("Byline refused the save", None, ERRCODE_ABORT)
 
 
-def confirms_other_name(model: Any, refusal: str) -> bool:
+def confirms_other_name(model: Any, reasons: list[str]) -> bool:
     """Asks the editor, because the events of Save As do not name its target."""
-    question = (
-        f"Do not save over “{path_of(model.getURL()).name}”: {refusal}.\n\n"
-        "Have you chosen another name or folder?")
+    warning = t("Do not save over “{file}”.", {"file": path_of(model.getURL()).name})
+    question = "\n\n".join([warning, *reasons, t("Have you chosen another name or folder?")])
     parent = model.getCurrentController().getFrame().getContainerWindow()
     box = service("awt.Toolkit").createMessageBox(
         parent, QUERYBOX, BUTTONS_YES_NO | DEFAULT_BUTTON_NO, "Byline", question)

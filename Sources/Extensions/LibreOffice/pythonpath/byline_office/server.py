@@ -9,6 +9,7 @@ from typing import Any, Protocol
 
 from . import limits
 from .connection import Connection, Json, NoAnswer
+from .languages import t
 from .main_thread import MainThread
 
 METHOD_NOT_FOUND = -32601
@@ -83,7 +84,7 @@ class Server:
 
         def finish() -> None:
             if isinstance(error := answer.exception(), NoAnswer):
-                on_error("Byline was interrupted. Try again.")
+                on_error(t("Byline was interrupted. Try again."))
             elif error:
                 on_error(str(error))
 

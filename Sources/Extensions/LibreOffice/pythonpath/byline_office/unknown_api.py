@@ -1,7 +1,7 @@
 """Notices that this LibreOffice lacks an interface that the extension uses, and tells the editor.
 
 An extension that works only in part is worse than none, because the folder watcher ignores its documents.
-This module imports nothing else of the package, since that may be what has failed.
+This module imports no other that uses LibreOffice, since that may be what has failed.
 """
 
 import traceback
@@ -10,9 +10,7 @@ from typing import Any
 
 import uno
 
-NOTICE = (
-    "Byline’s extension does not work with this version of LibreOffice, and is off. Opening a document now "
-    "claims it, and a hand-over does not save for you. Ask for a newer Byline.")
+from .languages import t
 
 _UNO_ERRORS = ("com.sun.star.beans.UnknownPropertyException", "com.sun.star.script.CannotConvertException")
 
@@ -21,13 +19,19 @@ class UnknownService(Exception):
     """LibreOffice has no service of this name."""
 
 
+def notice() -> str:
+    return t(
+        "Byline’s extension does not work with this version of LibreOffice, and is off. Opening a document "
+        "now claims it, and a hand-over does not save for you. Ask for a newer Byline.")
+
+
 def show_in_dialog() -> None:
     """Without a display, LibreOffice closes the dialog at once."""
     services = uno.getComponentContext().ServiceManager
     kind = uno.Enum("com.sun.star.awt.MessageBoxType", "WARNINGBOX")
     buttons = uno.getConstantByName("com.sun.star.awt.MessageBoxButtons.BUTTONS_OK")
     toolkit: Any = services.createInstance("com.sun.star.awt.Toolkit")
-    box = toolkit.createMessageBox(toolkit.getActiveTopWindow(), kind, buttons, "Byline", NOTICE)
+    box = toolkit.createMessageBox(toolkit.getActiveTopWindow(), kind, buttons, "Byline", notice())
     box.execute()
     box.dispose()
 

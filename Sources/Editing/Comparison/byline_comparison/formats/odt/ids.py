@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.odt.xml import PARAGRAPHS, Node, digest
+from byline_comparison.languages import t
 
 INDEX_MARKS = [f"text:{kind}-mark" for kind in ("alphabetical-index", "toc", "user-index")]
 # The attribute that holds an element's identifier, or its reference to one.
@@ -78,7 +79,7 @@ def without_identifiers(body: Node) -> Node:
         if not target or target not in identities:
             return node
         if counts[identities[target]] > 1:
-            raise Failure("it refers to one of several notes, lists or marks that read the same")
+            raise Failure(t("it refers to one of several notes, lists or marks that read the same"))
         return node.setting({REFERENCES[node.tag]: identities[target]})
 
     return with_targets(body, remove).rewritten(refer)
@@ -112,7 +113,7 @@ def with_inline_changes(text: Node) -> Node:
             started.pop()
             return Node(node.tag)
         if node.tag == "text:change-end" or any(inner.get(CHANGE_ID) for inner in records[name].walk()):
-            raise Failure("its tracked changes cross each other")
+            raise Failure(t("its tracked changes cross each other"))
         started.extend([name] * (node.tag == "text:change-start"))
         return Node(node.tag, children=(records[name],))
 

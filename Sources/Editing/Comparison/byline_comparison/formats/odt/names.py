@@ -8,12 +8,17 @@ from urllib.parse import unquote
 from byline_comparison.formats.odt.ids import IDENTIFIERS, REFERENCES
 from byline_comparison.formats.odt.styles import names_style
 from byline_comparison.formats.odt.xml import Node
+from byline_comparison.languages import english, t
 
 # The attributes that hold a name which Writer chose, and those that repeat it.
 CHOSEN_NAMES = {"table:name", "draw:name", "office:name", "xml:id"}
 REPEATED_NAMES = {"draw:chain-next-name", "loext:parent-name", "draw:id", "form:id", "draw:control"}
 MARKS = {"text:bookmark", "text:bookmark-start", "text:reference-mark", "text:reference-mark-start"}
 DECLARATIONS = {"text:user-field-decl", "text:variable-decl", "text:sequence-decl"}
+KIND_NAMES = {english(name): name for name in (
+    t("note or list"), t("bookmark"), t("bookmark's end"), t("field"), t("tracked change"), t("change's end"),
+    t("comment"), t("table"), t("frame"), t("section"), t("picture or object"), t("style"), t("element"),
+)}
 # The kind of name that an element defines or needs, and the attribute that holds it.
 DEFINITIONS = {
     **{tag: ("note or list", attribute) for tag, attribute in IDENTIFIERS.items()},

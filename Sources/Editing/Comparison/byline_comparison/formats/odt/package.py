@@ -19,6 +19,7 @@ from byline_comparison.formats.odt.runs import plain_form, written_form
 from byline_comparison.formats.odt.styles import StyleNamer
 from byline_comparison.formats.odt.xml import Node, parse, serialize
 from byline_comparison.formats.texts import MAX_FILE_BYTES, unpack
+from byline_comparison.languages import t
 
 CONTENT, STYLES, MANIFEST = "content.xml", "styles.xml", "META-INF/manifest.xml"
 TREES = (CONTENT, STYLES, "meta.xml", "settings.xml")
@@ -57,9 +58,9 @@ def read_members(data: bytes) -> dict[str, bytes]:
     archive = zipfile.ZipFile(io.BytesIO(data))
     names = [name for name in archive.namelist() if not name.endswith("/") and name != LAYOUT_CACHE]
     if sum(member.file_size for member in archive.infolist()) > MAX_FILE_BYTES:
-        raise Failure(f"it unpacks to more than {MAX_FILE_BYTES:,} bytes")
+        raise Failure(t("it unpacks to more than {limit} bytes", {"limit": f"{MAX_FILE_BYTES:,}"}))
     if any(name.startswith("META-INF/") and "signatures" in name for name in names):
-        raise Failure("it is digitally signed")
+        raise Failure(t("it is digitally signed"))
     return {name: unpack(archive, name) for name in names}
 
 
@@ -71,7 +72,7 @@ def read_package(data: bytes) -> Package:
     for root in styled.values():
         prefixes = {value: name for name, value in root.attributes}
         if any(prefixes.get(f"{ODF}:{name}:1.0", f"xmlns:{name}") != f"xmlns:{name}" for name in PREFIXES):
-            raise Failure("its XML has unusual prefixes")
+            raise Failure(t("its XML has unusual prefixes"))
     found = faults(list(styled.values()), members)
     common = {
         style.get("style:name") for root in styled.values()

@@ -5,12 +5,13 @@ from collections.abc import Hashable, Sequence
 from dataclasses import replace
 
 from byline_comparison.failure import Failure
-from byline_comparison.formats.odt.names import with_unique_names
+from byline_comparison.formats.odt.names import KIND_NAMES, with_unique_names
 from byline_comparison.formats.odt.outline import odt_outline
 from byline_comparison.formats.odt.package import CONTENT, Package, read_package, with_body, write_package
 from byline_comparison.formats.odt.xml import Node
 from byline_comparison.formats.sentences import words
 from byline_comparison.formats.texts import PARTS, Document, Text, read_document, reading
+from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import choose
 from byline_comparison.merge.odt.parts import leaves, merge_parts
 from byline_comparison.merge.odt.tokens import End, tokens, with_shared_corrections
@@ -26,7 +27,7 @@ def merge_members(base: Package, file: Package, other: Package) -> dict[str, byt
     members = dict(file.parts.get(THUMBNAILS, {}))
     for part in sorted({*base.parts, *file.parts, *other.parts} - {THUMBNAILS}):
         versions = [package.parts.get(part, {}) for package in (base, file, other)]
-        description = "a picture" if "/" in part else f"the embedded part “{part}”"
+        description = t("a picture") if "/" in part else t("the embedded part “{name}”", {"name": part})
         members |= choose(versions[0], versions[1], versions[2], description)
     return members
 
@@ -57,9 +58,10 @@ def whole_parts(package: Package) -> dict[Hashable, object]:
 
 def verify_package(base: Package, file: Package, other: Package, merged: Package) -> None:
     if faults := merged.faults - file.faults - other.faults:
-        raise Failure(f"a reference to a {min(faults)[0]} would be broken or ambiguous")
+        kind = KIND_NAMES[min(faults)[0]]
+        raise Failure(t("a reference to a {kind} would be broken or ambiguous", {"kind": kind}))
     if merged.numbers - file.numbers - other.numbers:
-        raise Failure("the number of a figure or in a cross-reference would be out of date")
+        raise Failure(t("the number of a figure or in a cross-reference would be out of date"))
     versions = [whole_parts(package) for package in (base, file, other, merged)]
     for key in set().union(*versions):
         old, ours, theirs, new = (parts.get(key) for parts in versions)
@@ -69,7 +71,7 @@ def verify_package(base: Package, file: Package, other: Package, merged: Package
     verify(*bodies)
     # Otherwise rejecting one side's tracked change could remove the other's words.
     if tracked_passages(bodies[3]) - tracked_passages(bodies[1]) - tracked_passages(bodies[2]):
-        raise Failure("an edit would become part of the other text's tracked change")
+        raise Failure(t("an edit would become part of the other text's tracked change"))
 
 
 def verify_words(documents: list[Document]) -> None:

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from byline_comparison.formats.odt.xml import Node
+from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import choose
 from byline_comparison.merge.odt.body import merge_block
 
@@ -21,8 +22,9 @@ INCIDENTAL = {
     "PrinterName", "PrinterSetup", "Rsid", "RsidRoot",
 }
 DESCRIPTIONS = {
-    PAGE: "the headers or footers", "office:master-styles": "the page styles", "office:styles": "the styles",
-    "office:meta": "the document's properties", "config:config-item-set": "the document's settings",
+    PAGE: t("the headers or footers"), "office:master-styles": t("the page styles"),
+    "office:styles": t("the styles"), "office:meta": t("the document's properties"),
+    "config:config-item-set": t("the document's settings"),
 }
 NAMES = ("style:family", "style:name", "draw:name", "meta:name", "config:name", "text:note-class")
 
@@ -53,12 +55,13 @@ def merge_parts(base: Node, file: Node, other: Node) -> Node:
         elif key[0] in COLLECTIONS and len(ours[key]) == len(theirs[key]) == 1:
             children.append(merge_parts((old[key] or [Node(key[0])])[0], ours[key][0], theirs[key][0]))
         else:
-            description = DESCRIPTIONS.get(file.tag, f"the part {key[-1]}")
+            description = DESCRIPTIONS.get(file.tag, t("the part {name}", {"name": key[-1]}))
             name = ours[key][0].get("style:display-name") if ours[key] else ""
-            is_style = key[0] == "style:style"
-            children += choose(*versions, f"the style “{name or key[-1]}”" if is_style else description)
+            if key[0] == "style:style":
+                description = t("the style “{name}”", {"name": name or key[-1]})
+            children += choose(*versions, description)
     if file.tag == PAGE:
-        layout = choose(base.attributes, file.attributes, other.attributes, "the page layout")
+        layout = choose(base.attributes, file.attributes, other.attributes, t("the page layout"))
         return Node(PAGE, layout, tuple(children))
     return other.setting(dict(file.attributes)).holding(children)
 

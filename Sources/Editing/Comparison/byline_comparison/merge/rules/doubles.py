@@ -12,6 +12,7 @@ from byline_comparison.failure import Failure
 from byline_comparison.formats.markup import BULLET, without_markup
 from byline_comparison.formats.outline import Outline, Paragraph
 from byline_comparison.formats.sentences import FINAL_STOP, possible_sentences, words
+from byline_comparison.languages import t
 from byline_comparison.merge.edits import find_edits, similarity
 from byline_comparison.merge.quotation import quotation
 from byline_comparison.merge.rules.prose import passages
@@ -82,4 +83,6 @@ def check_doubles(outlines: Sequence[Outline]) -> None:
     by_sentence = list(map(sentences, paragraphs))
     doubled = repeated(by_paragraph), repeated(by_sentence), nearly_repeated(*by_sentence[:3])
     for text in itertools.chain(*doubled):
-        raise Failure(f"both texts add nearly the same words at different places: “{quotation(text)}”")
+        raise Failure(t(
+            "both texts add nearly the same words at different places: “{passage}”",
+            {"passage": quotation(text)}))

@@ -13,6 +13,7 @@ from byline_comparison.failure import Failure
 from byline_comparison.formats.markup import EMBEDDING, ITEM, without_markup
 from byline_comparison.formats.outline import Outline, Paragraph
 from byline_comparison.formats.sentences import FINAL_STOP, WORD, words
+from byline_comparison.languages import t
 from byline_comparison.merge.edits import Edit, find_edits, new_indices, positioned
 from byline_comparison.merge.quotation import quotation
 from byline_comparison.merge.rules.prose import adds_text, lost_and_gained
@@ -159,4 +160,6 @@ def check_headings(outlines: Sequence[Outline]) -> None:
                 same = (is_same_heading(old, new, vocabulary) for old, new in zip(seen, now, strict=True))
                 if len(seen) != len(now) or not all(same):
                     passage = quotation(outline.paragraphs[index].text)
-                    raise Failure(f"“{passage}” would stand under another heading than its author saw")
+                    raise Failure(t(
+                        "“{passage}” would stand under another heading than its author saw",
+                        {"passage": passage}))

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from byline_comparison.failure import Failure
 from byline_comparison.formats.outline import Outline
 from byline_comparison.formats.sentences import words
+from byline_comparison.languages import t
 from byline_comparison.merge.edits import revisions
 from byline_comparison.merge.quotation import quotation
 from byline_comparison.merge.rules.spelling import is_respelled
@@ -71,12 +72,15 @@ def check_renamed_rows(outlines: Sequence[Outline]) -> None:
     for index in sorted(ours.keys() & theirs.keys()):
         old, *new = map(row_key, (base[index], sides[0][ours[index]], sides[1][theirs[index]]))
         if new[0] != new[1] and any(names_another_row(old, key) for key in new):
-            raise Failure(f"one text renames the row “{quotation(base[index][0])}”, and the other changes it")
+            raise Failure(t(
+                "one text renames the row “{row}”, and the other changes it",
+                {"row": quotation(base[index][0])}))
 
 
 def check_keys(outlines: Sequence[Outline]) -> None:
     """Checks the base, the file, the other text and the result."""
     file, other, merged = map(doubled_keys, outlines[1:])
     for key in merged - (file | other):
-        raise Failure(f"both texts add “{quotation(key[-1])}”, which would then appear twice")
+        raise Failure(t(
+            "both texts add “{passage}”, which would then appear twice", {"passage": quotation(key[-1])}))
     check_renamed_rows(outlines[:3])

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from byline_comparison.failure import Failure
 from byline_comparison.formats.outline import Outline
 from byline_comparison.formats.sentences import words
+from byline_comparison.languages import t
 from byline_comparison.merge.quotation import quotation
 
 # Each matches a definition in lower case, and captures its label.
@@ -54,4 +55,6 @@ def check_labels(outlines: Sequence[Outline]) -> None:
             is_doubled = len(new[label]) > len(ours[label]) and not is_unused_title
             is_redefined = ours[label] != theirs[label] and mentions(label, merged) > mentions(label, side)
             if is_doubled or is_redefined:
-                raise Failure(f"“{quotation(label)}” does not refer to the same thing in both texts")
+                raise Failure(t(
+                    "“{passage}” does not refer to the same thing in both texts",
+                    {"passage": quotation(label)}))

@@ -9,6 +9,7 @@ import re
 from byline_comparison.failure import Failure
 from byline_comparison.formats.outline import Outline
 from byline_comparison.formats.sentences import FINAL_STOP, words
+from byline_comparison.languages import t
 from byline_comparison.merge.edits import Edit, positioned, shortest_edits
 from byline_comparison.merge.quotation import quotation
 from byline_comparison.merge.rules.spelling import is_respelled
@@ -73,6 +74,7 @@ def check_numbers(original: Outline, file: Outline, other: Outline) -> None:
     shared = set(ours.edits) & set(theirs.edits)
     if alike and all(side.may_change_a_count(shared, alike) for side in (ours, theirs)):
         index = min(alike)
-        raise Failure(
-            f"both texts change “{quotation(base[index])}” to “{quotation(alike[index])}”, "
-            "and each also changes something that this number may count")
+        raise Failure(t(
+            "both texts change “{old}” to “{new}”, "
+            "and each also changes something that this number may count",
+            {"old": quotation(base[index]), "new": quotation(alike[index])}))

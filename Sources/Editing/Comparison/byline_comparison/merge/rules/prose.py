@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from byline_comparison.failure import Failure
 from byline_comparison.formats.outline import Outline, Paragraph
 from byline_comparison.formats.sentences import OPENER, certain_sentences, possible_sentences, words
+from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import Overlap
 from byline_comparison.merge.edits import Edit, find_edits
 from byline_comparison.merge.quotation import quotation
@@ -127,7 +128,9 @@ def check_neighbours(outlines: Sequence[Outline]) -> None:
             places = [*disturbed_places(base, ours, theirs, names), *places_in_a_series(ours, theirs)]
             if places:
                 passage = quotation(base[places[0]] if base else "")
-                raise Failure(f"new words in one text may depend on what the other changed at “{passage}”")
+                raise Failure(t(
+                    "new words in one text may depend on what the other changed at “{passage}”",
+                    {"passage": passage}))
 
 
 def check_prose(outlines: Sequence[Outline]) -> None:

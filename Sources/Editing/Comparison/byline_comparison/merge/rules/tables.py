@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.outline import Outline, Table
+from byline_comparison.languages import t
 
 FIGURE = re.compile(r"[\"$€£+−-]*\d[\d.,' ]*[%€\"]*")
 # Unlike other figures, years often head columns.
@@ -69,4 +70,5 @@ def check_tables(outlines: Sequence[Outline]) -> None:
     # Any other cell was merged from both sides' sentences.
     written = {None, *(cell for _, cell in expected)}
     if any(cell in written for _, cell in merged - expected):
-        raise Failure("one text changes a table's columns or headings, and the other writes in those columns")
+        raise Failure(t(
+            "one text changes a table's columns or headings, and the other writes in those columns"))

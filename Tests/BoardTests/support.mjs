@@ -31,13 +31,13 @@ globalThis.localStorage = globalThis.sessionStorage = { getItem: () => null };
 Array.prototype.toSorted ??= function (compare) { return [...this].sort(compare); };
 
 /** Imports a fresh copy of one or several modules, beside the two files that the daemon generates. */
-export async function load(names, { isSeat = false } = {}) {
+export async function load(names, { isSeat = false, language = "en" } = {}) {
   const directory = mkdtempSync(join(tmpdir(), "byline-board-"));
   const write = (file, text) => writeFileSync(join(directory, file), text);
   try {
     cpSync(fileURLToPath(new URL("board", web)), directory, { recursive: true });
     write("package.json", '{"type": "module"}');
-    write("version.js", `export const isSeat = ${isSeat};`);
+    write("version.js", `export const isSeat = ${isSeat}, language = "${language}";`);
     write("byline-redux.js", `export * from "${new URL("redux/byline-redux.js", web)}";`);
     const modules = [names].flat().map((name) => import(pathToFileURL(join(directory, name))));
     return Object.assign({}, ...(await Promise.all(modules)));

@@ -1,11 +1,13 @@
 // How a tab is let in: by a link's code, once, which gives a token. A browser's tabs share the newest,
 // so a new link lets back in all whose token is too old. A guest cannot make a link, so her browser keeps it.
 
+import "./site-data.js";
+
 import { redeem as exchange } from "./byline-redux.js";
 import * as served from "./version.js";
 
 export { createByline } from "./byline-redux.js";
-export const { version, isSeat = false } = served;
+export const { version, isSeat = false, language: servedLanguage } = served;
 
 const key = "byline-token";
 const tokens = new BroadcastChannel(key);

@@ -3,6 +3,7 @@
 import { request } from "./api.js";
 import { Sheet, button, codeGroups, copyAction, element, paragraph } from "./controls.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 import { openSeats } from "./seats.js";
 import * as words from "./words.js";
 
@@ -13,47 +14,54 @@ export function openInvite() {
     made.append(make("strong", { text: label }), make("small", { text: about }));
     return made;
   };
-  new Sheet("Add a colleague").fill(
+  new Sheet(t("Add a colleague")).fill(
     [
-      paragraph("What does your colleague work on?"),
-      option("member", "Linux, with Byline installed", "Byline claims documents when they are opened.", openInvitation),
-      option("seat", "A Mac, Windows or a phone", "A guest claims articles by hand, in a browser.", openSeats),
+      paragraph(t("What does your colleague work on?")),
+      option(
+        "member",
+        t("Linux, with Byline installed"),
+        t("Byline claims documents when they are opened."),
+        openInvitation,
+      ),
+      option("seat", t("A Mac, Windows or a phone"), t("A guest claims articles by hand, in a browser."), openSeats),
     ],
     [],
-    "Cancel",
+    t("Cancel"),
   );
 }
 
 function openInvitation() {
-  const sheet = new Sheet("Add a colleague");
-  sheet.load("Making an invitation…", async () => {
+  const sheet = new Sheet(t("Add a colleague"));
+  sheet.load(t("Making an invitation…"), async () => {
     const { code, expires } = await request("/v1/invites", {});
     const text = [
-      `You are invited to ${element("newsroom").textContent} on Byline.`,
+      t("You are invited to {newsroom} on Byline.", { newsroom: element("newsroom").textContent }),
       "",
-      "1. In the office, choose Byline in your application menu.",
-      "2. Paste this whole message, or type the code, and press Join.",
+      t("1. In the office, choose Byline in your application menu."),
+      t("2. Paste this whole message, or type the code, and press Join."),
       "",
       code,
       "",
-      `It works once, until ${words.time(expires)}.`,
+      t("It works once, until {time}.", { time: words.time(expires) }),
     ].join("\n");
-    const message = make("textarea", { readonly: true, rows: 4, "aria-label": "Invitation", text });
+    const message = make("textarea", { readonly: true, rows: 4, "aria-label": t("Invitation"), text });
     const status = make("p", {
       class: "faint",
       role: "status",
-      text: "Keep this machine on until your colleague has joined.",
+      text: t("Keep this machine on until your colleague has joined."),
     });
     sheet.fill(
       [
-        paragraph("Your colleague can type this code, in capitals or not. Keep it private: whoever has it can join."),
-        make("ol", { class: "code", translate: "no", "aria-label": "Invitation code" }, ...codeGroups(code)),
-        paragraph("Or send this message to one colleague:"),
+        paragraph(
+          t("Your colleague can type this code, in capitals or not. Keep it private: whoever has it can join."),
+        ),
+        make("ol", { class: "code", translate: "no", "aria-label": t("Invitation code") }, ...codeGroups(code)),
+        paragraph(t("Or send this message to one colleague:")),
         message,
         status,
       ],
-      [copyAction("Copy message", message, status, "Copied. Byline tells you when your colleague has joined.")],
-      "Close",
+      [copyAction(t("Copy message"), message, status, t("Copied. Byline tells you when your colleague has joined."))],
+      t("Close"),
     );
   });
 }

@@ -1,13 +1,11 @@
 // The first run: joins or founds a newsroom, starts Byline, and goes on to the board.
 
-import "./site-data.js";
-
 import { request, signIn, signedOut } from "./api.js";
 import { reloadOnNewLink } from "./connection.js";
 import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js";
 import { examine, examining, findingView } from "./doctor.js";
 import { setText } from "./dom.js";
-import * as words from "./words.js";
+import { t, translatePage } from "./language.js";
 
 /**
  * @typedef {object} Progress
@@ -60,11 +58,11 @@ async function follow(progress) {
   element("to-founding").hidden = isLeaving || isJoining;
   setText(
     element("leaving"),
-    `Joining sets ${words.clean(membership?.newsroom)} aside. Your documents and their versions stay.`,
+    t("Joining sets {newsroom} aside. Your documents and their versions stay.", { newsroom: membership?.newsroom }),
   );
   complain("welcome", problem?.text ?? "");
   if (problem?.needsAddress) element("address").hidden = false;
-  setText(element("joining"), isJoining ? "Looking for your colleagues…" : "");
+  setText(element("joining"), isJoining ? t("Looking for your colleagues…") : "");
   form("welcome").querySelector("[type=submit]")?.toggleAttribute("disabled", isJoining);
   if (!isJoining) return;
   sessionStorage.setItem("first", "true");
@@ -75,7 +73,7 @@ async function follow(progress) {
 /** @param {NonNullable<Progress["founded"]>} founded */
 function showSheet({ name, recovery }) {
   sessionStorage.setItem("first", "true");
-  setText(element("sheet-name"), words.clean(name));
+  setText(element("sheet-title"), t("Recovery sheet of {newsroom}", { newsroom: name }));
   element("sheet-code").replaceChildren(...codeGroups(recovery));
   show("recovery", "button");
 }
@@ -83,14 +81,14 @@ function showSheet({ name, recovery }) {
 /** Goes on to the board, or says why Byline does not start. */
 async function finish() {
   show("starting");
-  setText(element("starting-title"), "Starting Byline…");
+  setText(element("starting-title"), t("Starting Byline…"));
   element("findings").replaceChildren();
   element("again").hidden = true;
   try {
     const { url } = await request("/v1/setup/finish", {});
     location.replace(sessionStorage.getItem("first") ? `${url}&first` : url);
   } catch (error) {
-    setText(element("starting-title"), "Byline cannot start");
+    setText(element("starting-title"), t("Byline cannot start"));
     element("findings").replaceChildren(paragraph(examining, "faint"));
     const findings = (await examine()).filter(({ code }) => code !== "no-daemon");
     element("findings").replaceChildren(...(findings.length ? findings.map(findingView) : [paragraph(causeOf(error))]));
@@ -149,4 +147,5 @@ async function start() {
   return follow(progress);
 }
 
+translatePage();
 await start().catch((error) => refuse(causeOf(error)));

@@ -1,37 +1,13 @@
 // An editor's words for times, people and articles.
 
 import { now } from "./clock.js";
+import { clean, harmful, isolated } from "./isolation.js";
+import { listLocale, locale, t } from "./language.js";
 
 /** @import { Holder, Lock } from "../redux/byline-redux.js" */
 /** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
 
-// Control characters, line separators, and what reorders a line (UAX #9). Names and notes are other
-// people's words, and stand in the middle of our sentences.
-const harmful = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
-
-/** The blocks of the scripts that run from right to left. */
-const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
-
-/** Captures the text of a closed isolate, which cannot reorder anything around it. */
-const isolateOrHarmful = new RegExp(`\u2068([^\u2066-\u2069]+)\u2069|${harmful.source}`, "gu");
-
-/**
- * Replaces harmful characters, but keeps the marks that `isolated` has added.
- * @type {(text: unknown) => string}
- */
-export const clean = (text) =>
-  String(text).replace(isolateOrHarmful, (match, inner = "") =>
-    rightToLeft.test(inner) ? `\u2068${clean(inner)}\u2069` : match.replace(harmful, "\ufffd"),
-  );
-
-/**
- * Prepares a name or a note for a sentence. Two Hebrew names with a comma between them would swap places.
- * @param {string} text
- */
-export function isolated(text) {
-  const cleaned = clean(text);
-  return rightToLeft.test(cleaned) && !cleaned.includes("\u2068") ? `\u2068${cleaned}\u2069` : cleaned;
-}
+export { clean, isolated };
 
 /**
  * Georgian has capitals, but begins no word with one.
@@ -53,13 +29,13 @@ export function sentence(message, article = "") {
 }
 
 /** @type {(text: string) => string} */
-export const quoted = (text) => `“${isolated(text)}”`;
+export const quoted = (text) => t("“{text}”", { text });
 
 /**
  * "Ada, Grace and Linus".
  * @type {(items: string[]) => string}
  */
-export const list = (items) => new Intl.ListFormat("en-GB").format(items.map(isolated));
+export const list = (items) => new Intl.ListFormat(listLocale).format(items.map(isolated));
 
 // MARK: Searching
 
@@ -101,7 +77,7 @@ export const folded = (text) =>
 // MARK: Times
 
 /**
- * Formats in the browser's locale and time zone. A format is slow to make, and keeps its zone when she travels.
+ * Formats in the browser's time zone. A format is slow to make, and keeps its zone when she travels.
  * @param {Intl.DateTimeFormatOptions} options
  * @returns {(date: Date) => string}
  */
@@ -110,9 +86,9 @@ function formatter(options) {
   const formats = {};
   return (date) => {
     // A file may have a date that no browser can parse.
-    if (Number.isNaN(date.getTime())) return "an unknown date";
+    if (Number.isNaN(date.getTime())) return t("an unknown date");
     const offset = date.getTimezoneOffset();
-    formats[offset] ??= new Intl.DateTimeFormat(undefined, options);
+    formats[offset] ??= new Intl.DateTimeFormat(locale, options);
     return isolated(formats[offset].format(date).replace(harmful, ""));
   };
 }
@@ -129,30 +105,43 @@ const pad = (number) => String(number).padStart(2, "0");
 export const day = (date) => [date.getFullYear(), pad(date.getMonth() + 1), pad(date.getDate())].join("-");
 
 /**
+ * The parts that name a moment. Today and yesterday need no date, and another year needs no time.
  * @param {string} moment
- * @param {string} on precedes a date
- * @param {string} at precedes a time of day
+ * @returns {{date?: string, time?: string, isYesterday?: boolean}}
  */
-function when(moment, on, at) {
+function partsOf(moment) {
   const [date, today, yesterday] = [new Date(moment), new Date(now()), new Date(now())];
   yesterday.setDate(today.getDate() - 1);
-  if (day(date) === day(today)) return at + minute(date);
-  if (day(date) === day(yesterday)) return `yesterday ${at}${minute(date)}`;
-  if (date.getFullYear() !== today.getFullYear()) return on + fullDay(date);
-  return `${on}${shortDay(date)} ${at}${minute(date)}`;
+  if (day(date) === day(today)) return { time: minute(date) };
+  if (day(date) === day(yesterday)) return { time: minute(date), isYesterday: true };
+  if (date.getFullYear() !== today.getFullYear()) return { date: fullDay(date) };
+  return { date: shortDay(date), time: minute(date) };
 }
 
 /**
  * "14:03", "yesterday 14:03", "23 Nov 14:03" or "23 Nov 2024".
- * @type {(moment: string) => string}
+ * @param {string} moment
  */
-export const time = (moment) => when(moment, "", "");
+export function time(moment) {
+  const { date, time, isYesterday } = partsOf(moment);
+  // Translators: The {time} of the board's other messages is this, "14:03", "23 Nov 14:03" or "23 Nov 2024".
+  return isYesterday ? t("yesterday {time}", { time }) : [date, time].filter(Boolean).join(" ");
+}
 
 /**
  * "at 14:03", "yesterday at 14:03" or "on 23 Nov at 14:03".
- * @type {(moment: string) => string}
+ * @param {string} moment
  */
-export const at = (moment) => when(moment, "on ", "at ");
+export function at(moment) {
+  const { date, time, isYesterday } = partsOf(moment);
+  // Translators: The {when} of the board's other messages is this, "at {time}", "on {date}" or "on {date} at {time}".
+  if (isYesterday) return t("yesterday at {time}", { time });
+  if (!date) return t("at {time}", { time });
+  return time ? t("on {date} at {time}", { date, time }) : t("on {date}", { date });
+}
+
+/** @type {(count: number, unit: "minute" | "hour") => string} */
+export const duration = (count, unit) => count.toLocaleString(listLocale, { style: "unit", unit, unitDisplay: "long" });
 
 // MARK: People and articles
 
@@ -176,9 +165,12 @@ export function learn(all) {
   for (const { editor } of all) machines.set(editor, (machines.get(editor) ?? 0) + 1);
 }
 
+/** @type {(who: Pick<Named, "editor" | "device">) => string} */
+export const machine = ({ editor, device }) => t("{editor} on {device}", { editor, device });
+
 /** @type {(who: Named) => string} */
 const name = ({ editor, device }) =>
-  (machines.get(editor) ?? 0) > 1 ? `${isolated(editor)} on ${isolated(device)}` : isolated(editor);
+  (machines.get(editor) ?? 0) > 1 ? machine({ editor, device }) : isolated(editor);
 
 /** @type {Map<string, string>} */
 const fullNames = new Map();

@@ -5,6 +5,7 @@ import { Sheet, field, paragraph, select } from "./controls.js";
 import { make } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
+import { t, tc } from "./language.js";
 import { isWorkingOn } from "./state.js";
 import { openMerge } from "./merge.js";
 import { answerText } from "./messages.js";
@@ -17,29 +18,26 @@ import * as words from "./words.js";
 
 /** @type {Record<string, string>} */
 export const labels = {
-  open: "Open",
-  merge: "Merge…",
-  claim: "Claim",
-  note: "Claim with a note…",
-  confirm: "Confirm…",
-  release: "Release",
-  leaveNote: "Release with a note…",
-  withdraw: "Withdraw",
-  give: "Give…",
-  ask: "Ask…",
-  wait: "Wait in line",
-  unwait: "Stop waiting",
-  take: "Take over…",
-  versions: "Earlier versions…",
-  history: "History…",
+  open: t("Open"),
+  merge: t("Merge…"),
+  claim: t("Claim"),
+  note: t("Claim with a note…"),
+  confirm: t("Confirm…"),
+  release: t("Release"),
+  leaveNote: t("Release with a note…"),
+  withdraw: t("Withdraw"),
+  give: t("Give…"),
+  ask: t("Ask…"),
+  wait: t("Wait in line"),
+  unwait: t("Stop waiting"),
+  take: t("Take over…"),
+  versions: t("Earlier versions…"),
+  history: t("History…"),
 };
 
 const answerTimes = [
-  ["60", "1 minute"],
-  ["120", "2 minutes"],
-  ["300", "5 minutes"],
-  ["900", "15 minutes"],
-  ["3600", "1 hour"],
+  ...[1, 2, 5, 15].map((minutes) => [String(60 * minutes), words.duration(minutes, "minute")]),
+  ["3600", words.duration(1, "hour")],
 ];
 
 /**
@@ -80,14 +78,14 @@ export class Acts {
     const mustAsk = isGuestFile(lock, this.#board());
     /** @param {(HTMLElement | false)[]} fields */
     const release = (...fields) =>
-      new Sheet(`Release ${name}`).fill(
+      new Sheet(t("Release {article}", { article: name })).fill(
         [mustAsk && changesField(), ...fields],
-        [{ label: "Release", run: (all) => withChanges(lock, all, (values) => send(article, "release", values)) }],
+        [{ label: t("Release"), run: (all) => withChanges(lock, all, (values) => send(article, "release", values)) }],
       );
     attempt(async () => {
       switch (verb) {
         case "open":
-          say(`Opening ${name}…`);
+          say(t("Opening {article}…", { article: name }));
           return onDocument(article, "open", {}).catch((error) => {
             if (error.reason === "notOpenable") this.#dispatch("board/openRefused", article);
             throw error;
@@ -99,39 +97,39 @@ export class Acts {
         case "history":
           return this.#history(row);
         case "note":
-          return new Sheet(`Claim ${name}`).fill(claimFields(names), [
-            { label: "Claim", run: (values) => send(article, "claim", values) },
+          return new Sheet(t("Claim {article}", { article: name })).fill(claimFields(names), [
+            { label: t("Claim"), run: (values) => send(article, "claim", values) },
           ]);
         case "confirm":
-          return new Sheet(`Keep ${name}`).fill(
+          return new Sheet(t("Keep {article}", { article: name })).fill(
             [
               paragraph(
-                "No colleague is in, and one may have taken it after you left. Check that you have the latest text.",
+                t("No colleague is in, and one may have taken it after you left. Check that you have the latest text."),
               ),
             ],
-            [{ label: "It is the latest", run: () => send(article, "claim") }],
+            [{ label: t("It is the latest"), run: () => send(article, "claim") }],
           );
         case "release":
           return mustAsk ? release() : withChanges(lock, {}, () => send(article, "release"));
         case "leaveNote":
           return release(
-            field("Note for whoever has it next", "note"),
-            !row.isFile && !mustAsk && field("Revision that you saved (optional)", "revision"),
+            field(t("Note for whoever has it next"), "note"),
+            !row.isFile && !mustAsk && field(t("Revision that you saved (optional)"), "revision"),
           );
         case "ask":
-          return new Sheet(`Ask ${words.holder(lock?.holder)} for ${name}`).fill(
-            [field("Message (optional)", "message"), select("Time to answer", "seconds", answerTimes, "120")],
+          return new Sheet(t("Ask {name} for {article}", { name: words.holder(lock?.holder), article: name })).fill(
+            [field(t("Message (optional)"), "message"), select(t("Time to answer"), "seconds", answerTimes, "120")],
             [
               {
-                label: "Ask",
+                label: t("Ask"),
                 run: ({ message, seconds }) => send(article, "ask", { message, seconds: Number(seconds) }),
               },
             ],
           );
         case "give":
-          return lock && this.#give(new Sheet(`Give ${name}`), lock);
+          return lock && this.#give(new Sheet(t("Give {article}", { article: name })), lock);
         case "take":
-          return lock && this.#take(new Sheet(`Take over ${name}`), lock);
+          return lock && this.#take(new Sheet(t("Take over {article}", { article: name })), lock);
         case "withdraw":
           return send(article, "release");
         default:
@@ -146,12 +144,12 @@ export class Acts {
    * @param {() => void} onDone
    */
   reserve(article, onDone) {
-    const about = "It has no file, so this protects no document. Colleagues see that the story is yours.";
-    new Sheet(`Reserve ${words.quoted(article)}`).fill(
+    const about = t("It has no file, so this protects no document. Colleagues see that the story is yours.");
+    new Sheet(t("Reserve “{article}”", { article })).fill(
       [paragraph(about), ...claimFields({})],
       [
         {
-          label: "Reserve",
+          label: t("Reserve"),
           async run(values) {
             await send(article, "claim", values);
             onDone();
@@ -172,20 +170,23 @@ export class Acts {
     const options = this.#board()
       .members.filter((one) => !one.self && one.state === "here")
       .sort((a, b) => place(a) - place(b))
-      .map((one) => [one.member, words.subject(one) + (line.includes(one.member) ? " (waiting)" : "")]);
-    if (options.length === 0) return sheet.fill([paragraph("No colleague is in. Release it instead.")]);
+      .map((one) => [
+        one.member,
+        line.includes(one.member) ? t("{name} (waiting)", { name: words.subject(one) }) : words.subject(one),
+      ]);
+    if (options.length === 0) return sheet.fill([paragraph(t("No colleague is in. Release it instead."))]);
     return sheet.fill(
       [
         isGuestFile(lock, this.#board())
           ? changesField()
-          : words.isUnsaved(lock) && paragraph("Save first: you may have unsaved changes."),
-        select("To", "to", options),
-        field("Note (optional)", "note"),
+          : words.isUnsaved(lock) && paragraph(t("Save first: you may have unsaved changes.")),
+        select(tc("recipient", "To"), "to", options),
+        field(t("Note (optional)"), "note"),
       ],
       // The strip must be seen while the holder has time to save.
       [
         {
-          label: "Give",
+          label: t("Give"),
           run: (all) => {
             const { article } = lock;
             attempt(() => withChanges(lock, all, (values) => send(article, "give", values)));
@@ -201,20 +202,22 @@ export class Acts {
    * @param {ListedLock} lock
    */
   #take(sheet, lock) {
-    const who = words.subject(lock.holder);
+    const values = { name: words.subject(lock.holder), time: words.time(lock.since) };
     const isHere = lock.state === "held" && !this.#board().daemon.cutOff;
     const about = [
-      `${who} has had it since ${words.time(lock.since)}${isWorkingOn(lock, this.#board()) ? ", and is working now" : ""}.`,
+      isWorkingOn(lock, this.#board())
+        ? t("{name} has had it since {time}, and is working now.", values)
+        : t("{name} has had it since {time}.", values),
       words.isUnsaved(lock) &&
-        (isHere ? `${who} gets 5 seconds to save first.` : "Unsaved changes would stay on that machine."),
-      `${who} is told ${isHere ? "at once" : "on returning"}.`,
+        (isHere ? t("{name} gets 5 seconds to save first.", values) : t("Unsaved changes would stay on that machine.")),
+      isHere ? t("{name} is told at once.", values) : t("{name} is told on returning.", values),
     ];
     const terms = { from: lock.holder.member, confirmed: true, offline: false };
     sheet.fill(
-      [paragraph(about.filter(Boolean).join(" ")), field("Reason (optional)", "reason")],
+      [paragraph(about.filter(Boolean).join(" ")), field(t("Reason (optional)"), "reason")],
       [
         {
-          label: "Take over",
+          label: t("Take over"),
           style: "danger",
           run: ({ reason }) =>
             send(lock.article, "take", { reason, ...terms }).catch((error) => {
@@ -230,21 +233,19 @@ export class Acts {
   /** @param {Row} row */
   #history({ article, name, lock }) {
     const history = new History(article, request);
-    const seen = lock?.seenBy && !lock.seenBy.lowerBound && `seen by ${lock.seenBy.count} of ${lock.seenBy.of}`;
+    const seen =
+      lock?.seenBy &&
+      !lock.seenBy.lowerBound &&
+      t("seen by {count} of {total}", { count: lock.seenBy.count, total: lock.seenBy.of });
     const facts = [
-      `Article ${article}`,
-      lock && `token ${lock.token}`,
+      t("Article {article}", { article }),
+      lock && t("token {token}", { token: String(lock.token) }),
       seen,
-      lock?.lastRevision && `last revision ${lock.lastRevision.revision}`,
+      lock?.lastRevision && t("last revision {revision}", { revision: lock.lastRevision.revision }),
     ];
-    new Sheet(`History of ${name}`, { isWide: true }).fill([
+    new Sheet(t("History of {article}", { article: name }), { isWide: true }).fill([
       history.element,
-      make(
-        "details",
-        {},
-        make("summary", { text: "Details" }),
-        paragraph(words.clean(facts.filter(Boolean).join(", "))),
-      ),
+      make("details", {}, make("summary", { text: t("Details") }), paragraph(facts.filter(Boolean).join(", "))),
     ]);
     return history.load();
   }
@@ -252,7 +253,7 @@ export class Acts {
 
 /** @type {(known: {title?: string, desk?: string}) => HTMLElement[]} */
 const claimFields = ({ title, desk }) => [
-  field("Note for colleagues (optional)", "note"),
-  field("Headline (optional)", "title", { value: title }),
-  field("Desk (optional)", "desk", { value: desk, maxlength: 64 }),
+  field(t("Note for colleagues (optional)"), "note"),
+  field(t("Headline (optional)"), "title", { value: title }),
+  field(t("Desk (optional)"), "desk", { value: desk, maxlength: 64 }),
 ];

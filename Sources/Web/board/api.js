@@ -1,19 +1,20 @@
 // How a page signs in, and sends the requests that may take longer than the Redux module waits.
 
 import { isSeat, kept, redeem, takeCode } from "./connection.js";
+import { languageTag, t } from "./language.js";
 import { errorText } from "./messages.js";
 
 const signInAdvice = isSeat
-  ? "Ask the colleague who invited you for a new link."
-  : "Choose Byline in the application menu.";
+  ? t("Ask the colleague who invited you for a new link.")
+  : t("Choose Byline in the application menu.");
 
-export const signedOut = `${isSeat ? "You are not signed in" : "This page has expired"}. ${signInAdvice}`;
+export const signedOut = `${isSeat ? t("You are not signed in.") : t("This page has expired.")} ${signInAdvice}`;
 
-export const usedLink = `This link has been used, or has expired. ${signInAdvice}`;
+export const usedLink = `${t("This link has been used, or has expired.")} ${signInAdvice}`;
 
 export const unreachable = isSeat
-  ? "Byline cannot be reached. Its machine may be off, or you are not on the office's network."
-  : `Byline is not running. ${signInAdvice}`;
+  ? t("Byline cannot be reached. Its machine may be off, or you are not on the office's network.")
+  : `${t("Byline is not running.")} ${signInAdvice}`;
 
 /**
  * Returns the response's JSON. A refused request about an article is a response, with `isDone` false.
@@ -29,7 +30,11 @@ export async function request(path, body, { token = kept(), signal } = {}) {
     body: JSON.stringify(body),
     cache: "no-store",
     signal,
-    headers: { ...(token && { Authorization: `Bearer ${token}` }), "Content-Type": "application/json" },
+    headers: {
+      ...(token && { Authorization: `Bearer ${token}` }),
+      "Content-Type": "application/json",
+      "Accept-Language": languageTag,
+    },
   }).catch(() => {
     throw new Error(unreachable);
   });
@@ -55,5 +60,5 @@ export async function signIn() {
   const code = takeCode();
   const failure = code === null ? null : await redeem(code).catch((error) => error);
   if (kept() !== null) return null;
-  return failure ? usedLink : `This bookmark has expired. ${signInAdvice}`;
+  return failure ? usedLink : `${t("This bookmark has expired.")} ${signInAdvice}`;
 }

@@ -4,11 +4,11 @@ import { labels } from "./acts.js";
 import { isSeat } from "./connection.js";
 import { button, element, openMenu } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
+import { t, tc, tn } from "./language.js";
 import { avatar, colourOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
 import { isWithoutFolders } from "./state.js";
-import * as words from "./words.js";
 
 /** @import { Acts } from "./acts.js" */
 /** @import { Row } from "./rows.js" */
@@ -16,7 +16,13 @@ import * as words from "./words.js";
 /** @typedef {{heading: string} | Row} Item */
 
 /** @type {Record<string, string>} */
-const headings = { yours: "Yours", used: "In use", free: "Free" };
+const headings = { yours: t("Yours"), used: t("In use"), free: t("Free") };
+
+/**
+ * Under another heading, the row itself must say whose it is.
+ * @type {Record<string, string>}
+ */
+const groupNotes = { yours: tc("an article's state", "yours"), free: tc("an article's state", "free") };
 
 /** @type {(item: Item) => string} */
 const keyOf = (item) => ("heading" in item ? `\n${item.heading}` : item.article);
@@ -30,14 +36,14 @@ const vanished = { state: "", person: null, verbs: ["history"], mainLabel: undef
  * @param {boolean} isPath
  */
 function emptyText({ query, folders, documents }, isPath) {
-  if (query.trim() && !documents) return "Searching…";
-  if (isPath) return "No article has that path. Byline protects only the files in your newsroom's folders.";
-  if (query.trim()) return `No article matches ${words.quoted(query.trim())}.`;
+  if (query.trim() && !documents) return t("Searching…");
+  if (isPath) return t("No article has that path. Byline protects only the files in your newsroom's folders.");
+  if (query.trim()) return t("No article matches “{query}”.", { query: query.trim() });
   if (isSeat || !folders?.length)
-    return "Your newsroom's articles appear here, each with the colleague who is working on it.";
+    return t("Your newsroom's articles appear here, each with the colleague who is working on it.");
   if (folders.some(({ state }) => state === "unavailable"))
-    return "Your articles appear here when your folder is back.";
-  return "Your folder has no articles yet. Save a document there, and it appears here.";
+    return t("Your articles appear here when your folder is back.");
+  return t("Your folder has no articles yet. Save a document there, and it appears here.");
 }
 
 export class Articles {
@@ -99,10 +105,9 @@ export class Articles {
     let heading = "";
     return [...stay, ...items.filter((item) => !("heading" in item) && !old.has(keyOf(item)))].map((item) => {
       if ("heading" in item) heading = item.heading;
-      // Under another heading, the row itself must say whose it is.
       const isMisplaced = !("heading" in item) && item.group !== heading && item.group !== "used";
-      return isMisplaced && !item.state.startsWith(item.group)
-        ? { ...item, state: `${item.group}; ${item.state}` }
+      return isMisplaced && !item.state.startsWith(groupNotes[item.group])
+        ? { ...item, state: `${groupNotes[item.group]}; ${item.state}` }
         : item;
     });
   }
@@ -113,16 +118,16 @@ export class Articles {
    */
   #renderEnd(board, { rows, hidden, isPath, mayReserve }) {
     const { query } = board;
-    const [name, shown] = [words.quoted(query.trim()), rows.length];
+    const shown = rows.length;
     element("none").hidden = shown > 0;
     setText(element("none"), emptyText(board, isPath));
     element("no-folder").hidden = isSeat || !isWithoutFolders(board);
     element("first-folder").className = shown > 0 ? "quiet" : "primary";
-    setText(element("count"), query.trim() ? `${shown + hidden} found` : "");
+    setText(element("count"), query.trim() ? tn("{count} found", "{count} found", shown + hidden) : "");
     element("more").hidden = hidden === 0;
-    setText(element("more"), `Show more (${hidden.toLocaleString("en")})`);
+    setText(element("more"), t("Show more ({count})", { count: hidden }));
     element("reserve").hidden = !mayReserve;
-    setText(element("reserve"), `Reserve ${name} for a story without a file…`);
+    setText(element("reserve"), t("Reserve “{article}” for a story without a file…", { article: query.trim() }));
   }
 
   /** @param {string} text */
@@ -165,7 +170,9 @@ export class Articles {
       update(now) {
         row = now;
         const person = now.person && `${now.person.editor} ${colourOf(now.person.editor)}`;
-        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], now.mainLabel, person].join("\n");
+        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], now.mainLabel, person].join(
+          "\n",
+        );
         if (look === shown) return;
         shown = look;
         for (const [part, text] of [
@@ -176,14 +183,14 @@ export class Articles {
         ])
           setText(part, text);
         desk.hidden = !now.desk;
-        desk.setAttribute("aria-label", `Show the desk ${now.desk}`);
+        desk.setAttribute("aria-label", t("Show the desk {desk}", { desk: now.desk }));
         face.replaceChildren(now.person ? avatar(now.person.editor) : "");
         face.hidden = !person;
-        const label = now.mainLabel ?? labels[now.verbs[0]].replace("…", "");
+        const label = now.mainLabel ?? labels[now.verbs[0]].replace(/\s*…/, "");
         setText(main, label);
         main.classList.toggle("primary", now.verbs[0] === "merge");
-        main.setAttribute("aria-label", `${label}: ${now.name}`);
-        more.setAttribute("aria-label", `More for ${now.name}`);
+        main.setAttribute("aria-label", t("{action}: {article}", { action: label, article: now.name }));
+        more.setAttribute("aria-label", t("More for {article}", { article: now.name }));
         main.dataset.verb = now.verbs[0];
         Object.assign(item.dataset, { group: now.group, tone: now.isWarning ? "warning" : "" });
       },

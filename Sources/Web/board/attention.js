@@ -11,6 +11,7 @@ import { offerCards } from "./folders.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { guestCards } from "./guest.js";
 import { openInvite } from "./invite.js";
+import { t, tn } from "./language.js";
 import { eventText, isTakeover, requestAdvice } from "./messages.js";
 import { avatar } from "./people.js";
 import { isAimingAt, settle } from "./pointer.js";
@@ -47,18 +48,19 @@ const requestKey = (article, member) => `request\n${article}\n${member}`;
  */
 function requestCard(question, board) {
   const { article = "", by, message, until } = question;
-  const [who, name] = [words.subject(by), words.articleName(article)];
+  const names = { name: words.holder(by), article: words.articleName(article) };
+  const asSubject = { ...names, name: words.subject(by) };
   const lock = board.locks.find((one) => one.article === article);
   const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
   const give = (values = {}) => withChanges(lock, values, () => answer({ answer: "give" }));
   const giveFile = () =>
-    new Sheet(`Give ${name} to ${words.holder(by)}`).fill([changesField()], [{ label: "Give", run: give }]);
+    new Sheet(t("Give {article} to {name}", names)).fill([changesField()], [{ label: t("Give"), run: give }]);
   const reply = () =>
-    new Sheet(`Answer ${who}`).fill(
-      [field("Message", "message")],
+    new Sheet(t("Answer {name}", names)).fill(
+      [field(t("Message"), "message")],
       [
-        { label: "In 10 min", run: (values) => answer({ answer: "later", seconds: 600, ...values }) },
-        { label: "Decline", run: (values) => answer({ answer: "decline", ...values }) },
+        { label: t("In 10 min"), run: (values) => answer({ answer: "later", seconds: 600, ...values }) },
+        { label: t("Decline"), run: (values) => answer({ answer: "decline", ...values }) },
       ],
     );
   return {
@@ -68,14 +70,16 @@ function requestCard(question, board) {
     article,
     asker: words.holder(by),
     until,
-    headline: `${who} would like ${name}.${message ? ` ${words.quoted(message)}` : ""}`,
+    headline: message
+      ? t("{name} would like {article}. “{message}”", { ...asSubject, message })
+      : t("{name} would like {article}.", asSubject),
     advice: requestAdvice(question, lock, secondsUntil(until ?? 0)),
-    ended: `${who}'s request for ${name} has ended.`,
+    ended: t("{name}'s request for {article} has ended.", asSubject),
     choices: [
-      { label: "Give", verb: "give", style: "primary", run: isGuestFile(lock, board) ? giveFile : give },
-      { label: "In 10 min", verb: "later", run: () => answer({ answer: "later", seconds: 600 }) },
-      { label: "Decline", verb: "decline", run: () => answer({ answer: "decline" }) },
-      { label: "Reply…", verb: "reply", style: "quiet", run: reply },
+      { label: t("Give"), verb: "give", style: "primary", run: isGuestFile(lock, board) ? giveFile : give },
+      { label: t("In 10 min"), verb: "later", run: () => answer({ answer: "later", seconds: 600 }) },
+      { label: t("Decline"), verb: "decline", run: () => answer({ answer: "decline" }) },
+      { label: t("Reply…"), verb: "reply", style: "quiet", run: reply },
     ],
   };
 }
@@ -96,9 +100,12 @@ const yieldCards = ({ yields, locks }) =>
       kind: "yield",
       editor: to.editor,
       choices: [],
-      headline: `Save ${words.articleName(article)} now.`,
-      advice: `It goes to ${words.holder(to)} in ${secondsUntil(until)} s.`,
-      ended: `The time to save ${words.articleName(article)} is over.`,
+      headline: t("Save {article} now.", { article: words.articleName(article) }),
+      advice: t("It goes to {name} in {duration}.", {
+        name: words.holder(to),
+        duration: words.countdown(secondsUntil(until)),
+      }),
+      ended: t("The time to save {article} is over.", { article: words.articleName(article) }),
     }));
 
 /**
@@ -136,13 +143,13 @@ function noticeCards(board, dispatch) {
     .map((notice) => {
       const see = () => request("/v1/notices/seen", { notices: [notice.notice] });
       const undo = {
-        label: "Take back",
+        label: t("Take back"),
         verb: "undo",
         run: () => send(notice.article ?? "", "take", { undo: true }).then(see),
       };
       const choices = [
         ...(Date.parse(notice.undoUntil) > now() ? [undo] : []),
-        { label: "OK", verb: "seen", run: see },
+        { label: t("OK"), verb: "seen", run: see },
       ];
       return eventCard(notice, `notice\n${notice.notice}`, choices);
     });
@@ -162,10 +169,10 @@ function noticeCards(board, dispatch) {
  */
 function alertCard(alert, dispatch) {
   const key = alertKey(alert);
-  const seen = { label: "OK", verb: "seen", run: () => dispatch("board/dismissed", key) };
+  const seen = { label: t("OK"), verb: "seen", run: () => dispatch("board/dismissed", key) };
   if (alert.event !== "fileUnreported") return eventCard(alert, key, [seen]);
-  const claim = { label: "Claim", verb: "claim", style: "primary", run: () => send(alert.article ?? "", "claim") };
-  return { ...eventCard(alert, key, [claim, { ...seen, label: "I am only reading" }]), kind: "warning" };
+  const claim = { label: t("Claim"), verb: "claim", style: "primary", run: () => send(alert.article ?? "", "claim") };
+  return { ...eventCard(alert, key, [claim, { ...seen, label: t("I am only reading") }]), kind: "warning" };
 }
 
 /**
@@ -178,7 +185,7 @@ function guestAlertCard(alert, dispatch) {
     await request("/v1/seat/alerts/seen", { article: alert.article });
     dispatch("board/foldersOutdated");
   };
-  return eventCard(alert, `${alertKey(alert)}\n${alert.text}`, [{ label: "OK", verb: "seen", run: see }]);
+  return eventCard(alert, `${alertKey(alert)}\n${alert.text}`, [{ label: t("OK"), verb: "seen", run: see }]);
 }
 
 /**
@@ -190,22 +197,34 @@ function guestAlertCard(alert, dispatch) {
 function tourCard({ locks, members, self }, dispatch) {
   const own = locks.find(({ holder }) => holder.self);
   const others = [...new Set(members.filter((one) => !one.self).map(({ editor }) => words.clean(editor)))];
-  const done = { label: "Got it", verb: "seen", run: () => dispatch("board/toured", false) };
+  const done = { label: t("Got it"), verb: "seen", run: () => dispatch("board/toured", false) };
   const card = { key: "tour", kind: "note", editor: self.editor, choices: [done] };
   if (others.length === 0) {
     return {
       ...card,
-      headline: "Your newsroom is ready.",
-      advice: "Invite a colleague, and you see each other's work here.",
-      choices: [{ label: "Add a colleague", verb: "invite", style: "primary", run: openInvite }, done],
+      headline: t("Your newsroom is ready."),
+      advice: t("Invite a colleague, and you see each other's work here."),
+      choices: [{ label: t("Add a colleague"), verb: "invite", style: "primary", run: openInvite }, done],
     };
   }
   if (!own)
-    return { ...card, headline: "Try it: open any article.", advice: "It becomes yours when you begin to work on it." };
+    return {
+      ...card,
+      headline: t("Try it: open any article."),
+      advice: t("It becomes yours when you begin to work on it."),
+    };
   return {
     ...card,
-    headline: `${words.articleName(own.article)} is yours.`,
-    advice: `${others.length > 3 ? "Your colleagues" : words.list(others)} can see that. Close it when you have finished.`,
+    headline: t("{article} is yours.", { article: words.articleName(own.article) }),
+    advice:
+      others.length > 3
+        ? t("Your colleagues can see that. Close it when you have finished.")
+        : tn(
+            "{names} can see that. Close it when you have finished.",
+            "{names} can see that. Close it when you have finished.",
+            others.length,
+            { names: words.list(others) },
+          ),
   };
 }
 
@@ -237,12 +256,17 @@ export class Strip {
     /** @type {Card[]} */
     const advice = [];
     if (notices.length > 2) {
-      const choices = [{ label: "Mark all as seen", verb: "seeAll", run: seeAll }];
-      advice.push({ key: "all", kind: "note", headline: `${notices.length} notices`, choices });
+      const choices = [{ label: t("Mark all as seen"), verb: "seeAll", run: seeAll }];
+      advice.push({
+        key: "all",
+        kind: "note",
+        headline: tn("{count} notice", "{count} notices", notices.length),
+        choices,
+      });
     }
     if (board.daemon.version !== version) {
-      const choices = [{ label: "Reload", verb: "reload", run: () => location.reload() }];
-      advice.push({ key: "upgrade", kind: "note", headline: "Byline has been updated.", choices });
+      const choices = [{ label: t("Reload"), verb: "reload", run: () => location.reload() }];
+      advice.push({ key: "upgrade", kind: "note", headline: t("Byline has been updated."), choices });
     }
     // The tour promises that an opened article becomes hers.
     if (board.isTouring && board.folders?.some(({ state }) => state === "watched"))
@@ -286,6 +310,17 @@ export class Strip {
   }
 }
 
+/**
+ * Tells a button from the same button of another card.
+ * @param {string} action
+ * @param {Card} card
+ */
+function spokenLabel(action, { article, asker }) {
+  if (!article) return undefined;
+  const values = { action, article: words.articleName(article), name: asker };
+  return asker ? t("{action}: {article}, requested by {name}", values) : t("{action}: {article}", values);
+}
+
 /** @param {Card} first */
 function cardView({ key }) {
   const [face, buttons] = [make("span"), make("div", { class: "buttons" })];
@@ -306,13 +341,12 @@ function cardView({ key }) {
       item.dataset.kind = card.kind;
       const verbs = (/** @type {Card | undefined} */ one) => one?.choices.map(({ verb }) => verb).join();
       if (verbs(card) !== verbs(shown)) {
-        const asker = card.asker ? `, requested by ${card.asker}` : "";
         buttons.replaceChildren(
           ...card.choices.map(({ label, verb, style }, index) =>
             button(label, () => attempt(shown.choices[index].run), {
               class: style,
               "data-verb": verb,
-              "aria-label": card.article && `${label}: ${words.articleName(card.article)}${asker}`,
+              "aria-label": spokenLabel(label, card),
             }),
           ),
         );

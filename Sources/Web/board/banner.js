@@ -2,6 +2,7 @@
 
 import { element } from "./controls.js";
 import { setText } from "./dom.js";
+import { t } from "./language.js";
 import { settle } from "./pointer.js";
 
 /** @import { Card } from "./attention.js" */
@@ -54,6 +55,6 @@ export class Banner {
     if (!first) return;
     element("banner").dataset.kind = first.card.kind;
     setText(element("banner-text"), first.card.headline);
-    setText(element("banner-show"), others.length ? `Show all ${this.#unseen.length}` : "Show");
+    setText(element("banner-show"), others.length ? t("Show all {count}", { count: this.#unseen.length }) : t("Show"));
   }
 }

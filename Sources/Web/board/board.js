@@ -1,7 +1,5 @@
 // The board: a Redux store with the newsroom and the page's own state, and the views of it.
 
-import "./site-data.js";
-
 import { Acts } from "./acts.js";
 import { request, signIn, signedOut } from "./api.js";
 import { Articles } from "./articles.js";
@@ -19,6 +17,8 @@ import { FolderChooser } from "./folders.js";
 import { showGate } from "./gate.js";
 import { openSignOut, signInGuest } from "./guest-sign-in.js";
 import { openDeviceLink, returnTo } from "./guest.js";
+import { followLanguages, isLanguageOutdated, tellSeatLanguage } from "./language-choice.js";
+import { t, translatePage } from "./language.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
@@ -96,11 +96,13 @@ class Page {
     }
   }
 
-  run() {
+  async run() {
     useClock(() => this.#byline.now());
     this.#byline.listen(({ payload }) => this.#hear(payload));
     this.#store.subscribe(() => this.#plan());
+    if (isSeat) await tellSeatLanguage();
     this.#byline.start();
+    followLanguages();
     if (isSeat) this.#followSeat();
     else this.#followMachine();
     // Times go on, and the pointer leaves, without an action.
@@ -166,6 +168,7 @@ class Page {
     if (document.body.classList.contains("refused")) return;
     const board = this.#board();
     const isLive = board.connection.status === "live";
+    if (isLive && isLanguageOutdated(board)) return location.reload();
     if (board.members !== this.#shown.members) words.learn(board.members);
     if (board.dismissed !== this.#shown.dismissed) localStorage.setItem("dismissed", JSON.stringify(board.dismissed));
     this.#shown = board;
@@ -233,7 +236,9 @@ function refuse(text) {
 /** @param {any} error */
 const giveUp = (error) =>
   refuse(
-    `This page stopped working (${words.clean(error?.message ?? error)}). Reload it, and please report the error.`,
+    t("This page stopped working ({error}). Reload it, and please report the error.", {
+      error: String(error?.message ?? error),
+    }),
   );
 
 const directory = new URL(".", import.meta.url).href;
@@ -242,6 +247,7 @@ window.addEventListener("unhandledrejection", (event) => isOwnError(event, direc
 
 const isFirstRun = location.hash.endsWith("&first");
 const sender = isSeat && new URLSearchParams(location.hash.slice(1)).get("return");
+translatePage();
 document.body.classList.toggle("guest", isSeat);
 reloadOnNewLink();
 if (!isSeat && location.search === "?connect") {
@@ -250,5 +256,5 @@ if (!isSeat && location.search === "?connect") {
   const problem = await (isSeat ? signInGuest() : signIn());
   if (problem) refuse(problem);
   else if (sender) refuse(await returnTo(sender));
-  else new Page(isFirstRun).run();
+  else await new Page(isFirstRun).run();
 }

@@ -4,6 +4,7 @@ import { request } from "./api.js";
 import { borrowToken, kept } from "./connection.js";
 import { button, causeOf } from "./controls.js";
 import { showGate } from "./gate.js";
+import { t } from "./language.js";
 
 /** Milliseconds for which an open board gets to share its token, before she is told to open one. */
 const borrowTime = 500;
@@ -32,9 +33,11 @@ const backButton = (site, label) => button(label, () => returnWith(site, ""), { 
 function showFailure(site, error) {
   const isSignedOut = error instanceof Error && error.cause === 401;
   const text = isSignedOut
-    ? `To connect ${site.host}, first choose Byline in the application menu. Then come back to this tab.`
+    ? t("To connect {site}, first choose Byline in the application menu. Then come back to this tab.", {
+        site: site.host,
+      })
     : causeOf(error);
-  showGate(text, backButton(site, `Back to ${site.host}`));
+  showGate(text, backButton(site, t("Back to {site}", { site: site.host })));
 }
 
 /** @param {URL} site */
@@ -42,8 +45,11 @@ async function askEditor(site) {
   /** @type {{origin: string}[]} */
   const allowed = await request("/v1/board/origins");
   if (!allowed.some(({ origin }) => origin === site.origin)) {
-    const advice = "If it is your CMS, add it under Details on your board.";
-    throw new Error(`You have not allowed ${site.host} to use Byline. ${advice}`);
+    throw new Error(
+      t("You have not allowed {site} to use Byline. If it is your CMS, add it under Details on your board.", {
+        site: site.host,
+      }),
+    );
   }
   const connect = () =>
     request("/v1/board/codes", { origin: site.origin }).then(
@@ -51,15 +57,15 @@ async function askEditor(site) {
       (error) => showFailure(site, error),
     );
   showGate(
-    `May ${site.origin} see who has which article, and take and release articles in your name?`,
-    button("Connect", connect, { class: "primary", "data-verb": "connect" }),
-    backButton(site, "Not now"),
+    t("May {site} see who has which article, and take and release articles in your name?", { site: site.origin }),
+    button(t("Connect"), connect, { class: "primary", "data-verb": "connect" }),
+    backButton(site, t("Not now")),
   );
 }
 
 export async function connectSite() {
   const site = returnAddress();
-  if (!site) return showGate("This link cannot connect a site to Byline. Open your CMS, and connect from there.");
+  if (!site) return showGate(t("This link cannot connect a site to Byline. Open your CMS, and connect from there."));
   const ask = () => askEditor(site).catch((error) => showFailure(site, error));
   borrowToken(ask);
   if (kept() === null) await new Promise((resolve) => setTimeout(resolve, borrowTime));

@@ -1,6 +1,7 @@
 // Buttons, fields, dialogs and menus.
 
 import { byID, make, setText } from "./dom.js";
+import { t } from "./language.js";
 import { politely, urgently } from "./speech.js";
 import * as words from "./words.js";
 
@@ -19,7 +20,7 @@ export const paragraph = (text, className) => make("p", { text, class: className
  * @type {(...parts: HTMLElement[]) => HTMLElement}
  */
 export const technicalDetails = (...parts) =>
-  make("details", {}, make("summary", { text: "For your administrator" }), ...parts);
+  make("details", {}, make("summary", { text: t("For your administrator") }), ...parts);
 
 /**
  * The items of a list with the class `code`.
@@ -74,7 +75,7 @@ export const copyAction = (label, source, status, confirmation) => ({
     try {
       await navigator.clipboard.writeText(source.value);
     } catch {
-      throw new Error("the text is selected; copy it with your keyboard or its menu");
+      throw new Error(t("The text is selected; copy it with your keyboard or its menu."));
     }
     setText(status, confirmation);
     return true;
@@ -143,7 +144,7 @@ export class Sheet {
    * @param {Action[]} [actions]
    * @param {string} [closing] the label of the button that closes it
    */
-  fill(body, actions = [], closing = actions.length ? "Cancel" : "Close") {
+  fill(body, actions = [], closing = actions.length ? t("Cancel") : t("Close")) {
     this.#actions = actions;
     this.#body.replaceChildren(...body.filter(Boolean));
     setText(this.#problem, "");

@@ -5,6 +5,7 @@ import { isSeat } from "./connection.js";
 import { button, element, paragraph, technicalDetails } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
 import { openRemoval, setDeclined } from "./folders.js";
+import { t, tn } from "./language.js";
 import { mayAskToNotify } from "./notifications.js";
 import { conflictsOf, hasWarning } from "./state.js";
 import { attempt } from "./toast.js";
@@ -26,7 +27,7 @@ export function renderDetails(board, dispatch) {
   const warnings = [...new Set(daemon.warnings)].filter((text) => !conflicts.has(text));
   setText(
     element("warning-count"),
-    warnings.length ? ` (${warnings.length} warning${warnings.length > 1 ? "s" : ""})` : "",
+    warnings.length ? tn("({count} warning)", "({count} warnings)", warnings.length) : "",
   );
   reconcile(element("warnings"), warningViews, warnings, String, (/** @type {string} */ text) => ({
     element: warningItem(text, daemon.warningDetails?.find((one) => one.text === text)?.editorText),
@@ -38,8 +39,8 @@ export function renderDetails(board, dispatch) {
     element: declinedItem(name, dispatch),
     update() {},
   }));
-  const who = self ? `${self.editor} on ${self.device}. ` : "";
-  setText(element("self"), words.clean(`${who}Byline ${daemon.version}, policy ${daemon.policy}.`));
+  const about = t("Byline {version}, policy {policy}.", { version: daemon.version, policy: daemon.policy });
+  setText(element("self"), self ? `${words.machine(self)}. ${about}` : about);
   element("rejoin").hidden = members.length > 1 && !hasWarning(board, "excluded");
 }
 
@@ -55,8 +56,8 @@ function warningItem(text, editorText) {
 /** @param {Board} board */
 function renderSeat({ daemon, self, members }) {
   const host = members.find(({ member }) => member === self?.host);
-  const who = host ? `You are ${self.editor}, a guest on ${host.device}. ` : "";
-  setText(element("seat"), words.clean(`${who}Byline ${daemon.version}.`));
+  const who = host ? t("You are {name}, a guest on {device}.", { name: self.editor, device: host.device }) : "";
+  setText(element("seat"), `${who} ${t("Byline {version}.", { version: daemon.version })}`.trim());
   element("notify").hidden = !mayAskToNotify();
 }
 
@@ -65,9 +66,22 @@ function renderSeat({ daemon, self, members }) {
  * @param {Dispatch} dispatch
  */
 function declinedItem(name, dispatch) {
-  const text = `You don't use ${words.clean(name)}`;
+  const text = t("You don't use {folder}", { folder: name });
   const undo = () => attempt(() => setDeclined(name, false, dispatch));
-  return make("li", {}, paragraph(text), button("Undo", undo, { class: "quiet", "aria-label": `Undo: ${text}` }));
+  return make(
+    "li",
+    {},
+    paragraph(text),
+    button(t("Undo"), undo, { class: "quiet", "aria-label": t("Undo: You don't use {folder}", { folder: name }) }),
+  );
+}
+
+/** @param {Folder} folder */
+function folderText({ path, mode, state, fileCount }) {
+  if (state === "unavailable") return t("{path}: not found", { path });
+  return mode === "share"
+    ? tn("{path}: a share with {count} file", "{path}: a share with {count} files", fileCount, { path })
+    : tn("{path}: a copy with {count} file", "{path}: a copy with {count} files", fileCount, { path });
 }
 
 /** @param {Folder} first */
@@ -78,15 +92,14 @@ function folderView(first) {
       "li",
       {},
       about,
-      button("Remove…", () => openRemoval(first), {
+      button(t("Remove…"), () => openRemoval(first), {
         class: "quiet",
-        "aria-label": `Remove ${words.clean(first.path)}`,
+        "aria-label": t("Remove {name}", { name: first.path }),
       }),
     ),
     /** @param {Folder} folder */
-    update({ path, mode, state, fileCount }) {
-      const contents = `a ${mode} with ${fileCount} file${fileCount === 1 ? "" : "s"}`;
-      setText(about, `${words.clean(path)}: ${state === "unavailable" ? "not found" : contents}`);
+    update(folder) {
+      setText(about, folderText(folder));
     },
   };
 }
@@ -98,7 +111,13 @@ function folderView(first) {
 export function log(text) {
   const [at, list] = [new Date(now()), element("events")];
   list.prepend(
-    make("li", {}, make("time", { datetime: at.toISOString(), text: words.clock(at) }), " ", make("span", { text, dir: "ltr" })),
+    make(
+      "li",
+      {},
+      make("time", { datetime: at.toISOString(), text: words.clock(at) }),
+      " ",
+      make("span", { text, dir: "ltr" }),
+    ),
   );
   if (list.children.length > keptEvents) list.lastElementChild?.remove();
   element("no-events").hidden = true;

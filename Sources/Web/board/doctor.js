@@ -3,11 +3,12 @@
 import { request } from "./api.js";
 import { Sheet, paragraph, technicalDetails } from "./controls.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 import * as words from "./words.js";
 
 /** @typedef {{code: string, cause: string, fix: string, commands: string[], editorText?: string}} Finding */
 
-export const examining = "Examining this machine and its network, for up to 10 seconds…";
+export const examining = t("Examining this machine and its network, for up to 10 seconds…");
 
 /** @returns {Promise<Finding[]>} */
 export const examine = async () => (await request("/v1/machine/doctor")).findings;
@@ -22,20 +23,20 @@ export function findingView({ code, cause, fix, commands, editorText }) {
       paragraph(words.clean(cause)),
       paragraph(words.clean(fix)),
       make("pre", { text: commands.join("\n") }),
-      paragraph(`Code: ${code}`, "faint"),
+      paragraph(t("Code: {code}", { code }), "faint"),
     ),
   );
 }
 
 /** @param {() => Promise<unknown>} rejoin opens the set-up page */
 export function openDoctor(rejoin) {
-  const sheet = new Sheet("What Byline found");
+  const sheet = new Sheet(t("What Byline found"));
   sheet.load(examining, async () => {
     const findings = await examine();
     const isElsewhere = findings.some(({ code }) => code === "other-newsroom");
     sheet.fill(
-      findings.length ? findings.map(findingView) : [paragraph("No problems found.")],
-      isElsewhere ? [{ label: "Join another newsroom", run: rejoin }] : [],
+      findings.length ? findings.map(findingView) : [paragraph(t("No problems found."))],
+      isElsewhere ? [{ label: t("Join another newsroom"), run: rejoin }] : [],
     );
   });
 }

@@ -3,6 +3,7 @@
 import { request } from "./api.js";
 import { button, paragraph, valuesOf } from "./controls.js";
 import { make } from "./dom.js";
+import { t, tc } from "./language.js";
 import { placeView } from "./place-view.js";
 import { completed, needsReview, parentOf } from "./places.js";
 import * as words from "./words.js";
@@ -60,10 +61,13 @@ export class FolderBrowser {
   /** Begins at her home directory. */
   async open() {
     await this.#goTo(undefined);
-    const show = button("Show", () => this.#goToTyped(), { "data-verb": "show" });
+    const show = button(t("Show"), () => this.#goToTyped(), { "data-verb": "show" });
     this.#sheet.fill(
-      [make("div", { class: "path" }, make("label", {}, "Place", this.#field), show), this.#contents],
-      [{ label: "Use this folder", verb: "use", run: () => this.#use() }],
+      [
+        make("div", { class: "path" }, make("label", {}, tc("a folder's path", "Place"), this.#field), show),
+        this.#contents,
+      ],
+      [{ label: t("Use this folder"), verb: "use", run: () => this.#use() }],
     );
     this.#setRefused(this.#isRefused);
     this.#field.select();
@@ -109,7 +113,11 @@ export class FolderBrowser {
   #show(place) {
     /** @type {(label: string, to: string) => HTMLElement} */
     const step = (label, to) =>
-      make("li", {}, button(label, () => this.#sheet.run(() => this.#goTo(to)), { class: "quiet", "data-path": to }));
+      make(
+        "li",
+        {},
+        button(label, () => this.#sheet.run(() => this.#goTo(to)), { class: "quiet", "data-path": to }),
+      );
     const here = place.path.replace(/\/$/, "");
     const form = placeView(place, this.#wanted);
     this.#shown = place.problem ? null : { place, form };
@@ -117,8 +125,8 @@ export class FolderBrowser {
     this.#contents.replaceChildren(
       make(
         "ul",
-        { class: "directories", "aria-label": "Folders inside it" },
-        here ? step("↑ Up", parentOf(here)) : "",
+        { class: "directories", "aria-label": t("Folders inside it") },
+        here ? step(t("↑ Up"), parentOf(here)) : "",
         ...(place.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
       ),
       place.problem ? paragraph(words.sentence(place.problem), "faint") : form,
@@ -136,7 +144,7 @@ export class FolderBrowser {
     if (place.problem) throw new Error(place.problem);
     if (!needsReview(place, this.#wanted)) return this.#add(place, {});
     this.#show(place);
-    this.#contents.append(make("p", { role: "status", text: "Check this, then press “Use this folder” again." }));
+    this.#contents.append(make("p", { role: "status", text: t("Check this, then press “Use this folder” again.") }));
     return true;
   }
 }

@@ -4,6 +4,7 @@ import { request } from "./api.js";
 import { Sheet, button, paragraph, valuesOf } from "./controls.js";
 import { make } from "./dom.js";
 import { FolderBrowser } from "./folder-browser.js";
+import { t } from "./language.js";
 import { placeView } from "./place-view.js";
 import { addition, completed, countText, offerKey, selectOffer } from "./places.js";
 import { say } from "./toast.js";
@@ -13,9 +14,10 @@ import * as words from "./words.js";
 /** @import { Place, Suggestions } from "./places.js" */
 /** @import { Board, Dispatch, Folder } from "./state.js" */
 
-const extensionAdvice =
+const extensionAdvice = t(
   "LibreOffice lacks Byline's extension. With it, LibreOffice shows who has an article, saves " +
-  "for you at a hand-over, and follows a colleague's saves. Ask for the package byline-libreoffice.";
+    "for you at a hand-over, and follows a colleague's saves. Ask for the package byline-libreoffice.",
+);
 
 /**
  * @param {Place} place
@@ -26,7 +28,7 @@ const extensionAdvice =
 async function addFolder(place, answers, { folders }, dispatch) {
   await request("/v1/machine/folders/add", addition(place, answers));
   dispatch("board/suggested", null);
-  if (folders?.length) say(`Byline now uses ${words.clean(place.path)}.`);
+  if (folders?.length) say(t("Byline now uses {path}.", { path: place.path }));
   else dispatch("board/toured", true);
 }
 
@@ -37,12 +39,13 @@ async function addFolder(place, answers, { folders }, dispatch) {
  */
 export async function setDeclined(name, declined, dispatch) {
   dispatch("board/foldersLoaded", await request("/v1/folders/declined", { name, declined }));
-  if (declined) say(`Byline does not protect ${words.clean(name)} on this machine. You can undo that under Details.`);
-  else say(`Byline asks for ${words.clean(name)} again.`);
+  if (declined)
+    say(t("Byline does not protect {folder} on this machine. You can undo that under Details.", { folder: name }));
+  else say(t("Byline asks for {folder} again.", { folder: name }));
 }
 
 export class FolderChooser {
-  #sheet = new Sheet("Your folder of articles");
+  #sheet = new Sheet(t("Your folder of articles"));
   #board;
   #dispatch;
   /** @type {(place: Place, answers: Record<string, string>) => Promise<void>} */
@@ -58,7 +61,7 @@ export class FolderChooser {
   }
 
   suggest() {
-    return this.#sheet.load("Looking for it…", async () => this.#show(await request("/v1/machine/suggestions")));
+    return this.#sheet.load(t("Looking for it…"), async () => this.#show(await request("/v1/machine/suggestions")));
   }
 
   /** @param {Suggestions} suggestions */
@@ -69,19 +72,19 @@ export class FolderChooser {
     const missing = wanted.filter((name) => !lost.some((folder) => folder.name === name));
     const isAwaited = wanted.length > 0 && candidates.length === 0;
     const lead = [
-      ...lost.map(({ path }) => `Your folder is no longer at ${path}.`),
-      missing.length > 0 && `Your colleagues work in ${words.list(missing)}.`,
-      wanted.length === 0 && "Choose the folder in which your newsroom keeps its articles.",
-      isAwaited && "Byline has not found it here. If it has not been synced or mounted yet, wait for it.",
+      ...lost.map(({ path }) => t("Your folder is no longer at {path}.", { path })),
+      missing.length > 0 && t("Your colleagues work in {folders}.", { folders: words.list(missing) }),
+      wanted.length === 0 && t("Choose the folder in which your newsroom keeps its articles."),
+      isAwaited && t("Byline has not found it here. If it has not been synced or mounted yet, wait for it."),
     ];
     const browse = {
-      label: candidates.length ? "Choose another…" : "Choose a folder…",
+      label: candidates.length ? t("Choose another…") : t("Choose a folder…"),
       verb: "browse",
       style: candidates.length || isAwaited ? "" : "primary",
       run: () => new FolderBrowser(this.#sheet, wanted, folders, this.#add).open(),
     };
     const wait = {
-      label: "Wait for it",
+      label: t("Wait for it"),
       verb: "wait",
       style: isAwaited ? "primary" : "",
       run: () => this.#wait(candidates),
@@ -91,7 +94,7 @@ export class FolderChooser {
     const exits = [...missing.map((name) => this.#declineButton(name, wanted.length > 1)), ...lost.map(removalButton)];
     this.#sheet.fill(
       [
-        paragraph(words.clean(lead.filter(Boolean).join(" "))),
+        paragraph(lead.filter(Boolean).join(" ")),
         ...offers.map((place, index) => this.#offer(completed(place, wanted, folders), wanted, index === 0)),
         lacksExtension && !isAwaited && folders.length === 0 && paragraph(extensionAdvice, "faint"),
         exits.length > 0 && make("div", { class: "exits" }, ...exits),
@@ -108,7 +111,7 @@ export class FolderChooser {
   #offer(place, wanted, isBest) {
     const form = placeView(place, wanted);
     const use = () => form.reportValidity() && this.#sheet.run(() => this.#add(place, valuesOf(form)));
-    form.append(button("Use this folder", use, { class: isBest && "primary", "data-verb": "use" }));
+    form.append(button(t("Use this folder"), use, { class: isBest && "primary", "data-verb": "use" }));
     return form;
   }
 
@@ -118,7 +121,7 @@ export class FolderChooser {
    */
   #declineButton(name, isNamed) {
     const decline = () => this.#sheet.run(() => setDeclined(name, true, this.#dispatch));
-    const label = `I don't use ${isNamed ? words.clean(name) : "this folder"}`;
+    const label = isNamed ? t("I don't use {folder}", { folder: name }) : t("I don't use this folder");
     return button(label, decline, { class: "quiet", "data-verb": "decline" });
   }
 
@@ -128,7 +131,7 @@ export class FolderChooser {
    */
   #wait(candidates) {
     for (const place of candidates) this.#dispatch("board/dismissed", offerKey(place));
-    say("This page offers the folder when it arrives. Until then, its articles are not protected.");
+    say(t("This page offers the folder when it arrives. Until then, its articles are not protected."));
   }
 }
 
@@ -142,20 +145,20 @@ export function offerCards(board, dispatch) {
   const offer = selectOffer(board);
   if (!offer) return [];
   const { key, place, isMove } = offer;
-  const name = words.clean(place.name ?? words.shortName(place.path));
+  const folder = place.name ?? words.shortName(place.path);
   const found = `${words.isolated(place.path)}: ${countText(place)}.`;
   const main = isMove
-    ? { label: "Use the new place", verb: "adopt", run: () => addFolder(place, {}, board, dispatch) }
-    : { label: "Choose…", verb: "choose", run: () => new FolderChooser(board, dispatch).suggest() };
+    ? { label: t("Use the new place"), verb: "adopt", run: () => addFolder(place, {}, board, dispatch) }
+    : { label: t("Choose…"), verb: "choose", run: () => new FolderChooser(board, dispatch).suggest() };
   return [
     {
       key,
       kind: "note",
-      headline: isMove ? `Has ${name} moved here?` : `Byline has found ${name}.`,
-      advice: isMove ? `${found} Do not use it if it is only a backup.` : found,
+      headline: isMove ? t("Has {folder} moved here?", { folder }) : t("Byline has found {folder}.", { folder }),
+      advice: isMove ? `${found} ${t("Do not use it if it is only a backup.")}` : found,
       choices: [
         { ...main, style: "primary" },
-        { label: "Not this one", verb: "seen", run: () => dispatch("board/dismissed", key) },
+        { label: t("Not this one"), verb: "seen", run: () => dispatch("board/dismissed", key) },
       ],
     },
   ];
@@ -163,17 +166,20 @@ export function offerCards(board, dispatch) {
 
 /** @type {(folder: Folder) => HTMLElement} */
 const removalButton = (folder) =>
-  button(`Stop using ${words.shortName(folder.path)}…`, () => openRemoval(folder), { class: "quiet" });
+  button(t("Stop using {folder}…", { folder: words.shortName(folder.path) }), () => openRemoval(folder), {
+    class: "quiet",
+  });
 
 /** @param {Folder} folder */
 export function openRemoval({ name, path }) {
-  new Sheet(`Remove ${words.clean(name) || words.shortName(path)}`).fill(
-    [paragraph("Byline stops protecting its articles on this machine. No document or kept version is deleted.")],
+  new Sheet(t("Remove {name}", { name: name || words.shortName(path) })).fill(
+    [paragraph(t("Byline stops protecting its articles on this machine. No document or kept version is deleted."))],
     [
       {
-        label: "Remove",
+        label: t("Remove"),
         style: "danger",
-        run: () => request("/v1/machine/folders/remove", { path }).then(() => say("The folder is no longer watched.")),
+        run: () =>
+          request("/v1/machine/folders/remove", { path }).then(() => say(t("The folder is no longer watched."))),
       },
     ],
   );

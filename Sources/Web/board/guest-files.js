@@ -3,6 +3,7 @@
 import { onLock } from "./api.js";
 import { isSeat } from "./connection.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 
 /** @import { Board, ListedLock } from "./state.js" */
 
@@ -25,9 +26,9 @@ export function changesField() {
   return make(
     "fieldset",
     { class: "choices" },
-    make("legend", { text: "Close the document first. Did you change it?" }),
-    choice("saved", "Yes, and I have saved it"),
-    choice("unchanged", "No, I changed nothing"),
+    make("legend", { text: t("Close the document first. Did you change it?") }),
+    choice("saved", t("Yes, and I have saved it")),
+    choice("unchanged", t("No, I changed nothing")),
   );
 }
 

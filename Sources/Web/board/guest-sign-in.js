@@ -5,6 +5,7 @@ import { request, signedOut, usedLink } from "./api.js";
 import { forget, kept, linkCode, redeem, takeCode } from "./connection.js";
 import { Sheet, button, paragraph } from "./controls.js";
 import { hideGate, showGate } from "./gate.js";
+import { t } from "./language.js";
 import * as words from "./words.js";
 
 /** @import { Board, Person } from "./state.js" */
@@ -59,9 +60,9 @@ async function signOut() {
 async function offerLink(code) {
   const seat = await unlessUnknown(request("/v1/seat/name", { code }, { token: null }));
   if (!seat) return false;
-  const advice = "This link works once. Sign in with the browser that you will use for Byline.";
-  const replacement = kept() === null ? "" : " It replaces this browser's earlier sign-in.";
-  await ask(advice + replacement, { "sign-in": `Sign in as ${words.clean(seat.name)}` });
+  const advice = t("This link works once. Sign in with the browser that you will use for Byline.");
+  const text = kept() === null ? advice : `${advice} ${t("It replaces this browser's earlier sign-in.")}`;
+  await ask(text, { "sign-in": t("Sign in as {name}", { name: seat.name }) });
   const earlier = kept();
   if ((await unlessUnknown(redeem(code))) === null) return false;
   localStorage.removeItem("dismissed");
@@ -75,11 +76,13 @@ async function offerEarlierSignIn() {
   const members = kept() === null ? null : await unlessUnknown(request("/v1/presence"));
   const self = members?.find((one) => one.self);
   if (!self) return false;
-  const name = words.clean(self.editor);
-  const text =
-    `This link has been used, or has expired. This browser is signed in as ${name}. ` +
-    "If that is not you, ask the colleague who invited you for a new link.";
-  await ask(text, { continue: `Continue as ${name}` });
+  const name = self.editor;
+  const text = t(
+    "This link has been used, or has expired. This browser is signed in as {name}. " +
+      "If that is not you, ask the colleague who invited you for a new link.",
+    { name },
+  );
+  await ask(text, { continue: t("Continue as {name}", { name }) });
   return true;
 }
 
@@ -94,7 +97,7 @@ export async function signInGuest() {
   try {
     if (!(await offerLink(code)) && !(await offerEarlierSignIn())) return usedLink;
   } catch {
-    await ask("Byline cannot sign you in now. Try again in a few minutes.", { retry: "Try again" });
+    await ask(t("Byline cannot sign you in now. Try again in a few minutes."), { retry: t("Try again") });
     return signInGuest();
   }
   takeCode();
@@ -104,11 +107,15 @@ export async function signInGuest() {
 /** @param {Board} board */
 export function openSignOut({ locks }) {
   const own = locks.filter(({ holder }) => holder.self).map(({ article }) => words.articleName(article));
-  new Sheet("Sign out").fill(
+  new Sheet(t("Sign out")).fill(
     [
-      own.length > 0 && paragraph(`You still have ${words.list(own)}. Signing out releases nothing.`, "finding"),
-      paragraph("You need a new link to sign in with this browser again."),
+      own.length > 0 &&
+        paragraph(
+          t("You still have {articles}. Signing out releases nothing.", { articles: words.list(own) }),
+          "finding",
+        ),
+      paragraph(t("You need a new link to sign in with this browser again.")),
     ],
-    [{ label: "Sign out", run: () => signOut().then(() => location.reload()) }],
+    [{ label: t("Sign out"), run: () => signOut().then(() => location.reload()) }],
   );
 }

@@ -2,9 +2,9 @@
 
 import { request, signedOut } from "./api.js";
 import { Sheet, causeOf } from "./controls.js";
+import { t } from "./language.js";
 import { askToNotify, mayAskToNotify } from "./notifications.js";
 import { showLink } from "./seat-link.js";
-import * as words from "./words.js";
 
 /** @import { Card } from "./attention.js" */
 /** @import { Board, Dispatch } from "./state.js" */
@@ -16,24 +16,28 @@ import * as words from "./words.js";
  */
 export async function returnTo(address) {
   // A blob's address has the origin of the page that made it.
-  if (!/^https?:\/\//.test(address)) return "The page that sent you here has no valid address.";
+  if (!/^https?:\/\//.test(address)) return t("The page that sent you here has no valid address.");
   try {
     const { href, origin, host } = new URL(address);
     const { code } = await request("/v1/seat/links", { origin }).catch((error) => {
       if (error.cause !== 403) throw error;
-      throw new Error(`Your newsroom does not allow ${host} to use Byline. Tell your administrator.`);
+      throw new Error(t("Your newsroom does not allow {site} to use Byline. Tell your administrator.", { site: host }));
     });
     location.replace(`${href}#seat=${code}`);
-    return `Signing you in to ${host}…`;
+    return t("Signing you in to {site}…", { site: host });
   } catch (error) {
     return error instanceof Error && error.cause === 401 ? signedOut : causeOf(error);
   }
 }
 
 export function openDeviceLink() {
-  const sheet = new Sheet("Use another device");
-  sheet.load("Making a link…", async () =>
-    showLink(sheet, await request("/v1/seat/links", {}), "Scan this with your other device, or open the link there."),
+  const sheet = new Sheet(t("Use another device"));
+  sheet.load(t("Making a link…"), async () =>
+    showLink(
+      sheet,
+      await request("/v1/seat/links", {}),
+      t("Scan this with your other device, or open the link there."),
+    ),
   );
 }
 
@@ -52,20 +56,20 @@ export function guestCards({ self, locks, folders, dismissed }, dispatch) {
       key: "habit",
       kind: "note",
       editor: self.editor,
-      headline: `Welcome, ${words.clean(self.editor)}. Claim an article here before you open it.`,
-      advice: "Byline cannot see what you open. Release the article when you have saved and closed it.",
-      choices: [{ label: "Got it", verb: "seen", run: dismiss("habit") }],
+      headline: t("Welcome, {name}. Claim an article here before you open it.", { name: self.editor }),
+      advice: t("Byline cannot see what you open. Release the article when you have saved and closed it."),
+      choices: [{ label: t("Got it"), verb: "seen", run: dismiss("habit") }],
     });
   }
   if (mayAskToNotify() && locks.some(({ holder }) => holder.self)) {
     cards.push({
       key: "notify",
       kind: "note",
-      headline: "Be notified when a colleague asks for your article.",
-      advice: "It works while this page is open.",
+      headline: t("Be notified when a colleague asks for your article."),
+      advice: t("It works while this page is open."),
       choices: [
-        { label: "Notify me", verb: "notify", style: "primary", run: () => askToNotify().then(dismiss("notify")) },
-        { label: "No, thanks", verb: "seen", run: dismiss("notify") },
+        { label: t("Notify me"), verb: "notify", style: "primary", run: () => askToNotify().then(dismiss("notify")) },
+        { label: t("No, thanks"), verb: "seen", run: dismiss("notify") },
       ],
     });
   }

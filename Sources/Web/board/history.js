@@ -2,7 +2,8 @@
 
 import { now } from "./clock.js";
 import { draw, make } from "./dom.js";
-import { tenureText } from "./messages.js";
+import { t, tn } from "./language.js";
+import { tenureText } from "./tenures.js";
 import * as words from "./words.js";
 
 /** So many of the last times are told in words. */
@@ -16,10 +17,10 @@ const shortest = 1 / 300;
 const percent = (share) => `${100 * share}%`;
 
 export class History {
-  element = make("div", { class: "past", text: "Loading…" });
+  element = make("div", { class: "past", text: t("Loading…") });
   #day = make("input", { type: "date", required: true });
   #picture = draw("svg", { class: "day", role: "img" });
-  #list = make("ul", { "aria-label": "History" });
+  #list = make("ul", { "aria-label": t("History") });
   #article;
   #ask;
   #tenures = [];
@@ -48,12 +49,16 @@ export class History {
     const newest = tenures.slice(-told).reverse();
     const lines = newest.map((past) => make("li", { text: tenureText(past) }));
     const more = tenures.length - newest.length;
-    if (more > 0) lines.push(make("li", { text: `${more} earlier ones. Choose a day to see them.` }));
-    if (lines.length === 0) lines.push(make("li", { text: "No previous holders." }));
+    if (more > 0) {
+      const text = tn("{count} earlier one. Choose a day to see it.",
+        "{count} earlier ones. Choose a day to see them.", more);
+      lines.push(make("li", { text }));
+    }
+    if (lines.length === 0) lines.push(make("li", { text: t("No previous holders.") }));
     this.#list.replaceChildren(...lines);
     this.#day.value = words.day(new Date(now()));
     this.#drawDay();
-    this.element.replaceChildren(make("label", {}, "Day ", this.#day), this.#picture, this.#list);
+    this.element.replaceChildren(make("label", {}, t("Day"), this.#day), this.#picture, this.#list);
   }
 
   /** Draws who had the article when, on the chosen day. */
@@ -68,10 +73,13 @@ export class History {
       past, begin: Math.max(Date.parse(past.since), from),
       end: Math.min(past.end ? Date.parse(past.end.at ?? past.since) : now(), to),
     })).filter(({ begin, end }) => begin <= end && begin < to && end > from);
-    const names = parts.map(({ past, begin, end }) =>
-      `${words.holder(past.holder)} ${words.minute(new Date(begin))} to ${words.minute(new Date(end))}`);
-    this.#picture.setAttribute("aria-label", names.length
-      ? `Holders on ${this.#day.value}: ${names.join(", ")}` : `No holders on ${this.#day.value}`);
+    const holders = parts.map(({ past, begin, end }) => {
+      const values = { name: words.holder(past.holder), start: words.minute(new Date(begin)), end: words.minute(new Date(end)) };
+      return words.isReader(past.holder) ? t("you {start} to {end}", values) : t("{name} {start} to {end}", values);
+    }).join(", ");
+    const date = words.fullDay(from);
+    this.#picture.setAttribute("aria-label", holders
+      ? t("Holders on {date}: {holders}", { date, holders }) : t("No holders on {date}", { date }));
     this.#picture.replaceChildren(
       ...hours.map((hour) => {
         const time = new Date(from);

@@ -53,7 +53,7 @@ const lookUp = (key, form = 0) => [catalogue?.messages[key]].flat()[form];
 
 /**
  * Translates a message, and fills in its placeholders. Each value is cleaned, and keeps its own writing direction.
- * xgettext finds a call only if the message is a plain string, and the call is outside any template literal.
+ * The message must be a plain string, so that it can be extracted.
  * @type {(message: string, values?: Values) => string}
  */
 export const t = (message, values = {}) => format(lookUp(message) || message, values);

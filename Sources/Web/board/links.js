@@ -1,6 +1,7 @@
 // Who hears whom, and by which path. The daemon names the faults.
 
 import { byID, make, setText } from "./dom.js";
+import { t, tc } from "./language.js";
 import * as words from "./words.js";
 
 /** @typedef {{member: string, editor: string, device: string, self: boolean}} Holder */
@@ -18,14 +19,20 @@ const narrow = matchMedia("(max-width: 46rem)");
 
 /** @type {Record<string, {symbol: string, term: string, meaning?: string}>} */
 const looks = {
-  itself: { symbol: "\\", term: "itself" },
-  multicast: { symbol: "•", term: "multicast", meaning: "directly, by UDP multicast" },
-  lossy: { symbol: "%", term: "lossy", meaning: "by multicast, of which 10% or more is lost" },
-  link: { symbol: "T", term: "TCP", meaning: "directly, over a TCP link; multicast does not arrive" },
-  relay: { symbol: "R", term: "relayed", meaning: "only through other members" },
-  unheard: { symbol: "X", term: "not heard", meaning: "nothing arrives, but it is not known to be gone" },
-  gone: { symbol: "–", term: "gone", meaning: "nothing arrives, and this machine sees it as gone" },
-  unknown: { symbol: "?", term: "unknown", meaning: "the member of that row has not reported it" },
+  itself: { symbol: "\\", term: tc("network path", "itself") },
+  multicast: { symbol: "•", term: tc("network path", "multicast"), meaning: t("directly, by UDP multicast") },
+  lossy: { symbol: "%", term: tc("network path", "lossy"), meaning: t("by multicast, of which 10% or more is lost") },
+  link: { symbol: "T", term: "TCP", meaning: t("directly, over a TCP link; multicast does not arrive") },
+  relay: { symbol: "R", term: tc("network path", "relayed"), meaning: t("only through other members") },
+  unheard: {
+    symbol: "X", term: tc("network path", "not heard"), meaning: t("nothing arrives, but it is not known to be gone"),
+  },
+  gone: {
+    symbol: "–", term: tc("network path", "gone"), meaning: t("nothing arrives, and this machine sees it as gone"),
+  },
+  unknown: {
+    symbol: "?", term: tc("network path", "unknown"), meaning: t("the member of that row has not reported it"),
+  },
 };
 
 export class Links {
@@ -55,8 +62,8 @@ export class Links {
     if (this.#section.closest("details:not([open])") || document.hidden) return;
     const report = await this.#ask("/v1/links/report").catch(() => null);
     if (round !== this.#round) return;
-    if (!report) show([{ text: "Byline does not answer, so the paths are unknown." }]);
-    else if (report.rows.length < 2) show([{ text: "You are the only member." }]);
+    if (!report) show([{ text: t("Byline does not answer, so the paths are unknown.") }]);
+    else if (report.rows.length < 2) show([{ text: t("You are the only member.") }]);
     else show(report.findings, report.rows);
     this.#timer = setTimeout(() => this.#refresh(), pause);
   }
@@ -72,8 +79,10 @@ function show(found, map) {
   fill("link-findings", found.map(({ text, editorText, fault }) =>
     make("li", { class: fault && "fault", text: words.sentence(editorText ?? text) })));
   const hasSymbols = (map?.length ?? 0) > inWords || narrow.matches;
-  const whom = hasSymbols ? "member with the column's number" : "others";
-  setText(byID("link-caption"), map ? `Each row shows how that member hears the ${whom}.` : "");
+  const caption = hasSymbols
+    ? t("Each row shows how that member hears the member with the column's number.")
+    : t("Each row shows how that member hears the others.");
+  setText(byID("link-caption"), map ? caption : "");
   fill("link-table", map ? [table(map, hasSymbols)] : []);
   fill("link-legend", map ? legend(map, hasSymbols) : []);
   byID("link-table")?.toggleAttribute("hidden", !map);
@@ -99,18 +108,20 @@ function fill(id, children) {
 function table(map, hasSymbols) {
   const names = map.map(({ name }) => words.clean(name));
   const header = names.map((name, index) => (hasSymbols
-    ? make("th", { scope: "col", title: name }, `${index + 1}`, make("span", { class: "spoken", text: ` hears ${name}` }))
-    : make("th", { scope: "col", text: `Hears ${name}` })));
+    ? make("th", { scope: "col", title: name }, `${index + 1}`,
+      make("span", { class: "spoken" }, " ", t("hears {name}", { name })))
+    : make("th", { scope: "col", text: t("Hears {name}", { name }) })));
   const rows = map.map((member, to) => {
-    const { editor, device, self } = member.holder;
-    const name = (hasSymbols ? `${to + 1} ${names[to]}` : words.clean(`${editor} on ${device}`)) + (self ? " (you)" : "");
+    const label = hasSymbols ? `${to + 1} ${names[to]}` : words.machine(member.holder);
+    const name = member.holder.self ? t("{name} (you)", { name: label }) : label;
     const cells = member.missing === undefined
-      ? member.paths.map((path, from) => cell(path, `From ${names[from]} to ${names[to]}`, hasSymbols))
+      ? member.paths.map((path, from) =>
+        cell(path, t("From {sender} to {receiver}", { sender: names[from], receiver: names[to] }), hasSymbols))
       : [make("td", { colspan: map.length, "data-path": "unknown", text: words.clean(member.missing) })];
     return make("tr", {}, make("th", { scope: "row", title: name, text: name }), ...cells);
   });
   return make("table", { class: hasSymbols && "symbols", "aria-labelledby": "link-caption" },
-    make("thead", {}, make("tr", {}, make("th", { scope: "col", text: "Member" }), ...header)),
+    make("thead", {}, make("tr", {}, make("th", { scope: "col", text: t("Member") }), ...header)),
     make("tbody", {}, ...rows));
 }
 
@@ -121,7 +132,7 @@ function table(map, hasSymbols) {
  */
 function cell({ kind, loss }, route, hasSymbols) {
   const { symbol, term } = looks[kind];
-  const text = loss > 0 ? `${term}, ${loss}% lost` : term;
+  const text = loss > 0 ? t("{kind}, {percent}% lost", { kind: term, percent: loss }) : term;
   if (!hasSymbols && kind !== "itself") return make("td", { "data-path": kind, text });
   return make("td", { "data-path": kind, title: kind !== "itself" && `${route}: ${text}` },
     make("span", { "aria-hidden": "true", text: hasSymbols ? symbol : "–" }), make("span", { class: "spoken", text }));

@@ -3,6 +3,7 @@
 import { onDocument } from "./api.js";
 import { Sheet, button, paragraph } from "./controls.js";
 import { make, setText } from "./dom.js";
+import { t, tc } from "./language.js";
 import { avatar, colourOf } from "./people.js";
 import { changesView } from "./texts.js";
 import { say } from "./toast.js";
@@ -13,7 +14,29 @@ import * as words from "./words.js";
 /** @import { Changes, Run } from "./texts.js" */
 /** @typedef {{author?: string | null, editor?: string | null, own?: boolean, at?: string | null}} Author */
 /** @typedef {{part: string, runs: (Run & {sides: number[]})[], excerpt: boolean, close: boolean}} Paragraph */
-/** @typedef {{name: string, changes: string, colour: string, heading: HTMLElement}} Side */
+/** @typedef {{name: string, title: string, dismissal: string}} SideTexts */
+/** @typedef {SideTexts & {colour: string, heading: HTMLElement}} Side */
+
+/** @type {SideTexts} */
+const ownSide = {
+  name: tc("label", "you"),
+  title: t("Your changes"),
+  dismissal: t("To keep the file as it is, without your changes:"),
+};
+
+/** @type {(side: number) => SideTexts} */
+const unnamedSide = (side) => ({
+  name: side === 0 ? tc("label", "the file") : tc("label", "the other text"),
+  title: side === 0 ? t("The file's changes") : t("The other text's changes"),
+  dismissal: t("To keep the file as it is, without the other text's changes:"),
+});
+
+/** @type {(name: string) => SideTexts} */
+const namedSide = (name) => ({
+  name: words.isolated(name),
+  title: t("{name}'s changes", { name }),
+  dismissal: t("To keep the file as it is, without {name}'s changes:", { name }),
+});
 
 /**
  * Names and colours the file's side and the other one. They differ even if one editor wrote both.
@@ -27,15 +50,13 @@ function sidesOf(authors, { self }) {
   if (colours[0] === colours[1]) colours[editors[0] ? 1 : 0] = colours[0] === 0 ? 1 : 0;
   return editors.map((editor, side) => {
     const { author, own, at } = authors[side] ?? {};
-    let name = side === 0 ? "the file" : "the other text";
+    let texts = unnamedSide(side);
     const isKnown = editor && authors[0]?.author !== authors[1]?.author;
-    if (isKnown) name = words.isolated(editors[0] === editors[1] ? (author ?? editor) : editor);
-    const isOnlyOwn = own && !authors[1 - side]?.own;
-    const changes = isOnlyOwn ? "your changes" : `${name}'s changes`;
-    const title = isKnown && !isOnlyOwn ? changes : words.capital(changes);
+    if (isKnown) texts = namedSide(editors[0] === editors[1] ? (author ?? editor) : editor);
+    if (own && !authors[1 - side]?.own) texts = ownSide;
+    const { title } = texts;
     return {
-      name: isOnlyOwn ? "you" : name,
-      changes,
+      ...texts,
       colour: String(colours[side]),
       heading: make("h3", {}, editor ? avatar(editor) : "", at ? `${title} (${words.time(at)})` : title),
     };
@@ -62,7 +83,8 @@ function paragraphView({ runs, excerpt, close }, sides) {
   const content = runs.flatMap((run, index) => {
     const space = run.joined ? "" : " ";
     if (run.change === "same") return [space, run.text];
-    const { name, colour } = run.sides.length === 1 ? sides[run.sides[0]] : { name: "both", colour: "both" };
+    const { name, colour } =
+      run.sides.length === 1 ? sides[run.sides[0]] : { name: tc("label", "both"), colour: "both" };
     const isContinued = String(runs[index + 1]?.sides) === String(run.sides);
     return [
       space,
@@ -82,18 +104,19 @@ function paragraphView({ runs, excerpt, close }, sides) {
  * @param {Side[]} sides
  */
 function resultView(result, sides) {
-  const text = make("section", { class: "merged", "aria-label": "The merged text" });
+  const text = make("section", { class: "merged", "aria-label": t("The merged text") });
   const changedParts = new Set(result.filter(({ excerpt }) => excerpt).map(({ part }) => part));
   result.forEach((one, index) => {
     const previous = result[index - 1]?.part === one.part ? result[index - 1] : null;
     const isChangedPart = changedParts.has(one.part);
     if (!previous && index > 0) text.append(make("h3", { text: one.part, class: !isChangedPart && "distant" }));
     if (isChangedPart && !one.excerpt && (previous?.excerpt ?? true)) text.append(paragraph("[…]", "gap faint"));
-    if (one.close && !previous?.close) text.append(paragraph("Both made changes here. Read them together.", "close hint"));
+    if (one.close && !previous?.close)
+      text.append(paragraph(t("Both made changes here. Read them together."), "close hint"));
     text.append(paragraphView(one, sides));
   });
-  const showAll = "Show the whole text";
-  const toggle = button(showAll, () => setText(toggle, text.classList.toggle("whole") ? "Show less" : showAll));
+  const showAll = t("Show the whole text");
+  const toggle = button(showAll, () => setText(toggle, text.classList.toggle("whole") ? t("Show less") : showAll));
   return [result.some(({ excerpt }) => !excerpt) && make("div", {}, toggle), text];
 }
 
@@ -103,10 +126,13 @@ function resultView(result, sides) {
  */
 function proposalView({ changes, result }, sides) {
   const legend = changes.map(({ otherDifferences: others }, side) =>
-    sideView(sides[side], others.length ? [paragraph(`Not marked: ${others.join(", ")}.`, "faint")] : []),
+    sideView(
+      sides[side],
+      others.length ? [paragraph(t("Not marked: {differences}.", { differences: others.join(", ") }), "faint")] : [],
+    ),
   );
   return [
-    paragraph("Byline has combined the changes. Read the result to check that it makes sense."),
+    paragraph(t("Byline has combined the changes. Read the result to check that it makes sense.")),
     make("div", { class: "authors" }, ...legend),
     ...resultView(result, sides),
   ];
@@ -119,9 +145,12 @@ function proposalView({ changes, result }, sides) {
 function refusalView({ changes, overlaps, reason }, sides) {
   const passages = overlaps.map((passage) => words.quoted(passage.replace(/\.$/, "")));
   const verdict = passages.length
-    ? `Both texts changed ${words.list(passages)}. Choose between them in LibreOffice.`
-    : `Byline cannot merge them, because ${words.clean(reason)}. Compare them in LibreOffice.`;
-  return [paragraph(verdict), ...changes.map((one, side) => sideView(sides[side], changesView(one, "No words changed.")))];
+    ? t("Both texts changed {passages}. Choose between them in LibreOffice.", { passages: words.list(passages) })
+    : t("Byline cannot merge them, because {reason}. Compare them in LibreOffice.", { reason });
+  return [
+    paragraph(verdict),
+    ...changes.map((one, side) => sideView(sides[side], changesView(one, t("No words changed.")))),
+  ];
 }
 
 /**
@@ -129,44 +158,51 @@ function refusalView({ changes, overlaps, reason }, sides) {
  * @param {Board} board
  */
 export function openMerge({ article, name }, board) {
-  const sheet = new Sheet(`Merge ${name}`, { isWide: true });
-  return sheet.load("Comparing the texts…", async () => {
+  const sheet = new Sheet(t("Merge {article}", { article: name }), { isWide: true });
+  return sheet.load(t("Comparing the texts…"), async () => {
     const report = await onDocument(article, "merge");
     const { mergeable, holder, text, revision } = report;
     /** @type {Action} */
     const compare = {
-      label: "Compare",
+      label: t("Compare"),
       async run() {
         await onDocument(article, "compare", {});
-        say("Decide each difference in LibreOffice, and then press “Use this text” there.");
+        say(t("Decide each difference in LibreOffice, and then press “Use this text” there."));
       },
     };
     /** @type {Action} */
     const accept = {
-      label: "Use this text",
+      label: t("Use this text"),
       async run() {
         const result = await onDocument(article, "merge", { text, revision });
-        if (!result.merged) throw new Error(`the texts cannot be merged, because ${result.reason}`);
-        say(`${name} has both sets of changes. Byline has kept the earlier texts.`);
+        if (!result.merged)
+          throw new Error(t("The texts cannot be merged, because {reason}.", { reason: result.reason }));
+        say(t("{article} has both sets of changes. Byline has kept the earlier texts.", { article: name }));
       },
     };
     const confirmResolution = () =>
       sheet.fill(
-        [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
-        [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }],
+        [
+          paragraph(
+            t("{article} stays as it is, without the changes of the other text. No file is deleted.", {
+              article: name,
+            }),
+          ),
+        ],
+        [{ label: t("Mark as resolved"), run: () => onDocument(article, "resolve", { text }) }],
       );
     const sides = sidesOf(report.authors ?? [], board);
     const dismissal = make(
       "div",
       { class: "dismissal" },
-      paragraph(`To keep the file as it is, without ${sides[1].changes}:`, "faint"),
-      button("Mark as resolved", confirmResolution, { class: "quiet" }),
+      paragraph(sides[1].dismissal, "faint"),
+      button(t("Mark as resolved"), confirmResolution, { class: "quiet" }),
     );
     sheet.fill(
       [
         ...(mergeable ? proposalView(report, sides) : refusalView(report, sides)),
         holder
-          ? paragraph(`${words.subject(holder)} has it now, so you can only look.`, "finding")
+          ? paragraph(t("{name} has it now, so you can only look.", { name: words.subject(holder) }), "finding")
           : dismissal,
       ],
       mergeable && !holder ? [compare, accept] : [compare],

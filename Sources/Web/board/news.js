@@ -1,6 +1,7 @@
 // What is news to the reader: each thing that happens, once; and after a break, what changed meanwhile.
 
 import { now } from "./clock.js";
+import { t } from "./language.js";
 import { find } from "./newsroom.js";
 import * as words from "./words.js";
 
@@ -40,7 +41,7 @@ export class News {
   #resume(last, { daemon }) {
     this.#before ??= last;
     if (last.daemon.instance === daemon.instance) return [];
-    return [{ text: "Byline restarted. Any missed changes are listed next." }];
+    return [{ text: t("Byline restarted. Any missed changes are listed next.") }];
   }
 
   #tellMissed(newsroom) {
@@ -65,17 +66,27 @@ function* lockChanges({ locks: before }, { locks: after }) {
     const [old, lock] = [find(before, article), find(after, article)];
     const isOld = old?.holder.member === lock.holder.member && old.state === lock.state;
     if (isOld || lock.holder.self || old?.holder.self) continue;
-    yield { article, text: words.heldBy(lock) + (lock.state === "held" ? "" : `, ${lock.state}`) };
+    yield { article, text: heldText(lock) };
   }
   for (const article of before.ids) {
-    if (!find(after, article)) yield { article, text: `${words.clean(article)} is free` };
+    if (!find(after, article)) yield { article, text: t("{article} is free.", { article }) };
   }
+}
+
+function heldText({ article, holder, since, state }) {
+  const values = { article, name: words.holder(holder), time: words.time(since) };
+  if (state === "held") return t("{article} is held by {name} since {time}.", values);
+  return state === "orphaned"
+    ? t("{article} is held by {name}, who has left.", values)
+    : t("{article} is held by {name} since {time}, but that is not confirmed.", values);
 }
 
 function* memberChanges({ members: before }, { members: after }) {
   const isHere = (one) => (one?.state ?? "gone") !== "gone";
   for (const id of after.ids) {
     const one = after.entities[id];
-    if (isHere(one) !== isHere(before.entities[id])) yield { text: `${words.holder(one)} is ${one.state}` };
+    if (isHere(one) === isHere(before.entities[id])) continue;
+    const name = words.subject(one);
+    yield { text: isHere(one) ? t("{name} is here.", { name }) : t("{name} is gone.", { name }) };
   }
 }

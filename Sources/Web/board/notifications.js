@@ -1,5 +1,6 @@
 // Browser notifications for a guest, who has no daemon on her desktop to show them.
 
+import { t } from "./language.js";
 import { editorSentences } from "./messages.js";
 import { alertKey } from "./state.js";
 import { say } from "./toast.js";
@@ -22,8 +23,8 @@ const couldAskAtFirst = globalThis.Notification?.permission === "default" && isC
 export const mayAskToNotify = () => couldAskAtFirst && Notification.permission === "default";
 
 export async function askToNotify() {
-  if ((await Notification.requestPermission()) === "granted") say("Notifications are on while this page is open.");
-  else say("Your browser does not allow notifications. Requests appear on this page only.", "bad");
+  if ((await Notification.requestPermission()) === "granted") say(t("Notifications are on while this page is open."));
+  else say(t("Your browser does not allow notifications. Requests appear on this page only."), "bad");
 }
 
 /** @type {Set<string>} */

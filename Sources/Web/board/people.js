@@ -4,6 +4,8 @@ import { request } from "./api.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
 import { make, reconcile } from "./dom.js";
 import { openInvite } from "./invite.js";
+import { t, tc, tn } from "./language.js";
+import { answerText } from "./messages.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
@@ -47,10 +49,16 @@ function assignColours(editors) {
 
 /** @param {Person} one */
 function whereabouts({ self, host, state, away, activity, lastActive, lastHeard }) {
-  if (away) return `away: ${words.quoted(away.note)}`;
-  if (self) return host ? "you" : "this machine";
-  if (state === "gone") return lastHeard ? `left ${words.at(lastHeard)}` : "not seen yet";
-  return activity === "idle" && lastActive ? `in, idle since ${words.time(lastActive)}` : "in now";
+  if (away) return t("away: “{note}”", { note: away.note });
+  if (self) return host ? tc("label", "you") : t("this machine");
+  if (state === "gone") return lastHeard ? t("left {when}", { when: words.at(lastHeard) }) : t("not seen yet");
+  return activity === "idle" && lastActive ? t("in, idle since {time}", { time: words.time(lastActive) }) : t("in now");
+}
+
+/** @param {Person | undefined} host */
+function guestText(host) {
+  if (!host) return tc("label", "guest");
+  return host.self ? t("guest on this machine") : t("guest on {device}", { device: host.device });
 }
 
 /**
@@ -98,7 +106,7 @@ export class People {
       }));
     if (editors.length > shown.length) {
       const face = make("span", { class: "avatar", text: `+${editors.length - shown.length}` });
-      items.push({ editor: "", face, isHere: false, isSelf: false, isAway: false, label: "Everybody" });
+      items.push({ editor: "", face, isHere: false, isSelf: false, isAway: false, label: t("Everybody") });
     }
     /** @typedef {typeof items[number]} Item */
     reconcile(
@@ -114,7 +122,9 @@ export class People {
           update({ face, label, isHere, isSelf, isAway }) {
             if (!face.isEqualNode(opener.firstChild)) opener.replaceChildren(face);
             Object.assign(opener, { title: label, ariaLabel: label });
-            Object.assign(opener.dataset, { here: isHere, self: isSelf, away: isAway });
+            const ownCaption = isSelf ? tc("label", "you") : "";
+            const caption = isAway ? tc("label", "away") : ownCaption;
+            Object.assign(opener.dataset, { here: isHere, self: isSelf, away: isAway, caption });
           },
         };
       },
@@ -127,7 +137,7 @@ export class People {
   #open(editor) {
     const { members, self } = this.#board();
     const listed = members.filter((one) => !editor || one.editor === editor);
-    const sheet = new Sheet(editor ? words.clean(editor) : "Everybody");
+    const sheet = new Sheet(editor ? words.clean(editor) : t("Everybody"));
     const list = make(
       "ul",
       { class: "list" },
@@ -136,13 +146,16 @@ export class People {
     if (editor !== self.editor) return sheet.fill([list]);
     const setNote = async (/** @type {string | undefined} */ note) => {
       await request("/v1/presence/away", { note });
-      say(note ? "Colleagues see your note until you next claim an article." : "You are back.");
+      say(note ? t("Colleagues see your note until you next claim an article.") : t("You are back."));
     };
     return sheet.fill(
-      [list, field("Away note", "note", { value: self.away?.note, placeholder: "back at 14:00", required: true })],
       [
-        ...(self.away ? [{ label: "I am back", run: () => setNote(undefined) }] : []),
-        { label: "Set note", run: ({ note }) => setNote(note) },
+        list,
+        field(t("Away note"), "note", { value: self.away?.note, placeholder: t("back at 14:00"), required: true }),
+      ],
+      [
+        ...(self.away ? [{ label: t("I am back"), run: () => setNote(undefined) }] : []),
+        { label: t("Set note"), run: ({ note }) => setNote(note) },
       ],
     );
   }
@@ -158,31 +171,26 @@ function machineView(one, members, isNamed, mayChange) {
   const some = (/** @type {string[]} */ articles) =>
     words.list([
       ...articles.slice(0, 5).map(words.shortName),
-      ...(articles.length > 5 ? [`${articles.length - 5} more`] : []),
+      ...(articles.length > 5 ? [tn("{count} more", "{count} more", articles.length - 5)] : []),
     ]);
   const host = members.find(({ member }) => member === one.host);
   const facts = [
-    one.host && `guest${host ? ` on ${host.self ? "this machine" : words.clean(host.device)}` : ""}`,
-    one.role === "admin" && "admin",
-    one.kind === "agent" && "agent",
-    one.own && "your linked device",
-    one.editing.length > 0 && `has ${some(one.editing)}`,
-    one.viewing.length > 0 && `reads ${some(one.viewing)}`,
+    one.host && guestText(host),
+    one.role === "admin" && tc("label", "admin"),
+    one.kind === "agent" && tc("label", "agent"),
+    one.own && t("your linked device"),
+    one.editing.length > 0 && t("has {articles}", { articles: some(one.editing) }),
+    one.viewing.length > 0 && t("reads {articles}", { articles: some(one.viewing) }),
   ];
-  const [editor, device] = [one.editor, one.device].map(words.isolated);
-  const label = one.host ? editor : `${isNamed ? `${editor} on ` : ""}${device}`;
+  const machine = isNamed ? words.machine(one) : words.isolated(one.device);
+  const label = one.host ? words.isolated(one.editor) : machine;
   const verbs = !mayChange || one.self ? [] : one.role === "admin" || one.host ? ["remove"] : ["promote", "remove"];
   return make(
     "li",
     {},
-    make(
-      "p",
-      {},
-      `${label}: ${whereabouts(one)}`,
-      make("small", { text: facts.filter(Boolean).join(", ") }),
-    ),
+    make("p", {}, `${label}: ${whereabouts(one)}`, make("small", { text: facts.filter(Boolean).join(", ") })),
     ...verbs.map((verb) =>
-      button(verb === "remove" ? "Remove…" : "Make admin…", () => openChange(one, verb), {
+      button(verb === "remove" ? t("Remove…") : t("Make admin…"), () => openChange(one, verb), {
         class: "quiet",
         "data-verb": verb,
       }),
@@ -197,16 +205,18 @@ function machineView(one, members, isNamed, mayChange) {
  */
 function openChange(one, verb) {
   const isRemoval = verb === "remove";
-  const sheet = new Sheet(isRemoval ? `Remove ${words.holder(one)}` : `Make ${words.holder(one)} an admin`);
-  const change = (/** @type {object} */ body) => request(`/v1/members/${verb}`, { member: one.member, ...body });
-  sheet.load("Loading…", async () =>
+  const name = words.holder(one);
+  const sheet = new Sheet(isRemoval ? t("Remove {name}", { name }) : t("Make {name} an admin", { name }));
+  const change = async (/** @type {object} */ body) =>
+    answerText(await request(`/v1/members/${verb}`, { member: one.member, ...body }), "");
+  sheet.load(t("Loading…"), async () =>
     sheet.fill(
-      [paragraph(words.sentence((await change({})).text)), isRemoval && field("Reason, which all members see", "reason")],
+      [paragraph(await change({})), isRemoval && field(t("Reason, which all members see"), "reason")],
       [
         {
-          label: isRemoval ? "Remove permanently" : "Make admin",
+          label: isRemoval ? t("Remove permanently") : t("Make admin"),
           style: "danger",
-          run: async (values) => say(words.sentence((await change({ ...values, confirmed: true })).text)),
+          run: async (values) => say(await change({ ...values, confirmed: true })),
         },
       ],
     ),

@@ -2,29 +2,34 @@
 
 import { paragraph, select } from "./controls.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 import { countText, parentOf } from "./places.js";
 import * as words from "./words.js";
 
 /** @import { Place } from "./places.js" */
 
-const unchosen = ["", "Choose…"];
+const unchosen = ["", t("Choose…")];
 const modes = [
   unchosen,
-  ["share", "We all open the same files, on a server"],
-  ["copy", "Each of us has a copy, which a tool syncs"],
+  ["share", t("We all open the same files, on a server")],
+  ["copy", t("Each of us has a copy, which a tool syncs")],
 ];
 
 /** @param {Place} place */
-function sharing({ mode, tool }) {
-  if (mode === "share") return ", on a server";
-  return tool ? `, synced by ${tool}` : "";
+function whereabouts({ path, mode, tool }) {
+  const parent = words.shortName(parentOf(path));
+  // Translators: This follows a folder's name. {parent} is the folder that contains it.
+  if (mode === "share") return t("in {parent}, on a server", { parent });
+  return tool ? t("in {parent}, synced by {tool}", { parent, tool }) : t("in {parent}", { parent });
 }
 
 /** @param {Place} place */
-function rulesConsent({ rulesFiles, tool = "your sync tool" }) {
-  const text =
-    `Add rules to ${words.list(rulesFiles.map(words.shortName))}, so that ${tool} leaves Byline's markers alone. ` +
-    "Your programs can then warn you of an article that is in use.";
+function rulesConsent({ rulesFiles, tool }) {
+  const files = words.list(rulesFiles.map(words.shortName));
+  const consent = tool
+    ? t("Add rules to {files}, so that {tool} leaves Byline's markers alone.", { files, tool })
+    : t("Add rules to {files}, so that your sync tool leaves Byline's markers alone.", { files });
+  const text = `${consent} ${t("Your programs can then warn you of an article that is in use.")}`;
   return make("label", { class: "choice" }, make("input", { type: "checkbox", name: "rules", checked: true }), text);
 }
 
@@ -37,11 +42,12 @@ function rulesConsent({ rulesFiles, tool = "your sync tool" }) {
 export function placeView(place, wanted) {
   const { path, name, mode, rulesFiles, replaces, leftover } = place;
   const own = words.shortName(path);
-  const newFolder = [path.slice(path.lastIndexOf("/") + 1), "A new folder"];
-  const names = [unchosen, ...wanted.map((one) => [one, `Our colleagues' ${one}`]), newFolder];
+  const newFolder = [path.slice(path.lastIndexOf("/") + 1), t("A new folder")];
+  const names = [unchosen, ...wanted.map((one) => [one, t("Our colleagues' {folder}", { folder: one })]), newFolder];
   const effects = [
-    replaces && `Byline will watch it instead of ${replaces}.`,
-    leftover && `Byline will delete the file ${leftover}, which it made earlier. No colleague uses that.`,
+    replaces && t("Byline will watch it instead of {path}.", { path: replaces }),
+    leftover &&
+      t("Byline will delete the file {path}, which it made earlier. No colleague uses that.", { path: leftover }),
   ].filter(Boolean);
   return make(
     "form",
@@ -50,12 +56,12 @@ export function placeView(place, wanted) {
       "p",
       {},
       make("strong", { text: own }),
-      ` in ${words.isolated(words.shortName(parentOf(path)))}${sharing(place)}: ${countText(place)}`,
+      ` ${whereabouts(place)}: ${countText(place)}`,
       make("small", { text: words.clean(path) }),
     ),
-    effects.length ? paragraph(words.clean(`${effects.join(" ")} Your documents stay.`), "finding") : "",
-    !name && wanted.length ? select("Which folder is it?", "name", names) : "",
-    mode ? "" : select("How do you share it?", "mode", modes),
+    effects.length ? paragraph([...effects, t("Your documents stay.")].join(" "), "finding") : "",
+    !name && wanted.length ? select(t("Which folder is it?"), "name", names) : "",
+    mode ? "" : select(t("How do you share it?"), "mode", modes),
     rulesFiles.length ? rulesConsent(place) : "",
   );
 }

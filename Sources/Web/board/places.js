@@ -1,5 +1,6 @@
 // The directories that may become a folder of articles: what to say and ask about each, and which to offer.
 
+import { t, tn } from "./language.js";
 import * as words from "./words.js";
 
 /** @import { Board, Folder } from "./state.js" */
@@ -24,8 +25,10 @@ export const parentOf = (path) => path.slice(0, path.lastIndexOf("/")) || "/";
 
 /** @param {Place} place */
 export function countText({ articles = 0, hasMore }) {
-  if (articles === 0) return hasMore ? "too large to count" : "no articles";
-  return `${hasMore ? "at least " : ""}${articles.toLocaleString("en")} article${articles === 1 ? "" : "s"}`;
+  if (articles === 0) return hasMore ? t("too large to count") : t("no articles");
+  return hasMore
+    ? tn("at least {count} article", "at least {count} articles", articles)
+    : tn("{count} article", "{count} articles", articles);
 }
 
 /**

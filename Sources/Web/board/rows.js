@@ -2,8 +2,10 @@
 
 import { now } from "./clock.js";
 import { isSeat } from "./connection.js";
+import { t } from "./language.js";
 import { articlesAt, parsePath } from "./paths.js";
-import { conflictsOf, isWorkingOn } from "./state.js";
+import { conflictState, freeState, lockState, saveSlack } from "./row-states.js";
+import { conflictsOf } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -16,7 +18,7 @@ import * as words from "./words.js";
  * @property {ListedLock} [ownPending]
  * @property {Past} [past]
  * @property {string} [modified]
- * @property {Pick<Conflict, "authors">} [conflict]
+ * @property {Partial<Conflict>} [conflict]
  * @property {Marker} [outside]
  */
 /**
@@ -29,8 +31,6 @@ import * as words from "./words.js";
 const recent = 86_400_000;
 /** So many times more of the articles in use are shown than of the free ones. */
 const usedFactor = 4;
-/** A file that was written later than this after a tenure has another author. */
-const saveSlack = 60_000;
 /** For so many milliseconds, a guest is asked whether a program's marker is hers. */
 const newMarker = 3_600_000;
 /** These need the file on this machine. */
@@ -67,13 +67,12 @@ function collect(board) {
   }
   for (const { article, conflict, by } of board.notices) {
     if (conflict && article && all.get(article)?.isFile)
-      add(article, { conflict: { authors: ["you", words.holder(by)] } });
+      add(article, { conflict: { own: true, others: [words.holder(by)] } });
   }
   for (const conflict of conflictsOf(board)) add(conflict.article, { isFile: true, conflict });
   for (const [article, past] of board.past) {
     const isDeleted = !all.has(article) && folders.some(({ name }) => article.startsWith(`${name}/`));
-    if (board.query || all.has(article) || (!isDeleted && now() - Date.parse(past.at) < recent))
-      add(article, { past });
+    if (board.query || all.has(article) || (!isDeleted && now() - Date.parse(past.at) < recent)) add(article, { past });
   }
   return all;
 }
@@ -163,19 +162,22 @@ function describe(facts, board) {
   const { article, lock, past, conflict, outside, isFile } = facts;
   const folders = board.folders ?? [];
   const isOwn = Boolean(lock?.holder.self);
-  const directories = words.fullName(article).split("/").slice(folders.length === 1 ? 1 : 0, -1);
+  const directories = words
+    .fullName(article)
+    .split("/")
+    .slice(folders.length === 1 ? 1 : 0, -1);
   const place = isFile ? directories.map(words.isolated).join(" › ") : "";
   const title = words.isolated((lock ?? past)?.title ?? "");
   const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || (isOwn && !lock?.context));
   const mayBeHers = isSeat && !lock && outside?.since && now() - Date.parse(outside.since) < newMarker;
   const state = [
-    conflict && texts(conflict.authors),
+    conflict && conflictState(conflict),
     lock ? lockState(lock, board) : !conflict && freeState(facts, board),
   ];
   return {
     ...facts,
     name: isFile ? words.shortName(article) : words.clean(article),
-    about: [place, title, hasNoFile && (isOwn && !lock?.context ? "reserved, no file" : "no file here")]
+    about: [place, title, hasNoFile && (isOwn && !lock?.context ? t("reserved, no file") : t("no file here"))]
       .filter(Boolean)
       .join(" · "),
     desk: words.clean((lock ?? past)?.desk ?? ""),
@@ -184,89 +186,8 @@ function describe(facts, board) {
     person: lock && !isOwn ? lock.holder : null,
     isWarning: Boolean(conflict) || lock?.state === "unverified",
     verbs: verbsOf(facts, board).filter((verb) => !isSeat || !localVerbs.includes(verb)),
-    mainLabel: mayBeHers ? "That is me: claim" : undefined,
+    mainLabel: mayBeHers ? t("That is me: claim") : undefined,
   };
-}
-
-/**
- * "two texts: yours and Grace's".
- * @param {string[]} authors
- */
-function texts(authors) {
-  const names = [...new Set(authors)].map((author) =>
-    author === "you" ? "yours" : `${words.author(author)}'s`,
-  );
-  const count = authors.length > 2 ? `${authors.length} texts` : "two texts";
-  return names.length > 1
-    ? `${count}: ${words.list(names.toSorted((a, b) => Number(b === "yours") - Number(a === "yours")))}`
-    : count;
-}
-
-/**
- * @param {Facts} facts
- * @param {Board} board
- */
-function freeState({ article, outside, past, modified }, { members }) {
-  if (outside) return markerState(outside);
-  const readers = members.filter(({ viewing }) => viewing.includes(article)).map(words.holder);
-  if (readers.length)
-    return `${words.list(readers)} ${readers.length > 1 || readers[0] === "you" ? "are" : "is"} reading it`;
-  if (!modified) return past ? `${words.holder(past.by)} had it ${words.at(past.at)}` : "";
-  const isKnown = past?.isSaved && Date.parse(modified) < Date.parse(past.at) + saveSlack;
-  return `${isKnown ? `${words.holder(past.by)} saved it` : "changed"} ${words.at(modified)}`;
-}
-
-/** @param {Marker} marker */
-function markerState({ article, program, user, since, alternatives = [] }) {
-  const isWord = program === "Microsoft Office" && /\.(doc[xm]?|rtf|odt)$/i.test(article);
-  const subject = alternatives.length ? `this or ${alternatives.map(words.shortName).join(" or ")} is ` : "";
-  const where = `${isWord ? "Word" : program}${user ? ` (${user})` : ""}`;
-  return words.clean(`${subject}open in ${where}${since ? ` since ${words.time(since)}` : ""}, not claimed`);
-}
-
-/**
- * @param {ListedLock} lock
- * @param {Board} board
- */
-function lockState(lock, board) {
-  const others = lock.line.filter(({ who }) => !who.self).map(({ who }) => words.holder(who));
-  const place = lock.line.findIndex(({ who }) => who.self);
-  const handover = lock.holder.self ? lock.handover : undefined;
-  return [
-    lock.holder.self ? ownState(lock) : `${words.holder(lock.holder)}, ${colleagueState(lock, board)}`,
-    lock.changes?.state === "unsaved" && (lock.holder.self || lock.state === "orphaned") && "unsaved changes",
-    lock.note && words.quoted(lock.note),
-    handover?.note && `${words.holder(handover.from)} says ${words.quoted(handover.note)}`,
-    handover?.state.toLowerCase().endsWith("unsaved") && `${words.holder(handover.from)} may have kept unsaved changes`,
-    place >= 0 &&
-      (lock.line[place].asks ? "you asked" : place === 0 ? "you are next" : `you are number ${place + 1} in line`),
-    others.length > 0 && `${words.list(others)} ${others.length > 1 ? "are" : "is"} waiting`,
-  ]
-    .filter(Boolean)
-    .join("; ");
-}
-
-/** @param {ListedLock} lock */
-function ownState({ state, holder, since }) {
-  if (state === "pending") return "waiting for colleagues' machines to confirm it";
-  if (state === "unverified") return "not confirmed";
-  return `${holder.agent ? `${words.holder(holder)}, ` : ""}since ${words.time(since)}`;
-}
-
-/**
- * @param {ListedLock} lock
- * @param {Board} board
- */
-function colleagueState(lock, board) {
-  const { members, daemon } = board;
-  const member = members.find((one) => one.member === lock.holder.member);
-  if (lock.state === "pending") return "claiming it";
-  if (daemon.cutOff) return "when last seen";
-  if (lock.away) return `away: ${words.quoted(lock.away.note)}`;
-  if (lock.state === "orphaned" || member?.state === "gone")
-    return member?.lastHeard ? `left ${words.at(member.lastHeard)}` : "left";
-  if (lock.activity === "idle" && lock.lastActive) return `idle since ${words.time(lock.lastActive)}`;
-  return isWorkingOn(lock, board) ? "writing now" : `since ${words.time(lock.since)}`;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { copyAction, paragraph } from "./controls.js";
 import { draw, make } from "./dom.js";
+import { t } from "./language.js";
 import * as words from "./words.js";
 
 /** @import { Sheet } from "./controls.js" */
@@ -17,7 +18,7 @@ function qrView(rows) {
   const viewBox = `-${quietZone} -${quietZone} ${size} ${size}`;
   return draw(
     "svg",
-    { class: "qr", role: "img", "aria-label": "QR code of the link", viewBox },
+    { class: "qr", role: "img", "aria-label": t("QR code of the link"), viewBox },
     draw("path", { d: squares.join("") }),
   );
 }
@@ -28,8 +29,12 @@ function qrView(rows) {
  * @param {string} lead what to do with it
  */
 export function showLink(sheet, { url, expires, qrCode, fingerprint, warnings = [] }, lead) {
-  const address = make("input", { readonly: true, "aria-label": "Link", value: url });
-  const status = make("p", { class: "faint", role: "status", text: `It works once, until ${words.time(expires)}.` });
+  const address = make("input", { readonly: true, "aria-label": t("Link"), value: url });
+  const status = make("p", {
+    class: "faint",
+    role: "status",
+    text: t("It works once, until {time}.", { time: words.time(expires) }),
+  });
   sheet.fill(
     [
       paragraph(lead),
@@ -41,11 +46,12 @@ export function showLink(sheet, { url, expires, qrCode, fingerprint, warnings = 
         make(
           "p",
           { class: "faint" },
-          "If the browser warns of the certificate, continue only if it shows this SHA-256 fingerprint: ",
+          t("If the browser warns of the certificate, continue only if it shows this SHA-256 fingerprint:"),
+          " ",
           make("code", { class: "fingerprint", text: fingerprint }),
         ),
     ],
-    [copyAction("Copy link", address, status, `Copied. ${status.textContent}`)],
-    "Close",
+    [copyAction(t("Copy link"), address, status, `${t("Copied.")} ${status.textContent}`)],
+    t("Close"),
   );
 }

@@ -3,6 +3,7 @@
 import { request } from "./api.js";
 import { Sheet, button, field, paragraph, technicalDetails } from "./controls.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 import { showLink } from "./seat-link.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
@@ -10,27 +11,27 @@ import * as words from "./words.js";
 /** @typedef {{name: string, state: string, signedIn: boolean, linkExpires?: string}} Seat */
 
 export function openSeats() {
-  const sheet = new Sheet("Add a guest");
-  sheet.load("Loading…", async () => {
+  const sheet = new Sheet(t("Add a guest"));
+  sheet.load(t("Loading…"), async () => {
     /** @type {{enabled: boolean, problem?: string, warnings?: string[], seats: Seat[]}} */
     const { enabled, problem, warnings = [], seats } = await request("/v1/seats");
     if (!enabled) {
       return sheet.fill([
-        paragraph("Guests use Byline in a browser, through a colleague's machine. This one hosts no guests."),
-        paragraph("Choose a machine that stays on, and run this there, or ask your administrator to:"),
+        paragraph(t("Guests use Byline in a browser, through a colleague's machine. This one hosts no guests.")),
+        paragraph(t("Choose a machine that stays on, and run this there, or ask your administrator to:")),
         make("pre", { text: "byline seats enable\nbyline seats add NAME" }),
       ]);
     }
     const current = seats.filter(({ state }) => state !== "removed");
     return sheet.fill(
       [
-        problem && problemView("Guests may not be able to reach this machine.", [problem]),
-        warnings.length > 0 && problemView("Byline may not work for guests on this machine.", warnings),
-        paragraph("Guests use Byline in a browser. It works only while this machine is on."),
-        field("The guest's name", "name", { required: true, maxlength: 64 }),
-        current.length > 0 && make("ul", { class: "list", "aria-label": "Guests" }, ...current.map(seatView)),
+        problem && problemView(t("Guests may not be able to reach this machine."), [problem]),
+        warnings.length > 0 && problemView(t("Byline may not work for guests on this machine."), warnings),
+        paragraph(t("Guests use Byline in a browser. It works only while this machine is on.")),
+        field(t("The guest's name"), "name", { required: true, maxlength: 64 }),
+        current.length > 0 && make("ul", { class: "list", "aria-label": t("Guests") }, ...current.map(seatView)),
       ],
-      [{ label: "Make a link", run: ({ name }) => makeLink(sheet, "add", name) }],
+      [{ label: t("Make a link"), run: ({ name }) => makeLink(sheet, "add", name) }],
     );
   });
 }
@@ -42,7 +43,7 @@ export function openSeats() {
  */
 async function makeLink(sheet, verb, name) {
   const link = await request(`/v1/seats/${verb}`, { name });
-  showLink(sheet, link, `Let ${words.clean(name)} scan this, or send the link privately: whoever has it can sign in.`);
+  showLink(sheet, link, t("Let {name} scan this, or send the link privately: whoever has it can sign in.", { name }));
   return true;
 }
 
@@ -57,31 +58,34 @@ const problemView = (summary, causes) =>
 
 /** @param {Seat} seat */
 function seatView({ name, signedIn, linkExpires }) {
-  const shown = words.clean(name);
-  const waiting = linkExpires ? `has a link until ${words.time(linkExpires)}` : "needs a new link";
+  const waiting = linkExpires ? t("has a link until {time}", { time: words.time(linkExpires) }) : t("needs a new link");
   const relink = () => {
-    const sheet = new Sheet(`New link for ${shown}`);
+    const sheet = new Sheet(t("New link for {name}", { name }));
     sheet.fill(
-      [paragraph(`This signs ${shown} out on every device, until the new link is opened.`)],
-      [{ label: "Make a new link", run: () => makeLink(sheet, "link", name) }],
+      [paragraph(t("This signs {name} out on every device, until the new link is opened.", { name }))],
+      [{ label: t("Make a new link"), run: () => makeLink(sheet, "link", name) }],
     );
   };
   const remove = () =>
-    new Sheet(`Remove ${shown}`).fill(
-      [paragraph(`${shown} is signed out, and is no longer a member of the newsroom.`)],
+    new Sheet(t("Remove {name}", { name })).fill(
+      [paragraph(t("{name} is signed out, and is no longer a member of the newsroom.", { name }))],
       [
         {
-          label: "Remove permanently",
+          label: t("Remove permanently"),
           style: "danger",
-          run: () => request("/v1/seats/remove", { name }).then(() => say(`${shown} is removed.`)),
+          run: () => request("/v1/seats/remove", { name }).then(() => say(t("{name} is removed.", { name }))),
         },
       ],
     );
   return make(
     "li",
     {},
-    make("p", {}, shown, make("small", { text: signedIn ? "signed in" : waiting })),
-    button("New link…", relink, { class: "quiet", "data-verb": "link", "aria-label": `New link for ${shown}` }),
-    button("Remove…", remove, { class: "quiet", "data-verb": "remove", "aria-label": `Remove ${shown}` }),
+    make("p", {}, words.clean(name), make("small", { text: signedIn ? t("signed in") : waiting })),
+    button(t("New link…"), relink, {
+      class: "quiet",
+      "data-verb": "link",
+      "aria-label": t("New link for {name}", { name }),
+    }),
+    button(t("Remove…"), remove, { class: "quiet", "data-verb": "remove", "aria-label": t("Remove {name}", { name }) }),
   );
 }

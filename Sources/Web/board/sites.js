@@ -3,6 +3,7 @@
 import { request } from "./api.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 import { attempt } from "./toast.js";
 
 /** @typedef {{origin: string, fixed: boolean}} Site */
@@ -18,7 +19,7 @@ export function originOf(address) {
   } catch {
     // The error below says more.
   }
-  throw new Error("this is not a site's address; type one such as https://cms.example");
+  throw new Error(t("This is not a site's address; type one such as https://cms.example."));
 }
 
 /** @type {(origin: string, allowed: boolean) => Promise<void>} */
@@ -27,21 +28,21 @@ const setAllowed = async (origin, allowed) => showSites(await request("/v1/board
 /** @param {Site[]} sites */
 function showSites(sites) {
   const items = sites.map(({ origin, fixed }) => {
-    if (fixed) return make("li", {}, paragraph(`${origin}: allowed in this machine's settings`));
+    if (fixed) return make("li", {}, paragraph(t("{site}: allowed in this machine's settings", { site: origin })));
     const remove = () => attempt(() => setAllowed(origin, false));
-    const label = `Remove ${origin}`;
-    return make("li", {}, paragraph(origin), button("Remove", remove, { class: "quiet", "aria-label": label }));
+    const label = t("Remove {name}", { name: origin });
+    return make("li", {}, paragraph(origin), button(t("Remove"), remove, { class: "quiet", "aria-label": label }));
   });
   element("sites").replaceChildren(...items);
 }
 
 function openAddition() {
-  new Sheet("Allow a site").fill(
+  new Sheet(t("Allow a site")).fill(
     [
-      paragraph("Allow only your newsroom's CMS. The site can then ask to see and take locks in your name."),
-      field("The site's address", "address", { required: true, inputmode: "url", spellcheck: "false" }),
+      paragraph(t("Allow only your newsroom's CMS. The site can then ask to see and take locks in your name.")),
+      field(t("The site's address"), "address", { required: true, inputmode: "url", spellcheck: "false" }),
     ],
-    [{ label: "Allow", run: ({ address = "" }) => setAllowed(originOf(address), true) }],
+    [{ label: t("Allow"), run: ({ address = "" }) => setAllowed(originOf(address), true) }],
   );
 }
 

@@ -1,5 +1,6 @@
 // The board's own slice of the store, beside the module's slice `byline`.
 
+import { t } from "./language.js";
 import { Newsroom } from "./newsroom.js";
 
 /** @import { Holder, Lock, Member, NewsroomEvent, NewsroomState, Waiter } from "../redux/byline-redux.js" */
@@ -9,7 +10,7 @@ import { Newsroom } from "./newsroom.js";
 /** @typedef {{article: string, program: string, user?: string, since?: string, alternatives?: string[]}} Marker */
 /** @typedef {Lock & {line: Waiter[], activity?: string, lastActive?: string}} ListedLock */
 /** @typedef {Member & {editing: string[], folders?: string[]}} Person */
-/** @typedef {{article: string, authors: string[], text: string}} Conflict */
+/** @typedef {{article: string, authors: string[], own?: boolean, others?: string[], text: string}} Conflict */
 /**
  * @typedef {object} Folder
  * @property {string} name may be empty while it is unavailable
@@ -44,7 +45,7 @@ import { Newsroom } from "./newsroom.js";
 /**
  * @typedef {object} Room
  * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number,
- *   protection?: Protection}} daemon
+ *   protection?: Protection, language?: string}} daemon
  * @property {Person} self
  * @property {ListedLock[]} locks
  * @property {Person[]} members
@@ -56,7 +57,10 @@ import { Newsroom } from "./newsroom.js";
 const pageSize = 30;
 
 /** @type {Protection} */
-const silentHost = { state: "unprotected", editorText: "Your host does not answer, so this list may be out of date." };
+const silentHost = {
+  state: "unprotected",
+  editorText: t("Your host does not answer, so this list may be out of date."),
+};
 
 /** @type {() => Page} */
 const initialPage = () => ({

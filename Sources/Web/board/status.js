@@ -2,6 +2,7 @@
 
 import { signedOut, unreachable } from "./api.js";
 import { isSeat } from "./connection.js";
+import { t, tn } from "./language.js";
 import * as words from "./words.js";
 
 /** @import { Board, Protection } from "./state.js" */
@@ -12,13 +13,13 @@ import * as words from "./words.js";
  * @type {Record<string, {label: string, verb: string}>}
  */
 const remedies = {
-  excluded: { label: "Join again", verb: "rejoin" },
-  watcherStopped: { label: "Start", verb: "start" },
-  folderUnavailable: { label: "Find it…", verb: "choose" },
-  folderMissing: { label: "Choose…", verb: "choose" },
+  excluded: { label: t("Join again"), verb: "rejoin" },
+  watcherStopped: { label: t("Start"), verb: "start" },
+  folderUnavailable: { label: t("Find it…"), verb: "choose" },
+  folderMissing: { label: t("Choose…"), verb: "choose" },
 };
-const examine = { label: "Find out why", verb: "examine" };
-const connecting = { tone: "neutral", text: "Connecting…" };
+const examine = { label: t("Find out why"), verb: "examine" };
+const connecting = { tone: "neutral", text: t("Connecting…") };
 
 /**
  * @param {Board} board
@@ -29,7 +30,7 @@ export function selectStatus(board) {
   if (connection.code === "unauthorized") return { tone: "bad", text: signedOut };
   if (["away", "refused"].includes(connection.status)) {
     const text = isSeat && connection.code === "unavailable" ? words.sentence(connection.cause ?? "") : unreachable;
-    return { tone: "bad", text, label: "Try again", verb: "retry" };
+    return { tone: "bad", text, label: t("Try again"), verb: "retry" };
   }
   if (connection.status !== "live" || !daemon) return connecting;
   const verdicts = isSeat ? [daemon.protection, hostProtection] : [daemon.protection];
@@ -56,9 +57,12 @@ function faultStatus({ code = "", editorText }) {
  */
 function companyStatus({ members }) {
   const here = [...new Set(members.filter((one) => !one.self && one.state !== "gone").map(({ editor }) => editor))];
-  if (here.length === 0) return { tone: "good", text: "Only you are in" };
+  if (here.length === 0) return { tone: "good", text: t("Only you are in") };
   return {
     tone: "good",
-    text: `Connected to ${here.length === 1 ? words.clean(here[0]) : `${here.length} colleagues`}`,
+    text:
+      here.length === 1
+        ? t("Connected to {name}", { name: here[0] })
+        : tn("Connected to {count} colleague", "Connected to {count} colleagues", here.length),
   };
 }

@@ -3,6 +3,7 @@
 import { onDocument } from "./api.js";
 import { Sheet, button, paragraph } from "./controls.js";
 import { make } from "./dom.js";
+import { t } from "./language.js";
 import { versionText } from "./messages.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
@@ -31,33 +32,41 @@ export const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
     make("p", { dir: "auto" }, ...runs.flatMap((run) => [run.joined ? "" : " ", runView(run)])),
   ),
   ...(paragraphs.length ? [] : [paragraph(unchanged, "faint")]),
-  ...(otherDifferences.length ? [paragraph(`Other differences: ${otherDifferences.join(", ")}.`, "faint")] : []),
+  ...(otherDifferences.length
+    ? [paragraph(t("Other differences: {differences}.", { differences: otherDifferences.join(", ") }), "faint")]
+    : []),
 ];
 
 /** @param {Row} row */
 export function openVersions(row) {
   const { article, name } = row;
-  const sheet = new Sheet(`Earlier versions of ${name}`, { isWide: true });
+  const sheet = new Sheet(t("Earlier versions of {article}", { article: name }), { isWide: true });
   const restore = async (/** @type {Version} */ { revision }) => {
     const { path } = await onDocument(article, "restore", { revision });
-    say(`The version is beside the article, as ${words.shortName(path)}. The article has not changed.`);
+    say(
+      t("The version is beside the article, as {file}. The article has not changed.", { file: words.shortName(path) }),
+    );
   };
   const show = (/** @type {Version} */ version) =>
-    sheet.load("Comparing the texts…", async () => {
+    sheet.load(t("Comparing the texts…"), async () => {
       const changes = await onDocument(article, "diff", { revision: version.revision });
       sheet.fill(
         [
-          paragraph(`Changes since ${words.time(version.at)}: new words are underlined, and removed ones struck out.`),
-          make("section", { class: "changes" }, ...changesView(changes, "The words are the same.")),
+          paragraph(
+            t("Changes since {time}: new words are underlined, and removed ones struck out.", {
+              time: words.time(version.at),
+            }),
+          ),
+          make("section", { class: "changes" }, ...changesView(changes, t("The words are the same."))),
         ],
         [
-          { label: "Back", run: () => list().then(() => true) },
-          { label: "Restore as a copy", run: () => restore(version) },
+          { label: t("Back"), run: () => list().then(() => true) },
+          { label: t("Restore as a copy"), run: () => restore(version) },
         ],
       );
     });
   const list = () =>
-    sheet.load("Loading…", async () => {
+    sheet.load(t("Loading…"), async () => {
       /** @type {Version[]} */
       const versions = await onDocument(article, "versions");
       // A text is listed once, with the occasion on which it was first kept.
@@ -65,29 +74,29 @@ export function openVersions(row) {
         ({ revision }, index) => index === versions.findIndex((one) => one.revision === revision),
       );
       const items = texts.toReversed().map((version) => {
-        const when = words.capital(words.time(version.at));
+        const time = words.time(version.at);
         return make(
           "li",
           { "data-revision": version.revision },
-          make("p", {}, when, make("small", { text: versionText(version) })),
-          button("Differences", () => show(version), {
+          make("p", {}, words.capital(time), make("small", { text: versionText(version) })),
+          button(t("Differences"), () => show(version), {
             class: "quiet",
             "data-verb": "diff",
-            "aria-label": `Differences since ${when}`,
+            "aria-label": t("Differences since {time}", { time }),
           }),
-          button("Restore", () => sheet.run(() => restore(version)), {
+          button(t("Restore"), () => sheet.run(() => restore(version)), {
             "data-verb": "restore",
-            "aria-label": `Restore ${when}`,
+            "aria-label": t("Restore the version of {time}", { time }),
           }),
         );
       });
       sheet.fill(
         items.length
           ? [
-              paragraph("Restoring writes a copy beside the article, and changes nothing else.", "faint"),
+              paragraph(t("Restoring writes a copy beside the article, and changes nothing else."), "faint"),
               make("ul", { class: "list" }, ...items),
             ]
-          : [paragraph("There are none yet. Byline keeps a version whenever you open or save this article.")],
+          : [paragraph(t("There are none yet. Byline keeps a version whenever you open or save this article."))],
       );
     });
   return list();

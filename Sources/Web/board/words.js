@@ -16,12 +16,12 @@ export { clean, isolated };
 export const capital = (text) => text.replace(/^\p{Changes_When_Titlecased}/u, (letter) => letter.toUpperCase());
 
 /**
- * Gives a message its capital and period, unless it has its period already. A member's name keeps its case.
+ * Gives a message for programs its capital and period, unless it is a sentence. A member's name keeps its case.
  * @param {string} message
  * @param {string} [article] keeps its case too
  */
 export function sentence(message, article = "") {
-  if (message.endsWith(".")) return clean(message);
+  if (/\p{Sentence_Terminal}$/u.test(message)) return clean(message);
   const beginsWithName = [article, ...machines.keys()].some(
     (name) => message.startsWith(`${name} `) || message.startsWith(`${name}'`),
   );
@@ -33,9 +33,9 @@ export const quoted = (text) => t("“{text}”", { text });
 
 /**
  * "Ada, Grace and Linus".
- * @type {(items: string[]) => string}
+ * @type {(items: string[], type?: Intl.ListFormatType) => string}
  */
-export const list = (items) => new Intl.ListFormat(listLocale).format(items.map(isolated));
+export const list = (items, type) => new Intl.ListFormat(listLocale, { type }).format(items.map(isolated));
 
 // MARK: Searching
 
@@ -96,7 +96,7 @@ function formatter(options) {
 export const minute = formatter({ timeStyle: "short" });
 export const clock = formatter({ timeStyle: "medium" });
 const shortDay = formatter({ day: "numeric", month: "short" });
-const fullDay = formatter({ day: "numeric", month: "short", year: "numeric" });
+export const fullDay = formatter({ day: "numeric", month: "short", year: "numeric" });
 
 /** @type {(number: number) => string} */
 const pad = (number) => String(number).padStart(2, "0");
@@ -142,6 +142,10 @@ export function at(moment) {
 
 /** @type {(count: number, unit: "minute" | "hour") => string} */
 export const duration = (count, unit) => count.toLocaleString(listLocale, { style: "unit", unit, unitDisplay: "long" });
+
+/** @type {(seconds: number) => string} */
+export const countdown = (seconds) =>
+  seconds < 100 ? t("{count} s", { count: seconds }) : t("{count} min", { count: Math.round(seconds / 60) });
 
 // MARK: People and articles
 
@@ -219,14 +223,21 @@ export function author(signature) {
 }
 
 /**
- * "Grace", "Grace on laptop", "you" or "Grace's agent linter".
+ * Whether this is the reader herself, and not her agent. She has sentences of her own.
+ * @type {(who: Named | null | undefined) => boolean}
+ */
+export const isReader = (who) => Boolean(who?.self && !who.agent);
+
+/**
+ * "Grace", "Grace on laptop" or "Grace's agent linter".
  * @param {Named | null | undefined} who
  */
 export function holder(who) {
-  if (!who) return "someone";
-  if (who.agent) return `${who.self ? "your" : `${name(who)}'s`} agent ${isolated(who.agent)}`;
-  if (who.self) return "you";
-  return who.kind === "agent" ? `the agent ${name(who)}` : name(who);
+  if (!who) return t("someone");
+  const values = { name: name(who), agent: who.agent };
+  // Translators: This stands for {name} in other messages. Choose a form that fits every grammatical case.
+  if (who.agent) return who.self ? t("your agent {agent}", values) : t("{name}'s agent {agent}", values);
+  return who.kind === "agent" ? t("the agent {name}", values) : values.name;
 }
 
 /**
@@ -234,12 +245,10 @@ export function holder(who) {
  * @param {Named | null | undefined} who
  */
 export function subject(who) {
-  if (!who || who.self) return capital(holder(who));
-  return who.kind === "agent" && !who.agent ? capital(holder(who)) : holder(who);
+  if (!who) return t("Someone");
+  if (who.agent) return who.self ? t("Your agent {agent}", { agent: who.agent }) : holder(who);
+  return who.kind === "agent" ? t("The agent {name}", { name: name(who) }) : name(who);
 }
 
 /** @type {(lock: Lock) => boolean} */
 export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.changes?.state ?? "");
-
-/** @type {(lock: Lock) => string} */
-export const heldBy = (lock) => `${clean(lock.article)} is held by ${holder(lock.holder)} since ${time(lock.since)}`;

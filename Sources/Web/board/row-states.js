@@ -1,0 +1,137 @@
+// What a row says about its article: a list of short facts, each of which is a message.
+
+import { t, tn } from "./language.js";
+import { isWorkingOn } from "./state.js";
+import * as words from "./words.js";
+
+/** @import { Handover, Waiter } from "../redux/byline-redux.js" */
+/** @import { Facts } from "./rows.js" */
+/** @import { Board, Conflict, ListedLock, Marker, Person } from "./state.js" */
+
+/** A file that was written later than this after a tenure has another author. */
+export const saveSlack = 60_000;
+
+/** @param {Partial<Conflict>} conflict */
+export function conflictState({ authors = [], own, others = [] }) {
+  const colleagues = [...new Set(others)].map(words.author);
+  const [name, other] = colleagues;
+  const count = authors.length;
+  if (count <= 2) {
+    if (own && name) return t("two texts: yours and {name}'s", { name });
+    return other ? t("two texts: {name}'s and {other}'s", { name, other }) : t("two texts");
+  }
+  if (!name) return tn("{count} text", "{count} texts", count);
+  const names = words.list(colleagues);
+  return own
+    ? tn("{count} text, by you and by {names}", "{count} texts, by you and by {names}", count, { names })
+    : tn("{count} text, by {names}", "{count} texts, by {names}", count, { names });
+}
+
+/**
+ * @param {Facts} facts
+ * @param {Board} board
+ */
+export function freeState({ article, outside, past, modified }, { members }) {
+  if (outside) return markerState(outside);
+  const viewers = members.filter(({ viewing }) => viewing.includes(article));
+  if (viewers.length) return readingState(viewers);
+  const moment = modified || past?.at;
+  if (!moment) return "";
+  const values = { name: words.holder(past?.by), when: words.at(moment) };
+  const isOwn = words.isReader(past?.by);
+  if (!modified) return isOwn ? t("you had it {when}", values) : t("{name} had it {when}", values);
+  const isKnown = past?.isSaved && Date.parse(modified) < Date.parse(past.at) + saveSlack;
+  if (!isKnown) return t("changed {when}", values);
+  return isOwn ? t("you saved it {when}", values) : t("{name} saved it {when}", values);
+}
+
+/** @param {Person[]} viewers */
+function readingState(viewers) {
+  const others = viewers.filter((one) => !words.isReader(one)).map(words.holder);
+  if (others.length === 0) return t("you are reading it");
+  const names = words.list(others);
+  if (viewers.some(words.isReader)) return t("you and {names} are reading it", { names });
+  return tn("{names} is reading it", "{names} are reading it", others.length, { names });
+}
+
+/** @param {Marker} marker */
+function markerState({ article, program, user, since, alternatives = [] }) {
+  const isWord = program === "Microsoft Office" && /\.(doc[xm]?|rtf|odt)$/i.test(article);
+  const name = isWord ? "Word" : program;
+  const values = {
+    program: user ? `${name} (${words.isolated(user)})` : name,
+    time: since && words.time(since),
+    others: words.list(alternatives.map(words.shortName), "disjunction"),
+  };
+  if (alternatives.length) {
+    return since
+      ? t("this or {others} is open in {program} since {time}, not claimed", values)
+      : t("this or {others} is open in {program}, not claimed", values);
+  }
+  return since ? t("open in {program} since {time}, not claimed", values) : t("open in {program}, not claimed", values);
+}
+
+/**
+ * @param {ListedLock} lock
+ * @param {Board} board
+ */
+export function lockState(lock, board) {
+  const others = lock.line.filter(({ who }) => !who.self).map(({ who }) => words.holder(who));
+  const showsChanges = lock.holder.self || lock.state === "orphaned";
+  return [
+    lock.holder.self ? ownState(lock) : colleagueState(lock, board),
+    showsChanges && lock.changes?.state === "unsaved" && t("unsaved changes"),
+    lock.note && words.quoted(lock.note),
+    ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
+    placeInLine(lock.line),
+    others.length > 0 && tn("{names} is waiting", "{names} are waiting", others.length, { names: words.list(others) }),
+  ]
+    .filter(Boolean)
+    .join("; ");
+}
+
+/** @param {Handover} handover */
+function handoverFacts({ from, note, state }) {
+  const values = { name: words.holder(from), note };
+  const [saying, warning] = words.isReader(from)
+    ? [t("you noted “{note}”", values), t("you may have kept unsaved changes")]
+    : [t("{name} says “{note}”", values), t("{name} may have kept unsaved changes", values)];
+  return [note && saying, state.toLowerCase().endsWith("unsaved") && warning];
+}
+
+/** @param {Waiter[]} line */
+function placeInLine(line) {
+  const place = line.findIndex(({ who }) => who.self);
+  if (place < 0) return "";
+  if (line[place].asks) return t("you asked");
+  return place === 0 ? t("you are next") : t("you are number {number} in line", { number: place + 1 });
+}
+
+/** @param {ListedLock} lock */
+function ownState({ state, holder, since }) {
+  if (state === "pending") return t("waiting for colleagues' machines to confirm it");
+  if (state === "unverified") return t("not confirmed");
+  const values = { name: words.holder(holder), time: words.time(since) };
+  return holder.agent ? t("{name}, since {time}", values) : t("since {time}", values);
+}
+
+/**
+ * @param {ListedLock} lock
+ * @param {Board} board
+ */
+function colleagueState(lock, board) {
+  const member = board.members.find((one) => one.member === lock.holder.member);
+  const name = words.holder(lock.holder);
+  if (lock.state === "pending") return t("{name}, claiming it", { name });
+  // Translators: This machine is offline. The colleague had the article when it was last connected.
+  if (board.daemon.cutOff) return t("{name}, when last seen", { name });
+  if (lock.away) return t("{name}, away: “{note}”", { name, note: lock.away.note });
+  if (lock.state === "orphaned" || member?.state === "gone") {
+    const when = member?.lastHeard && words.at(member.lastHeard);
+    return when ? t("{name}, left {when}", { name, when }) : t("{name}, left", { name });
+  }
+  if (lock.activity === "idle" && lock.lastActive)
+    return t("{name}, idle since {time}", { name, time: words.time(lock.lastActive) });
+  if (isWorkingOn(lock, board)) return t("{name}, writing now", { name });
+  return t("{name}, since {time}", { name, time: words.time(lock.since) });
+}

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, grace, load, local } from "./support.mjs";
 
-const { answerText, errorText, eventText, requestAdvice, tenureText, versionText } = await load("messages.js");
+const { answerText, errorText, eventText, requestAdvice, tenureText, versionText } =
+  await load(["messages.js", "tenures.js"]);
 
 test("an error is shown in the editor's wording, else by its route and code, else as it came", () => {
   const problem = { error: "unavailable", detail: "run `byline status`" };
@@ -37,21 +38,21 @@ test("a tenure is described from its fields", () => {
   const since = local("09:00");
   assert.equal(tenureText({ holder: ada, since, end: null }), "You have had it since 09:00.");
   for (const [end, text] of [
-    [{ way: "released", revision: "r42" }, "released, revision r42."],
-    [{ way: "given", by: ada, revision: "0123456789abcdef" }, "given to you after a save."],
-    [{ way: "a later version's" }, "how it ended is unknown."],
+    [{ way: "released", revision: "r42" }, "It was released. The saved revision was r42."],
+    [{ way: "given", by: ada, revision: "0123456789abcdef" }, "It was given to you. It was saved during that time."],
+    [{ way: "a later version's" }, "How it ended is unknown."],
     [
       { way: "takenOver", by: ada, handover: { from: grace, state: "unsaved", note: "see `a`; b" } },
-      "taken over by you. Grace left a note: “see `a`; b”. Unsaved changes remained on desk.",
+      "It was taken over by you. Grace left a note: “see `a`; b”. Unsaved changes remained on desk.",
     ],
   ]) {
     const tenure = { holder: grace, since, end: { at: local("10:00"), ...end } };
-    assert.equal(tenureText(tenure), `Grace had it from 09:00 until 10:00: ${text}`);
+    assert.equal(tenureText(tenure), `Grace had it from 09:00 until 10:00. ${text}`);
   }
 });
 
 test("a version names a conflict's author, and a merge", () => {
-  const versions = [{}, { author: "Grace" }, { author: "you" }, { author: "you", merged: true }];
+  const versions = [{}, { author: "Grace" }, { own: true }, { own: true, merged: true }];
   assert.deepEqual(
     versions.map((version) => versionText({ reason: "opened", ...version })),
     ["as you opened it", "Grace's text in a conflict", "your text in a conflict", "two texts merged by you"]);

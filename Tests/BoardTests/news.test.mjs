@@ -25,7 +25,7 @@ test("after a break, personal events come at once and the others as one summary"
   const texts = (event) => news.of({ event, text: event }, newsroom).map(({ text }) => text);
   assert.deepEqual(
     ["snapshot", "claimed", "given", "caughtUp", "caughtUp"].map(texts),
-    [[], [], ["given"], ["ferry is held by Grace since 14:03", "constructor is free"], []]);
+    [[], [], ["given"], ["ferry is held by Grace since 14:03.", "constructor is free."], []]);
 });
 
 test("a restart of the daemon is reported", () => {

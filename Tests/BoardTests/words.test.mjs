@@ -34,10 +34,11 @@ test("a machine is named only while its editor has two", () => {
   assert.equal(words.holder(grace), "Grace");
 });
 
-test("the reader, agents and unknown holders have their own names", () => {
+test("agents and unknown holders have their own names, and “you” is never a name", () => {
   const holders = [ada, { ...ada, agent: "linter" }, { ...grace, agent: "linter" }, { ...grace, kind: "agent" }, null];
   assert.deepEqual(
-    holders.map(words.holder), ["you", "your agent linter", "Grace's agent linter", "the agent Grace", "someone"]);
+    holders.map(words.holder), ["Ada", "your agent linter", "Grace's agent linter", "the agent Grace", "someone"]);
+  assert.deepEqual(holders.filter(words.isReader), [ada]);
 });
 
 test("changes that are possibly unsaved count as unsaved", () => {
@@ -83,7 +84,7 @@ test("a name keeps its case at the beginning of a sentence", () => {
     assert.equal(words.subject({ ...grace, editor }), editor);
     assert.equal(words.sentence(`${editor} is here`), `${editor} is here.`);
   }
-  assert.deepEqual([ada, { ...grace, kind: "agent" }, null].map(words.subject), ["You", "The agent Grace", "Someone"]);
+  assert.deepEqual([{ ...grace, kind: "agent" }, null].map(words.subject), ["The agent Grace", "Someone"]);
   assert.deepEqual(["ნ", "é"].map(words.capital), ["ნ", "É"]);
 });
 

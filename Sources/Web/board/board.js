@@ -11,6 +11,7 @@ import { element } from "./controls.js";
 import { log, renderDetails } from "./details.js";
 import { openDoctor } from "./doctor.js";
 import { setText } from "./dom.js";
+import { logText } from "./event-log.js";
 import { keepingFocus } from "./focus.js";
 import { FolderSearch } from "./folder-search.js";
 import { FolderChooser } from "./folders.js";
@@ -133,7 +134,7 @@ class Page {
     if (event.event === "snapshot") words.learn(this.#board().members);
     const isRepeated = this.#news.isRepeated(event);
     for (const news of this.#news.of(event, this.#store.getState().byline)) {
-      log(eventText(news));
+      log(logText(news));
       if (isSeat && news.event !== "fileChanged") notify(news);
     }
     // Her alerts are shown from the list of folders, which also has those that came during a break.

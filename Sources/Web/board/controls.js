@@ -16,11 +16,11 @@ export const element = /** @type {(id: string) => HTMLElement} */ (byID);
 export const paragraph = (text, className) => make("p", { text, class: className });
 
 /**
- * Folds away what may name a command.
+ * Folds away what is English, and may name a command.
  * @type {(...parts: HTMLElement[]) => HTMLElement}
  */
 export const technicalDetails = (...parts) =>
-  make("details", {}, make("summary", { text: t("For your administrator") }), ...parts);
+  make("details", {}, make("summary", { text: t("For your administrator") }), make("div", { lang: "en" }, ...parts));
 
 /**
  * The items of a list with the class `code`.

@@ -23,7 +23,7 @@ export function findingView({ code, cause, fix, commands, editorText }) {
       paragraph(words.clean(cause)),
       paragraph(words.clean(fix)),
       make("pre", { text: commands.join("\n") }),
-      paragraph(t("Code: {code}", { code }), "faint"),
+      paragraph(`Code: ${code}`, "faint"),
     ),
   );
 }

@@ -12,6 +12,9 @@ import * as words from "./words.js";
 /** @import { Place } from "./places.js" */
 /** @import { Folder } from "./state.js" */
 
+/** @type {(problem: string) => string} */
+const refusalText = (problem) => words.withSummary(t("Byline cannot use this folder. Choose another."), problem);
+
 export class FolderBrowser {
   #field = make("input", {
     name: "path",
@@ -83,7 +86,7 @@ export class FolderBrowser {
   #goToTyped() {
     this.#sheet.run(async () => {
       const place = await this.#lookUp(this.#field.value.trim() || undefined);
-      if (place?.problem && !place.directories?.length) throw new Error(place.problem);
+      if (place?.problem && !place.directories?.length) throw new Error(refusalText(place.problem));
       if (place) this.#show(place);
       return true;
     });
@@ -129,7 +132,7 @@ export class FolderBrowser {
         here ? step(t("↑ Up"), parentOf(here)) : "",
         ...(place.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
       ),
-      place.problem ? paragraph(words.sentence(place.problem), "faint") : form,
+      place.problem ? paragraph(refusalText(place.problem), "faint") : form,
     );
   }
 
@@ -141,7 +144,7 @@ export class FolderBrowser {
     }
     const place = await this.#lookUp(this.#field.value);
     if (!place) return true;
-    if (place.problem) throw new Error(place.problem);
+    if (place.problem) throw new Error(refusalText(place.problem));
     if (!needsReview(place, this.#wanted)) return this.#add(place, {});
     this.#show(place);
     this.#contents.append(make("p", { role: "status", text: t("Check this, then press “Use this folder” again.") }));

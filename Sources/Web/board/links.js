@@ -1,7 +1,7 @@
 // Who hears whom, and by which path. The daemon names the faults.
 
 import { byID, make, setText } from "./dom.js";
-import { t, tc } from "./language.js";
+import { language, t, tc } from "./language.js";
 import * as words from "./words.js";
 
 /** @typedef {{member: string, editor: string, device: string, self: boolean}} Holder */
@@ -71,6 +71,9 @@ export class Links {
 
 // MARK: Drawing
 
+/** @type {(reason: string) => string} */
+const missingText = (reason) => (language === "en" ? words.clean(reason) : t("no report of whom it hears"));
+
 /**
  * @param {Finding[]} found
  * @param {Row[]} [map]
@@ -117,7 +120,7 @@ function table(map, hasSymbols) {
     const cells = member.missing === undefined
       ? member.paths.map((path, from) =>
         cell(path, t("From {sender} to {receiver}", { sender: names[from], receiver: names[to] }), hasSymbols))
-      : [make("td", { colspan: map.length, "data-path": "unknown", text: words.clean(member.missing) })];
+      : [make("td", { colspan: map.length, "data-path": "unknown", text: missingText(member.missing) })];
     return make("tr", {}, make("th", { scope: "row", title: name, text: name }), ...cells);
   });
   return make("table", { class: hasSymbols && "symbols", "aria-labelledby": "link-caption" },

@@ -17,6 +17,15 @@ import * as words from "./words.js";
 /** @typedef {{name: string, title: string, dismissal: string}} SideTexts */
 /** @typedef {SideTexts & {colour: string, heading: HTMLElement}} Side */
 
+/** @type {Record<string, string>} */
+const partNames = {
+  Text: t("Text"),
+  "Footnotes and endnotes": t("Footnotes and endnotes"),
+  Headers: t("Headers"),
+  Footers: t("Footers"),
+  Comments: t("Comments"),
+};
+
 /** @type {SideTexts} */
 const ownSide = {
   name: tc("label", "you"),
@@ -109,7 +118,8 @@ function resultView(result, sides) {
   result.forEach((one, index) => {
     const previous = result[index - 1]?.part === one.part ? result[index - 1] : null;
     const isChangedPart = changedParts.has(one.part);
-    if (!previous && index > 0) text.append(make("h3", { text: one.part, class: !isChangedPart && "distant" }));
+    if (!previous && index > 0)
+      text.append(make("h3", { text: partNames[one.part] ?? one.part, class: !isChangedPart && "distant" }));
     if (isChangedPart && !one.excerpt && (previous?.excerpt ?? true)) text.append(paragraph("[…]", "gap faint"));
     if (one.close && !previous?.close)
       text.append(paragraph(t("Both made changes here. Read them together."), "close hint"));
@@ -139,14 +149,15 @@ function proposalView({ changes, result }, sides) {
 }
 
 /**
- * @param {{changes: Changes[], overlaps: string[], reason: string}} report
+ * @param {{changes: Changes[], overlaps: string[], reason: string, editorText?: string}} report
  * @param {Side[]} sides
  */
-function refusalView({ changes, overlaps, reason }, sides) {
+function refusalView({ changes, overlaps, reason, editorText }, sides) {
   const passages = overlaps.map((passage) => words.quoted(passage.replace(/\.$/, "")));
+  const advice = t("Compare them in LibreOffice.");
   const verdict = passages.length
     ? t("Both texts changed {passages}. Choose between them in LibreOffice.", { passages: words.list(passages) })
-    : t("Byline cannot merge them, because {reason}. Compare them in LibreOffice.", { reason });
+    : `${editorText ? words.clean(editorText) : t("The texts cannot be merged: {reason}.", { reason })} ${advice}`;
   return [
     paragraph(verdict),
     ...changes.map((one, side) => sideView(sides[side], changesView(one, t("No words changed.")))),
@@ -176,7 +187,7 @@ export function openMerge({ article, name }, board) {
       async run() {
         const result = await onDocument(article, "merge", { text, revision });
         if (!result.merged)
-          throw new Error(t("The texts cannot be merged, because {reason}.", { reason: result.reason }));
+          throw new Error(result.editorText ?? t("The texts cannot be merged: {reason}.", { reason: result.reason }));
         say(t("{article} has both sets of changes. Byline has kept the earlier texts.", { article: name }));
       },
     };

@@ -23,8 +23,10 @@ const errors = {
 };
 
 /** @type {(path: string, problem: {error: string, detail: string, editorText?: string}) => string} */
-export const errorText = (path, { error, detail, editorText }) =>
-  words.sentence(editorText ?? errors[path.split("?")[0]]?.[error] ?? detail);
+export function errorText(path, { error, detail, editorText }) {
+  const known = editorText ?? errors[path.split("?")[0]]?.[error];
+  return known ? words.sentence(known) : words.withSummary(t("That did not work."), detail);
+}
 
 /**
  * @param {{text: string, warning?: string, editorText?: string}} answer

@@ -1,11 +1,10 @@
 // The people of the newsroom: an initial and a colour each, and what an admin does about them.
 
 import { request } from "./api.js";
-import { Sheet, button, element, field, paragraph } from "./controls.js";
+import { Sheet, button, element, field, paragraph, technicalDetails } from "./controls.js";
 import { make, reconcile } from "./dom.js";
 import { openInvite } from "./invite.js";
 import { t, tc, tn } from "./language.js";
-import { answerText } from "./messages.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
@@ -135,14 +134,11 @@ export class People {
 
   /** @param {string} editor empty for everybody */
   #open(editor) {
-    const { members, self } = this.#board();
+    const board = this.#board();
+    const { members, self } = board;
     const listed = members.filter((one) => !editor || one.editor === editor);
     const sheet = new Sheet(editor ? words.clean(editor) : t("Everybody"));
-    const list = make(
-      "ul",
-      { class: "list" },
-      ...listed.map((one) => machineView(one, members, !editor, self.role === "admin")),
-    );
+    const list = make("ul", { class: "list" }, ...listed.map((one) => machineView(one, board, !editor)));
     if (editor !== self.editor) return sheet.fill([list]);
     const setNote = async (/** @type {string | undefined} */ note) => {
       await request("/v1/presence/away", { note });
@@ -163,11 +159,11 @@ export class People {
 
 /**
  * @param {Person} one
- * @param {Person[]} members
+ * @param {Board} board
  * @param {boolean} isNamed
- * @param {boolean} mayChange
  */
-function machineView(one, members, isNamed, mayChange) {
+function machineView(one, { daemon, members, self }, isNamed) {
+  const mayChange = self.role === "admin";
   const some = (/** @type {string[]} */ articles) =>
     words.list([
       ...articles.slice(0, 5).map(words.shortName),
@@ -190,10 +186,14 @@ function machineView(one, members, isNamed, mayChange) {
     {},
     make("p", {}, `${label}: ${whereabouts(one)}`, make("small", { text: facts.filter(Boolean).join(", ") })),
     ...verbs.map((verb) =>
-      button(verb === "remove" ? t("Remove…") : t("Make admin…"), () => openChange(one, verb), {
-        class: "quiet",
-        "data-verb": verb,
-      }),
+      button(
+        verb === "remove" ? t("Remove…") : t("Make admin…"),
+        () => openChange(one, verb, daemon.policy === "quorum"),
+        {
+          class: "quiet",
+          "data-verb": verb,
+        },
+      ),
     ),
   );
 }
@@ -202,23 +202,40 @@ function machineView(one, members, isNamed, mayChange) {
  * Asks the daemon what a change would mean, and then the admin.
  * @param {Person} one
  * @param {string} verb
+ * @param {boolean} hasVoters whether a change can block all claims, which only the daemon's English text says
  */
-function openChange(one, verb) {
+function openChange(one, verb, hasVoters) {
   const isRemoval = verb === "remove";
   const name = words.holder(one);
   const sheet = new Sheet(isRemoval ? t("Remove {name}", { name }) : t("Make {name} an admin", { name }));
-  const change = async (/** @type {object} */ body) =>
-    answerText(await request(`/v1/members/${verb}`, { member: one.member, ...body }), "");
-  sheet.load(t("Loading…"), async () =>
+  const [plan, outcome] = isRemoval
+    ? [
+        t(
+          "{name} would be removed from the newsroom permanently, and could join again only with a new code. " +
+            "That releases this member's articles, and removes any guests on that machine.",
+          { name },
+        ),
+        t("{name} is removed.", { name }),
+      ]
+    : [
+        t(
+          "{name} would become an admin, who can invite and remove members and appoint other admins. " +
+            "Only removing the member undoes this.",
+          { name },
+        ),
+        t("{name} is an admin now.", { name }),
+      ];
+  const change = (/** @type {object} */ body) => request(`/v1/members/${verb}`, { member: one.member, ...body });
+  const confirm = async (/** @type {object} */ values) => {
+    const { text } = await change({ ...values, confirmed: true });
+    say(hasVoters ? words.withSummary(outcome, text) : outcome);
+  };
+  sheet.load(t("Loading…"), async () => {
+    const details = technicalDetails(paragraph(words.sentence((await change({})).text)));
+    details.toggleAttribute("open", hasVoters);
     sheet.fill(
-      [paragraph(await change({})), isRemoval && field(t("Reason, which all members see"), "reason")],
-      [
-        {
-          label: isRemoval ? t("Remove permanently") : t("Make admin"),
-          style: "danger",
-          run: async (values) => say(await change({ ...values, confirmed: true })),
-        },
-      ],
-    ),
-  );
+      [paragraph(plan), details, isRemoval && field(t("Reason, which all members see"), "reason")],
+      [{ label: isRemoval ? t("Remove permanently") : t("Make admin"), style: "danger", run: confirm }],
+    );
+  });
 }

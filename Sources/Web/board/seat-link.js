@@ -38,7 +38,9 @@ export function showLink(sheet, { url, expires, qrCode, fingerprint, warnings = 
   sheet.fill(
     [
       paragraph(lead),
-      ...warnings.map((warning) => paragraph(words.sentence(warning), "finding")),
+      ...warnings.map((warning) =>
+        paragraph(words.withSummary(t("Byline may not work for guests on this machine."), warning), "finding"),
+      ),
       qrView(qrCode),
       address,
       status,

@@ -29,7 +29,8 @@ export function selectStatus(board) {
   const { connection, daemon, hostProtection } = board;
   if (connection.code === "unauthorized") return { tone: "bad", text: signedOut };
   if (["away", "refused"].includes(connection.status)) {
-    const text = isSeat && connection.code === "unavailable" ? words.sentence(connection.cause ?? "") : unreachable;
+    const isSeatDown = isSeat && connection.code === "unavailable";
+    const text = isSeatDown ? words.withSummary(t("Your seat is not available."), connection.cause ?? "") : unreachable;
     return { tone: "bad", text, label: t("Try again"), verb: "retry" };
   }
   if (connection.status !== "live" || !daemon) return connecting;

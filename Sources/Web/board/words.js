@@ -2,7 +2,7 @@
 
 import { now } from "./clock.js";
 import { clean, harmful, isolated } from "./isolation.js";
-import { listLocale, locale, t } from "./language.js";
+import { language, listLocale, locale, t } from "./language.js";
 
 /** @import { Holder, Lock } from "../redux/byline-redux.js" */
 /** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
@@ -27,6 +27,13 @@ export function sentence(message, article = "") {
   );
   return `${clean(beginsWithName ? message : capital(message))}.`;
 }
+
+/**
+ * For a message that exists only in English. In another language, a translated summary precedes it.
+ * @type {(summary: string, message: string) => string}
+ */
+export const withSummary = (summary, message) =>
+  language === "en" ? sentence(message) : `${summary} ${sentence(message)}`;
 
 /** @type {(text: string) => string} */
 export const quoted = (text) => t("“{text}”", { text });

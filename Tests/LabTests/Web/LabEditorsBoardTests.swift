@@ -23,6 +23,13 @@ extension LabSuite {
             try await Lab.play(scenario, of: "board_access")
         }
 
+        @Test(arguments: ["board", "documents", "guest", "setup", "choice"])
+        func `the pages follow her language, and longer texts fit a phone`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "board_language")
+        }
+
         @Test func `the board's file routes reach only documents, and serve no other origin`()
             async throws
         {

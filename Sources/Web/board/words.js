@@ -1,37 +1,13 @@
 // An editor's words for times, people and articles.
 
 import { now } from "./clock.js";
+import { clean, harmful, isolated } from "./isolation.js";
+import { language, listLocale, locale, t } from "./language.js";
 
 /** @import { Holder, Lock } from "../redux/byline-redux.js" */
 /** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
 
-// Control characters, line separators, and what reorders a line (UAX #9). Names and notes are other
-// people's words, and stand in the middle of our sentences.
-const harmful = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
-
-/** The blocks of the scripts that run from right to left. */
-const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
-
-/** Captures the text of a closed isolate, which cannot reorder anything around it. */
-const isolateOrHarmful = new RegExp(`\u2068([^\u2066-\u2069]+)\u2069|${harmful.source}`, "gu");
-
-/**
- * Replaces harmful characters, but keeps the marks that `isolated` has added.
- * @type {(text: unknown) => string}
- */
-export const clean = (text) =>
-  String(text).replace(isolateOrHarmful, (match, inner = "") =>
-    rightToLeft.test(inner) ? `\u2068${clean(inner)}\u2069` : match.replace(harmful, "\ufffd"),
-  );
-
-/**
- * Prepares a name or a note for a sentence. Two Hebrew names with a comma between them would swap places.
- * @param {string} text
- */
-export function isolated(text) {
-  const cleaned = clean(text);
-  return rightToLeft.test(cleaned) && !cleaned.includes("\u2068") ? `\u2068${cleaned}\u2069` : cleaned;
-}
+export { clean, isolated };
 
 /**
  * Georgian has capitals, but begins no word with one.
@@ -40,26 +16,33 @@ export function isolated(text) {
 export const capital = (text) => text.replace(/^\p{Changes_When_Titlecased}/u, (letter) => letter.toUpperCase());
 
 /**
- * Gives a message its capital and period, unless it has its period already. A member's name keeps its case.
+ * Gives a message for programs its capital and period, unless it is a sentence. A member's name keeps its case.
  * @param {string} message
  * @param {string} [article] keeps its case too
  */
 export function sentence(message, article = "") {
-  if (message.endsWith(".")) return clean(message);
+  if (/\p{Sentence_Terminal}$/u.test(message)) return clean(message);
   const beginsWithName = [article, ...machines.keys()].some(
     (name) => message.startsWith(`${name} `) || message.startsWith(`${name}'`),
   );
   return `${clean(beginsWithName ? message : capital(message))}.`;
 }
 
+/**
+ * For a message that exists only in English. In another language, a translated summary precedes it.
+ * @type {(summary: string, message: string) => string}
+ */
+export const withSummary = (summary, message) =>
+  language === "en" ? sentence(message) : `${summary} ${sentence(message)}`;
+
 /** @type {(text: string) => string} */
-export const quoted = (text) => `“${isolated(text)}”`;
+export const quoted = (text) => t("“{text}”", { text });
 
 /**
  * "Ada, Grace and Linus".
- * @type {(items: string[]) => string}
+ * @type {(items: string[], type?: Intl.ListFormatType) => string}
  */
-export const list = (items) => new Intl.ListFormat("en-GB").format(items.map(isolated));
+export const list = (items, type) => new Intl.ListFormat(listLocale, { type }).format(items.map(isolated));
 
 // MARK: Searching
 
@@ -101,7 +84,7 @@ export const folded = (text) =>
 // MARK: Times
 
 /**
- * Formats in the browser's locale and time zone. A format is slow to make, and keeps its zone when she travels.
+ * Formats in the browser's time zone. A format is slow to make, and keeps its zone when she travels.
  * @param {Intl.DateTimeFormatOptions} options
  * @returns {(date: Date) => string}
  */
@@ -110,9 +93,9 @@ function formatter(options) {
   const formats = {};
   return (date) => {
     // A file may have a date that no browser can parse.
-    if (Number.isNaN(date.getTime())) return "an unknown date";
+    if (Number.isNaN(date.getTime())) return t("an unknown date");
     const offset = date.getTimezoneOffset();
-    formats[offset] ??= new Intl.DateTimeFormat(undefined, options);
+    formats[offset] ??= new Intl.DateTimeFormat(locale, options);
     return isolated(formats[offset].format(date).replace(harmful, ""));
   };
 }
@@ -120,7 +103,7 @@ function formatter(options) {
 export const minute = formatter({ timeStyle: "short" });
 export const clock = formatter({ timeStyle: "medium" });
 const shortDay = formatter({ day: "numeric", month: "short" });
-const fullDay = formatter({ day: "numeric", month: "short", year: "numeric" });
+export const fullDay = formatter({ day: "numeric", month: "short", year: "numeric" });
 
 /** @type {(number: number) => string} */
 const pad = (number) => String(number).padStart(2, "0");
@@ -129,30 +112,47 @@ const pad = (number) => String(number).padStart(2, "0");
 export const day = (date) => [date.getFullYear(), pad(date.getMonth() + 1), pad(date.getDate())].join("-");
 
 /**
+ * The parts that name a moment. Today and yesterday need no date, and another year needs no time.
  * @param {string} moment
- * @param {string} on precedes a date
- * @param {string} at precedes a time of day
+ * @returns {{date?: string, time?: string, isYesterday?: boolean}}
  */
-function when(moment, on, at) {
+function partsOf(moment) {
   const [date, today, yesterday] = [new Date(moment), new Date(now()), new Date(now())];
   yesterday.setDate(today.getDate() - 1);
-  if (day(date) === day(today)) return at + minute(date);
-  if (day(date) === day(yesterday)) return `yesterday ${at}${minute(date)}`;
-  if (date.getFullYear() !== today.getFullYear()) return on + fullDay(date);
-  return `${on}${shortDay(date)} ${at}${minute(date)}`;
+  if (day(date) === day(today)) return { time: minute(date) };
+  if (day(date) === day(yesterday)) return { time: minute(date), isYesterday: true };
+  if (date.getFullYear() !== today.getFullYear()) return { date: fullDay(date) };
+  return { date: shortDay(date), time: minute(date) };
 }
 
 /**
  * "14:03", "yesterday 14:03", "23 Nov 14:03" or "23 Nov 2024".
- * @type {(moment: string) => string}
+ * @param {string} moment
  */
-export const time = (moment) => when(moment, "", "");
+export function time(moment) {
+  const { date, time, isYesterday } = partsOf(moment);
+  // Translators: The {time} of the board's other messages is this, "14:03", "23 Nov 14:03" or "23 Nov 2024".
+  return isYesterday ? t("yesterday {time}", { time }) : [date, time].filter(Boolean).join(" ");
+}
 
 /**
  * "at 14:03", "yesterday at 14:03" or "on 23 Nov at 14:03".
- * @type {(moment: string) => string}
+ * @param {string} moment
  */
-export const at = (moment) => when(moment, "on ", "at ");
+export function at(moment) {
+  const { date, time, isYesterday } = partsOf(moment);
+  // Translators: The {when} of the board's other messages is this, "at {time}", "on {date}" or "on {date} at {time}".
+  if (isYesterday) return t("yesterday at {time}", { time });
+  if (!date) return t("at {time}", { time });
+  return time ? t("on {date} at {time}", { date, time }) : t("on {date}", { date });
+}
+
+/** @type {(count: number, unit: "minute" | "hour") => string} */
+export const duration = (count, unit) => count.toLocaleString(listLocale, { style: "unit", unit, unitDisplay: "long" });
+
+/** @type {(seconds: number) => string} */
+export const countdown = (seconds) =>
+  seconds < 100 ? t("{count} s", { count: seconds }) : t("{count} min", { count: Math.round(seconds / 60) });
 
 // MARK: People and articles
 
@@ -176,9 +176,12 @@ export function learn(all) {
   for (const { editor } of all) machines.set(editor, (machines.get(editor) ?? 0) + 1);
 }
 
+/** @type {(who: Pick<Named, "editor" | "device">) => string} */
+export const machine = ({ editor, device }) => t("{editor} on {device}", { editor, device });
+
 /** @type {(who: Named) => string} */
 const name = ({ editor, device }) =>
-  (machines.get(editor) ?? 0) > 1 ? `${isolated(editor)} on ${isolated(device)}` : isolated(editor);
+  (machines.get(editor) ?? 0) > 1 ? machine({ editor, device }) : isolated(editor);
 
 /** @type {Map<string, string>} */
 const fullNames = new Map();
@@ -227,14 +230,21 @@ export function author(signature) {
 }
 
 /**
- * "Grace", "Grace on laptop", "you" or "Grace's agent linter".
+ * Whether this is the reader herself, and not her agent. She has sentences of her own.
+ * @type {(who: Named | null | undefined) => boolean}
+ */
+export const isReader = (who) => Boolean(who?.self && !who.agent);
+
+/**
+ * "Grace", "Grace on laptop" or "Grace's agent linter".
  * @param {Named | null | undefined} who
  */
 export function holder(who) {
-  if (!who) return "someone";
-  if (who.agent) return `${who.self ? "your" : `${name(who)}'s`} agent ${isolated(who.agent)}`;
-  if (who.self) return "you";
-  return who.kind === "agent" ? `the agent ${name(who)}` : name(who);
+  if (!who) return t("someone");
+  const values = { name: name(who), agent: who.agent };
+  // Translators: This stands for {name} in other messages. Choose a form that fits every grammatical case.
+  if (who.agent) return who.self ? t("your agent {agent}", values) : t("{name}'s agent {agent}", values);
+  return who.kind === "agent" ? t("the agent {name}", values) : values.name;
 }
 
 /**
@@ -242,12 +252,10 @@ export function holder(who) {
  * @param {Named | null | undefined} who
  */
 export function subject(who) {
-  if (!who || who.self) return capital(holder(who));
-  return who.kind === "agent" && !who.agent ? capital(holder(who)) : holder(who);
+  if (!who) return t("Someone");
+  if (who.agent) return who.self ? t("Your agent {agent}", { agent: who.agent }) : holder(who);
+  return who.kind === "agent" ? t("The agent {name}", { name: name(who) }) : name(who);
 }
 
 /** @type {(lock: Lock) => boolean} */
 export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.changes?.state ?? "");
-
-/** @type {(lock: Lock) => string} */
-export const heldBy = (lock) => `${clean(lock.article)} is held by ${holder(lock.holder)} since ${time(lock.since)}`;

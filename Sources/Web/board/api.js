@@ -16,16 +16,41 @@ export const unreachable = isSeat
   ? t("Byline cannot be reached. Its machine may be off, or you are not on the office's network.")
   : `${t("Byline is not running.")} ${signInAdvice}`;
 
+/** @typedef {{token?: string | null, signal?: AbortSignal}} Options */
+
 /**
  * Returns the response's JSON. A refused request about an article is a response, with `isDone` false.
  * @param {string} path
  * @param {object} [body] makes it a POST
- * @param {{token?: string | null, signal?: AbortSignal}} [options]
+ * @param {Options} [options]
  * @returns {Promise<any>}
  * @throws an error whose `cause` is the response's status, and whose `reason` is the daemon's word for it
  */
-export async function request(path, body, { token = kept(), signal } = {}) {
-  const response = await fetch(path, {
+export const request = async (path, body, options) => answerOf(path, await send(path, body, options));
+
+/**
+ * Yields the data of the server-sent events that answer a POST. It throws like `request`.
+ * @param {string} path
+ * @param {AbortSignal} signal
+ * @returns {AsyncGenerator<any>}
+ */
+export async function* follow(path, signal) {
+  const response = await send(path, {}, { signal });
+  if (!response.ok || !response.body) return await answerOf(path, response);
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (;;) {
+    const { value } = await reader.read().catch(() => Promise.reject(new Error(unreachable)));
+    if (value === undefined) return;
+    const lines = (rest + value).split("\n");
+    rest = lines.pop() ?? "";
+    for (const line of lines) if (line.startsWith("data: ")) yield JSON.parse(line.slice("data: ".length));
+  }
+}
+
+/** @type {(path: string, body?: object, options?: Options) => Promise<Response>} */
+function send(path, body, { token = kept(), signal } = {}) {
+  return fetch(path, {
     method: body ? "POST" : "GET",
     body: JSON.stringify(body),
     cache: "no-store",
@@ -38,6 +63,10 @@ export async function request(path, body, { token = kept(), signal } = {}) {
   }).catch(() => {
     throw new Error(unreachable);
   });
+}
+
+/** @type {(path: string, response: Response) => Promise<any>} */
+async function answerOf(path, response) {
   if (response.status === 401) throw new Error(signedOut, { cause: 401 });
   // A reverse proxy answers in HTML while the gateway is down.
   const answer = await response.json().catch(() => {

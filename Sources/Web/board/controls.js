@@ -162,6 +162,13 @@ export class Sheet {
     return this;
   }
 
+  /** Returns a signal that aborts when the dialog closes. */
+  whenClosed() {
+    const controller = new AbortController();
+    this.#dialog.addEventListener("close", () => controller.abort());
+    return controller.signal;
+  }
+
   /**
    * Shows a message while `work` fetches the content.
    * @param {string} message

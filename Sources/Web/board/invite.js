@@ -4,6 +4,7 @@ import { request } from "./api.js";
 import { Sheet, button, codeGroups, copyAction, element, paragraph } from "./controls.js";
 import { make } from "./dom.js";
 import { t } from "./language.js";
+import { openDoor } from "./nearby-door.js";
 import { openSeats } from "./seats.js";
 import * as words from "./words.js";
 
@@ -17,12 +18,10 @@ export function openInvite() {
   new Sheet(t("Add a colleague")).fill(
     [
       paragraph(t("What does your colleague work on?")),
-      option(
-        "member",
-        t("Linux, with Byline installed"),
-        t("Byline claims documents when they are opened."),
-        openInvitation,
+      option("nearby", t("Linux, here in the office"), t("You type six digits from your colleague's screen."), () =>
+        openDoor(openInvitation),
       ),
+      option("member", t("Linux, elsewhere or later"), t("You send an invitation with a code."), openInvitation),
       option("seat", t("A Mac, Windows or a phone"), t("A guest claims articles by hand, in a browser."), openSeats),
     ],
     [],

@@ -6,6 +6,7 @@ import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js
 import { examine, examining, findingView } from "./doctor.js";
 import { setText } from "./dom.js";
 import { t, translatePage } from "./language.js";
+import { listDoors, visit } from "./nearby-visit.js";
 
 /**
  * @typedef {object} Progress
@@ -68,6 +69,24 @@ async function follow(progress) {
   sessionStorage.setItem("first", "true");
   await new Promise((resolve) => setTimeout(resolve, joiningPause));
   await follow(await request("/v1/setup"));
+}
+
+/** @param {import("./nearby-visit.js").Door} door */
+async function joinNearby(door) {
+  const name = /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name"));
+  if (form("welcome").ariaBusy === "true" || !name.reportValidity()) return;
+  form("welcome").ariaBusy = "true";
+  try {
+    await visit(door, name.value, () => show("pairing", "#digits"));
+    const progress = await request("/v1/setup");
+    // The join can be over before `follow` has seen it.
+    if (progress.membership?.colleagues) sessionStorage.setItem("first", "true");
+    await follow(progress);
+  } catch (error) {
+    show("welcome", "#doors button");
+    complain("welcome", causeOf(error));
+  }
+  form("welcome").ariaBusy = "false";
 }
 
 /** @param {NonNullable<Progress["founded"]>} founded */
@@ -144,6 +163,7 @@ async function start() {
       () => {},
     );
   }
+  listDoors(joinNearby);
   return follow(progress);
 }
 

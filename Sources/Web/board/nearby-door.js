@@ -1,0 +1,89 @@
+// The admin's side of joining by six digits. The door is open for as long as this dialog.
+
+import { follow, request } from "./api.js";
+import { Sheet, field, paragraph } from "./controls.js";
+import { make } from "./dom.js";
+import { t } from "./language.js";
+
+/** @typedef {{stage: string, editor?: string, device?: string, failures: string[], problem?: string}} DoorStatus */
+
+/** @type {(text: string, className?: string) => HTMLElement} */
+const news = (text, className = "lead") => make("p", { text, class: className, role: "alert" });
+
+/** @param {() => void} useCode opens the dialog with an invitation's code */
+export function openDoor(useCode) {
+  const sheet = new Sheet(t("Add a colleague"));
+  sheet.load(t("Waiting for your colleague…"), async () => {
+    let shown = "";
+    for await (const status of follow("/v1/door", sheet.whenClosed())) {
+      if (JSON.stringify(status) !== shown) show(status, sheet, useCode);
+      shown = JSON.stringify(status);
+      if (!["waiting", "asking", "accepted"].includes(status.stage)) return;
+    }
+    show({ stage: "closed", failures: [] }, sheet, useCode);
+  });
+}
+
+/** @type {(status: DoorStatus, sheet: Sheet, useCode: () => void) => unknown} */
+function show(status, sheet, useCode) {
+  const names = { name: status.editor, machine: status.device };
+  const code = { label: t("Send a code instead"), verb: "code", style: "quiet", run: useCode };
+  switch (status.stage) {
+    case "waiting":
+      return sheet.fill(
+        [
+          status.failures.length > 0 && news(failureText(status.failures), "problem"),
+          paragraph(t("Waiting for your colleague…"), "lead"),
+          paragraph(t("Your colleague chooses Byline in the application menu, and presses this newsroom's name.")),
+          paragraph(t("For five minutes, everybody on this network can see that name and yours."), "faint"),
+        ],
+        [code],
+      );
+    case "asking":
+      return sheet.fill(
+        [
+          news(t("{name} on {machine} wants to join.", names)),
+          field(t("The six digits on your colleague's screen"), "digits", {
+            class: "digits",
+            inputmode: "numeric",
+            required: true,
+          }),
+        ],
+        [{ label: t("Let in"), verb: "digits", run: enter }],
+      );
+    case "accepted":
+      return sheet.fill(
+        [news(t("The digits match.")), paragraph(t("Tell {name}, who must now confirm. Keep this open.", names))],
+        [],
+        t("Cancel"),
+      );
+    case "invited":
+      return sheet.fill([news(t("{name} is joining the newsroom.", names))]);
+    default:
+      return sheet.fill(
+        [news(endText(status), "problem")],
+        [code, { label: t("Try again"), verb: "again", run: () => openDoor(useCode) }],
+      );
+  }
+}
+
+/** @param {Record<string, string>} values */
+async function enter({ digits = "" }) {
+  if (!/^\p{Nd}{6}$/u.test(digits.replace(/[\s-]/g, ""))) throw new Error(t("Type exactly six digits."));
+  await request("/v1/door/digits", { digits });
+  return true;
+}
+
+/** @type {(failures: string[]) => string} */
+const failureText = (failures) =>
+  failures.at(-1) === "wrongDigits"
+    ? t("The digits differ. That was try {number} of 3.", { number: failures.length })
+    : t("Somebody began to join, and did not finish. That was try {number} of 3.", { number: failures.length });
+
+/** @param {DoorStatus} status */
+function endText({ stage, problem }) {
+  if (stage === "expired") return t("Nobody joined within five minutes. A code also works from another network.");
+  if (stage === "tooManyTries")
+    return t("Three tries have failed. If they were not your colleague's, somebody is interfering: send a code.");
+  return problem ?? t("Nobody was added. Byline has stopped, or another window is adding a colleague.");
+}

@@ -30,7 +30,7 @@ def available_languages() -> set[str]:
 def locale_language(environment: Mapping[str, str] = os.environ) -> str:
     """Chooses as gettext does, but also under a locale that is not generated."""
     locale = environment.get("LC_ALL") or environment.get("LC_MESSAGES") or environment.get("LANG", "")
-    if locale in ("C", "POSIX"):
+    if locale in ("", "C", "POSIX"):
         return ENGLISH
     available = available_languages()
     for name in (*environment.get("LANGUAGE", "").split(":"), locale):

@@ -61,13 +61,13 @@ export function holderView(state, article) {
 
 /** @param {Handover} handover */
 export function handoverText({ from, state, note }) {
-  const values = { ...named(from), machine: from.device, note };
+  const values = { ...named(from), editor: from.editor, device: from.device, note };
   /** @type {Record<string, string>} */
   const results = {
     saved: from.self ? t("You saved it.") : t("{name} saved it.", values),
     unchanged: from.self ? t("You had nothing to save.") : t("{name} had nothing to save.", values),
-    unsaved: t("Unsaved changes by {name} remain on {machine}.", values),
-    possiblyUnsaved: t("Unsaved changes by {name} may remain on {machine}.", values),
+    unsaved: t("Unsaved changes by {editor} remain on {device}.", values),
+    possiblyUnsaved: t("Unsaved changes by {editor} may remain on {device}.", values),
   };
   if (note) return joinSentences(t("{name} left a note: “{note}”", values), results[state]);
   return results[state] ?? t("It is unknown whether {name} had unsaved changes.", values);

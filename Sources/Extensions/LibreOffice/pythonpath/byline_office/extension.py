@@ -65,7 +65,7 @@ class Extension(unohelper.Base, XTerminateListener):
         elif method == "window/showMessage":
             # Each bar already has Byline as its title.
             text = params["message"].removeprefix("Byline: ")
-            self._show_message(Bar(params["type"], text[:1].upper() + text[1:]))
+            self._show_message(Bar(params["type"], text))
         else:
             return False
         return True

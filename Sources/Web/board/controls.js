@@ -61,6 +61,20 @@ export const select = (label, name, options, chosen) =>
   );
 
 /**
+ * A question that must be answered. Unlike the options of a list, long answers wrap.
+ * @type {(question: string, name: string, options: string[][]) => HTMLElement}
+ */
+export const radios = (question, name, options) =>
+  make(
+    "fieldset",
+    { class: "choices" },
+    make("legend", { text: question }),
+    ...options.map(([value, text]) =>
+      make("label", { class: "choice" }, make("input", { type: "radio", name, value, required: true }), text),
+    ),
+  );
+
+/**
  * A dialog's button that copies a field's text, and leaves the dialog open.
  * @param {string} label
  * @param {HTMLInputElement | HTMLTextAreaElement} source

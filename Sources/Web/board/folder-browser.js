@@ -12,8 +12,9 @@ import * as words from "./words.js";
 /** @import { Place } from "./places.js" */
 /** @import { Folder } from "./state.js" */
 
-/** @type {(problem: string) => string} */
-const refusalText = (problem) => words.withSummary(t("Byline cannot use this folder. Choose another."), problem);
+/** @type {(place: Place) => string} */
+const refusalText = ({ problem = "", editorText }) =>
+  editorText ?? words.withSummary(t("Byline cannot use this folder. Choose another."), problem);
 
 export class FolderBrowser {
   #field = make("input", {
@@ -86,7 +87,7 @@ export class FolderBrowser {
   #goToTyped() {
     this.#sheet.run(async () => {
       const place = await this.#lookUp(this.#field.value.trim() || undefined);
-      if (place?.problem && !place.directories?.length) throw new Error(refusalText(place.problem));
+      if (place?.problem && !place.directories?.length) throw new Error(refusalText(place));
       if (place) this.#show(place);
       return true;
     });
@@ -132,7 +133,7 @@ export class FolderBrowser {
         here ? step(t("↑ Up"), parentOf(here)) : "",
         ...(place.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`)),
       ),
-      place.problem ? paragraph(refusalText(place.problem), "faint") : form,
+      place.problem ? paragraph(refusalText(place), "faint") : form,
     );
   }
 
@@ -144,7 +145,7 @@ export class FolderBrowser {
     }
     const place = await this.#lookUp(this.#field.value);
     if (!place) return true;
-    if (place.problem) throw new Error(refusalText(place.problem));
+    if (place.problem) throw new Error(refusalText(place));
     if (!needsReview(place, this.#wanted)) return this.#add(place, {});
     this.#show(place);
     this.#contents.append(make("p", { role: "status", text: t("Check this, then press “Use this folder” again.") }));

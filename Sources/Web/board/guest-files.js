@@ -2,7 +2,7 @@
 
 import { onLock } from "./api.js";
 import { isSeat } from "./connection.js";
-import { make } from "./dom.js";
+import { radios } from "./controls.js";
 import { t } from "./language.js";
 
 /** @import { Board, ListedLock } from "./state.js" */
@@ -19,18 +19,11 @@ export function isGuestFile(lock, { folders, members }) {
 }
 
 /** The question that a dialog asks before a guest lets go of a file. */
-export function changesField() {
-  /** @type {(value: string, text: string) => HTMLElement} */
-  const choice = (value, text) =>
-    make("label", { class: "choice" }, make("input", { type: "radio", name: "changes", value, required: true }), text);
-  return make(
-    "fieldset",
-    { class: "choices" },
-    make("legend", { text: t("Close the document first. Did you change it?") }),
-    choice("saved", t("Yes, and I have saved it")),
-    choice("unchanged", t("No, I changed nothing")),
-  );
-}
+export const changesField = () =>
+  radios(t("Close the document first. Did you change it?"), "changes", [
+    ["saved", t("Yes, and I have saved it")],
+    ["unchanged", t("No, I changed nothing")],
+  ]);
 
 /**
  * Reports her answer to that question, and then lets go of the article. She is not asked about a reservation,

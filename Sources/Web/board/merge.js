@@ -149,15 +149,14 @@ function proposalView({ changes, result }, sides) {
 }
 
 /**
- * @param {{changes: Changes[], overlaps: string[], reason: string, editorText?: string}} report
+ * @param {{changes: Changes[], overlaps: string[], reason: string}} report
  * @param {Side[]} sides
  */
-function refusalView({ changes, overlaps, reason, editorText }, sides) {
+function refusalView({ changes, overlaps, reason }, sides) {
   const passages = overlaps.map((passage) => words.quoted(passage.replace(/\.$/, "")));
-  const advice = t("Compare them in LibreOffice.");
   const verdict = passages.length
     ? t("Both texts changed {passages}. Choose between them in LibreOffice.", { passages: words.list(passages) })
-    : `${editorText ? words.clean(editorText) : t("The texts cannot be merged: {reason}.", { reason })} ${advice}`;
+    : `${t("The texts cannot be merged: {reason}.", { reason })} ${t("Compare them in LibreOffice.")}`;
   return [
     paragraph(verdict),
     ...changes.map((one, side) => sideView(sides[side], changesView(one, t("No words changed.")))),
@@ -186,8 +185,7 @@ export function openMerge({ article, name }, board) {
       label: t("Use this text"),
       async run() {
         const result = await onDocument(article, "merge", { text, revision });
-        if (!result.merged)
-          throw new Error(result.editorText ?? t("The texts cannot be merged: {reason}.", { reason: result.reason }));
+        if (!result.merged) throw new Error(t("The texts cannot be merged: {reason}.", { reason: result.reason }));
         say(t("{article} has both sets of changes. Byline has kept the earlier texts.", { article: name }));
       },
     };

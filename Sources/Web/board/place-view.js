@@ -1,6 +1,6 @@
 // Shows a directory in the folder dialog, with the questions that Byline cannot answer itself.
 
-import { paragraph, select } from "./controls.js";
+import { paragraph, radios, select } from "./controls.js";
 import { make } from "./dom.js";
 import { t } from "./language.js";
 import { countText, parentOf } from "./places.js";
@@ -10,7 +10,6 @@ import * as words from "./words.js";
 
 const unchosen = ["", t("Choose…")];
 const modes = [
-  unchosen,
   ["share", t("We all open the same files, on a server")],
   ["copy", t("Each of us has a copy, which a tool syncs")],
 ];
@@ -61,7 +60,7 @@ export function placeView(place, wanted) {
     ),
     effects.length ? paragraph([...effects, t("Your documents stay.")].join(" "), "finding") : "",
     !name && wanted.length ? select(t("Which folder is it?"), "name", names) : "",
-    mode ? "" : select(t("How do you share it?"), "mode", modes),
+    mode ? "" : radios(t("How do you share it?"), "mode", modes),
     rulesFiles.length ? rulesConsent(place) : "",
   );
 }

@@ -16,6 +16,7 @@ import * as words from "./words.js";
  * @property {string} [replaces] the path of her folder that this one would replace
  * @property {string} [leftover] the path of an unused name file above it, which would be deleted
  * @property {string} [problem]
+ * @property {string} [editorText] the problem in her language
  * @property {string[]} [directories]
  */
 /** @typedef {{wanted: string[], candidates: Place[], lacksExtension?: boolean}} Suggestions */

@@ -127,7 +127,7 @@ def parent(ada, grace):
     assert page.run("() => [...document.querySelectorAll('select')].map((one) => one.value)") == ["", ""]
     page.check("folder-questions")
     page.select("[name=name]", "Articles")
-    page.select("[name=mode]", "copy")
+    page.click("[name=mode][value=copy]")
     page.click("dialog [data-verb=use]")
     page.sees_no("dialog")
 
@@ -170,7 +170,7 @@ def typed(ada, grace):
     page.click("dialog [data-verb=browse]")
     refusals(page, ada)
     use_typed(page, ' "~/Documents/" ')
-    page.select("[name=mode]", "copy")
+    page.click("[name=mode][value=copy]")
     page.click("dialog [data-verb=use]")
     page.sees(row("Documents/Articles/story.md"))
 
@@ -183,7 +183,7 @@ def typed(ada, grace):
     page.key("Enter")
     page.sees(".place", "1 article", f"will delete the file {real.parent}/.byline")
     page.check("folder-leftover")
-    page.select("[name=mode]", "copy")
+    page.click("[name=mode][value=copy]")
     page.click("dialog [data-verb=use]")
     sees_watched(real, page, grace)
     assert not (real.parent / ".byline").exists()

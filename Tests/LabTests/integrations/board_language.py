@@ -1,0 +1,191 @@
+"""Ada and her guest choose a language, and walk through their pages in a longer one on a narrow screen."""
+
+import re
+
+from board import PLAN, ask, fork
+from board_folders import use_own_home
+from first_run import Desktop
+from guests import enable_seats, let_go, link_for
+from harness import STORY, main
+from page import Page, row
+from pseudo_language import Walk, words_in
+
+NAMES = "Ada Grace Mia host The Daily Example Articles story.md plan.odt ferry lead probe browser advisory TCP"
+# The browser words lists, durations and dates.
+FORMATS = "und Minute Minuten Stunde Jan Feb März Apr Mai Juni Juli Aug Sept Okt Nov Dez"
+
+
+def set_language(machine, code):
+    assert ask(machine, "/v1/language", {"language": code})[0] == 200
+
+
+def walk_on_board(machine):
+    page = Page.on(machine)
+    page.sees("#board")
+    return page, Walk(page, f"{NAMES} {FORMATS} {machine.scratch}")
+
+
+def sees_language(page, code):
+    page.until(f"the page is in {code}", lambda: page.run("() => document.documentElement?.lang") == code)
+    page.sees("#status[data-tone=good]")
+
+
+def choose_language(page, code):
+    page.click("#details > summary")
+    page.sees("#language:has(option)")
+    page.select("#language", code)
+    page.click("#language-form button")
+
+
+def walk_through_people(page, walk):
+    page.click("[data-editor=Ada]")
+    walk.check_dialog("own-note")
+    for verb in ("promote", "remove"):
+        page.click("[data-editor=Grace]")
+        walk.check("colleague", "dialog .list")
+        page.click(f"dialog [data-verb={verb}]")
+        walk.check_dialog(verb)
+    page.click("#invite")
+    walk.check("invite", "dialog .option")
+    page.click("[data-verb=member]")
+    walk.known_words.update(words_in(page.sees("dialog .code")))
+    walk.check_dialog("invitation")
+    page.click("#invite")
+    page.click("[data-verb=seat]")
+    walk.check_dialog("guests", ".list")
+
+
+def board(ada, grace):
+    set_language(ada, "de")
+    ada.watch_folder()
+    page, walk = walk_on_board(ada)
+    for machine, article in ((ada, STORY), (ada, "ferry"), (grace, "lead")):
+        machine.byline("claim", article, "--wait")
+    grace.sees("Ada", article="ferry")
+    grace.byline("ask", STORY, "14:00?", "--within", "1h")
+    grace.byline("take", "ferry", "--yes")
+    ask(grace, "/v1/presence/away", {"note": "14:00"})
+    page.choose("lead", "wait")
+    page.sees(f"{row('lead')} [data-verb=unwait]")
+    walk.check("board", ".card[data-kind=alarm]")
+    page.click(".card [data-verb=reply]")
+    walk.check_dialog("reply")
+    page.click(f"{row(STORY)} .more")
+    walk.check_dialog("menu", "button")
+    for article, verb in ((STORY, "give"), (STORY, "leaveNote"), ("lead", "ask"), ("lead", "take")):
+        page.choose(article, verb)
+        walk.check_dialog(verb)
+    page.choose("ferry", "history")
+    walk.check_dialog("history", ".why")
+    page.fill("#find", "2027")
+    page.click("#reserve")
+    walk.check_dialog("reserve")
+    enable_seats(ada)
+    link_for("Mia", ada)
+    walk_through_people(page, walk)
+    for section in ("details", "log", "links"):
+        page.click(f"#{section} > summary")
+    walk.check("details", "#link-table table")
+    page.click("#add-site")
+    walk.check_dialog("site")
+    ada.stop_daemon()
+    walk.check("stopped", "#status[data-tone=bad]")
+
+
+def documents(ada, grace):
+    set_language(ada, "de")
+    use_own_home(ada)
+    fork(ada, grace, ["approves"], ["debates", "Friday"])
+    page, walk = walk_on_board(ada)
+    page.click(f"{row(PLAN)} [data-verb=merge]")
+    walk.check("merge", ".merged")
+    page.click("dialog [type=submit]")
+    page.sees(f"{row(PLAN)} [data-verb=open]")
+    page.choose(PLAN, "versions")
+    walk.check("versions", "dialog .list")
+    page.click("dialog li:last-child [data-verb=diff]")
+    walk.check_dialog("differences")
+    page.click("#details > summary")
+    page.click("#folders button")
+    walk.check_dialog("folder-removal")
+    (ada.scratch / "2027").mkdir()
+    page.click("#add-folder")
+    walk.check("folders", "dialog [data-verb=browse]")
+    page.click("dialog [data-verb=browse]")
+    walk.check("home", ".directories")
+    page.click(".directories button", "2027")
+    walk.check_dialog("place", ".place")
+    page.click("#examine")
+    page.sees_no("dialog .faint[role=status]")
+    walk.check_dialog("doctor", "p")
+
+
+class GermanBrowser(Page):
+    options = f"{Page.options} --accept-lang=de-DE"
+
+
+def guest(ada, grace):
+    """Her browser is German, and her host's daemon is English."""
+    ada.watch_folder()
+    enable_seats(ada)
+    page = GermanBrowser.on(grace, link_for("Mia", ada))
+    # The browser does not know the gateway's own certificate.
+    page.click("#details-button")
+    page.click("#proceed-link")
+    page.sees("[data-verb=sign-in]")
+    walk = Walk(page, NAMES)
+    walk.check("sign-in", "[data-verb=sign-in]")
+    page.click("[data-verb=sign-in]")
+    page.sees("#status[data-tone=good]")
+    page.click(f"{row(STORY)} [data-verb=claim]")
+    walk.check("guest", "#outcome")
+    page.click("#toast-close")
+    page.click(f"{row(STORY)} [data-verb=release]")
+    walk.check_dialog("guest-release")
+    page.click("#sign-out")
+    walk.check_dialog("sign-out")
+    page.click("#details > summary")
+    page.click("#add-device")
+    walk.check_dialog("device", ".qr")
+    page.reload()
+    choose_language(page, "en")
+    sees_language(page, "en")
+    page.click(f"{row(STORY)} [data-verb=release]", "Release")
+    let_go(page, "unchanged")
+    page.click(f"{row(STORY)} [data-verb=claim]")
+    page.sees("#outcome", "You now hold")
+
+
+def setup(ada, _grace):
+    page = Desktop(ada, {"LC_MESSAGES": "de_DE.UTF-8"}).choose_in_menu()
+    page.sees("#welcome")
+    walk = Walk(page, NAMES)
+    walk.check("welcome", "#welcome")
+    page.click("#to-founding")
+    page.paste("The Daily Example")
+    page.fill("#founding [name=name]", "Ada")
+    walk.check("founding", "#founding")
+    page.click("#founding [type=submit]")
+    walk.check("recovery", "#sheet")
+
+
+def choice(ada, grace):
+    grace.byline("claim", "lead", "--wait")
+    page = Page.on(ada)
+    choose_language(page, "de")
+    sees_language(page, "de")
+    assert ada.byline("status")["language"] == "de"
+    assert re.search(r"Grace, seit \d\d:\d\d$", page.sees(f"{row('lead')} .state"))
+    page.click("#details > summary")
+    page.sees("#language", "de")
+    page.check("german")
+    # An open board follows a choice that was made elsewhere.
+    set_language(ada, "es")
+    sees_language(page, "es")
+    choose_language(page, "")
+    sees_language(page, "en")
+    page.sees("#status", "Connected to Grace")
+
+
+if __name__ == "__main__":
+    main({scenario.__name__: scenario for scenario in (board, documents, guest, setup, choice)})

@@ -10,9 +10,9 @@ from harness import STORY, main
 from page import Page, row
 from pseudo_language import Walk, words_in
 
-NAMES = "Ada Grace Mia host The Daily Example Articles story.md plan.odt ferry lead probe browser advisory TCP"
-# The browser words lists, durations and dates.
-FORMATS = "und Minute Minuten Stunde Jan Feb März Apr Mai Juni Juli Aug Sept Okt Nov Dez"
+NAMES = "Ada Grace Mia host The Daily Example Articles story.md plan.odt ferry lead probe browser"
+# The browser words lists, durations and dates. A policy and a protocol keep their names.
+FORMATS = "und Minute Minuten Stunde Jan Feb März Apr Mai Juni Juli Aug Sept Okt Nov Dez advisory TCP"
 
 
 def set_language(machine, code):
@@ -47,7 +47,9 @@ def walk_through_people(page, walk):
         walk.check_dialog(verb)
     page.click("#invite")
     walk.check("invite", "dialog .option")
-    page.click("[data-verb=member]")
+    page.click("[data-verb=nearby]")
+    walk.check("door", "dialog .lead")
+    page.click("[data-verb=code]")
     walk.known_words.update(words_in(page.sees("dialog .code")))
     walk.check_dialog("invitation")
     page.click("#invite")

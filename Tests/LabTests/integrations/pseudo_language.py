@@ -23,14 +23,15 @@ TEXTS = """() => [...document.body.querySelectorAll("*")]
     ...["aria-label", "placeholder", "title"].map((name) => one.getAttribute(name)),
     ...["::before", "::after"].map((part) => getComputedStyle(one, part).content.match(/"(.*)"/)?.[1]),
   ]).filter(Boolean)"""
-# The network's table scrolls, and the day's picture cuts names on purpose.
+# By design, the network's table scrolls, the day's picture cuts names, and codes and paths break anywhere.
 CLIPPED = """() => {
   const pen = document.createElement("canvas").getContext("2d");
   const isTooNarrow = (field) => {
     const { fontSize, fontFamily, paddingLeft } = getComputedStyle(field);
     pen.font = `${fontSize} ${fontFamily}`;
     const texts = field.options ? [...field.options].map(({ text }) => text) : [field.placeholder];
-    return texts.some((text) => pen.measureText(text).width > field.clientWidth - 2 * parseFloat(paddingLeft));
+    const room = field.clientWidth - 2 * parseFloat(paddingLeft);
+    return texts.some((text) => pen.measureText(text).width > room);
   };
   const breaksWord = (node) => [...node.data?.matchAll(/\\p{L}+/gu) ?? []].some((word) => {
     const range = new Range();
@@ -46,7 +47,8 @@ CLIPPED = """() => {
     return one.scrollWidth > one.clientWidth + 1 || [...one.childNodes].some(breaksWord);
   };
   return [...document.body.querySelectorAll("*")]
-    .filter((one) => one.checkVisibility() && !one.closest(".spoken, .skip, #link-table, svg, code, .place small"))
+    .filter((one) => one.checkVisibility())
+    .filter((one) => !one.closest(".spoken, .skip, #link-table, svg, code, .place small"))
     .filter(isClipped).map((one) => one.outerHTML.slice(0, 200));
 }"""
 
@@ -72,7 +74,8 @@ class Walk:
         # A single word, such as "Details", may be English too.
         self.german = [phrase for phrase in phrases_in(german) if " " in phrase and words_in(phrase)]
         page.call("Page.enable")
-        page.call("Page.addScriptToEvaluateOnNewDocument", source=REPLACE_CATALOGUE.replace("CATALOGUE", pseudo))
+        script = REPLACE_CATALOGUE.replace("CATALOGUE", pseudo)
+        page.call("Page.addScriptToEvaluateOnNewDocument", source=script)
         page.resize(WIDTH, 800)
         page.reload()
 

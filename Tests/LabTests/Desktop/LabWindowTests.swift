@@ -99,6 +99,14 @@ extension LabSuite {
             try await Lab.play("locks", of: "file_manager")
         }
 
+        @Test func `Files and notifications follow the daemon's language`() async throws {
+            try await Lab.play("files", of: "german")
+        }
+
+        @Test func `LibreOffice's bars follow the daemon's language`() async throws {
+            try await Lab.play("hand_over", of: "german")
+        }
+
         @Test(.enabled(if: Browser.problem == nil, "needs a browser"))
         func `a sync conflict is resolved into one text, starting from its notification`()
             async throws

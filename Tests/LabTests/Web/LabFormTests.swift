@@ -20,5 +20,9 @@ extension LabSuite {
         @Test func `after a loss, rich text stays whole and can be copied`() async throws {
             try await Lab.play("editors", of: "forms")
         }
+
+        @Test func `the bar follows the page's language`() async throws {
+            try await Lab.play("elements", of: "german")
+        }
     }
 }

@@ -1,38 +1,72 @@
 // How a page signs in, and sends the requests that may take longer than the Redux module waits.
 
 import { isSeat, kept, redeem, takeCode } from "./connection.js";
+import { languageTag, t } from "./language.js";
 import { errorText } from "./messages.js";
 
 const signInAdvice = isSeat
-  ? "Ask the colleague who invited you for a new link."
-  : "Choose Byline in the application menu.";
+  ? t("Ask the colleague who invited you for a new link.")
+  : t("Choose Byline in the application menu.");
 
-export const signedOut = `${isSeat ? "You are not signed in" : "This page has expired"}. ${signInAdvice}`;
+export const signedOut = `${isSeat ? t("You are not signed in.") : t("This page has expired.")} ${signInAdvice}`;
 
-export const usedLink = `This link has been used, or has expired. ${signInAdvice}`;
+export const usedLink = `${t("This link has been used, or has expired.")} ${signInAdvice}`;
 
 export const unreachable = isSeat
-  ? "Byline cannot be reached. Its machine may be off, or you are not on the office's network."
-  : `Byline is not running. ${signInAdvice}`;
+  ? t("Byline cannot be reached. Its machine may be off, or you are not on the office's network.")
+  : `${t("Byline is not running.")} ${signInAdvice}`;
+
+/** @typedef {{token?: string | null, signal?: AbortSignal}} Options */
 
 /**
  * Returns the response's JSON. A refused request about an article is a response, with `isDone` false.
  * @param {string} path
  * @param {object} [body] makes it a POST
- * @param {{token?: string | null, signal?: AbortSignal}} [options]
+ * @param {Options} [options]
  * @returns {Promise<any>}
  * @throws an error whose `cause` is the response's status, and whose `reason` is the daemon's word for it
  */
-export async function request(path, body, { token = kept(), signal } = {}) {
-  const response = await fetch(path, {
+export const request = async (path, body, options) => answerOf(path, await send(path, body, options));
+
+/**
+ * Yields the data of the server-sent events that answer a POST. It throws like `request`.
+ * @param {string} path
+ * @param {AbortSignal} signal
+ * @returns {AsyncGenerator<any>}
+ */
+export async function* follow(path, signal) {
+  const response = await send(path, {}, { signal });
+  if (!response.ok || !response.body) return await answerOf(path, response);
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (;;) {
+    const { value } = await reader.read().catch(() => Promise.reject(new Error(unreachable)));
+    if (value === undefined) return;
+    const lines = (rest + value).split("\n");
+    rest = lines.pop() ?? "";
+    for (const line of lines) if (line.startsWith("data: ")) yield JSON.parse(line.slice("data: ".length));
+  }
+}
+
+/** @type {(path: string, body?: object, options?: Options) => Promise<Response>} */
+function send(path, body, { token = kept(), signal } = {}) {
+  return fetch(path, {
     method: body ? "POST" : "GET",
     body: JSON.stringify(body),
     cache: "no-store",
     signal,
-    headers: { ...(token && { Authorization: `Bearer ${token}` }), "Content-Type": "application/json" },
+    headers: {
+      ...(token && { Authorization: `Bearer ${token}` }),
+      "Content-Type": "application/json",
+      "Accept-Language": languageTag,
+    },
   }).catch(() => {
     throw new Error(unreachable);
   });
+}
+
+/** @type {(path: string, response: Response) => Promise<any>} */
+async function answerOf(path, response) {
   if (response.status === 401) throw new Error(signedOut, { cause: 401 });
   // A reverse proxy answers in HTML while the gateway is down.
   const answer = await response.json().catch(() => {
@@ -55,5 +89,5 @@ export async function signIn() {
   const code = takeCode();
   const failure = code === null ? null : await redeem(code).catch((error) => error);
   if (kept() !== null) return null;
-  return failure ? usedLink : `This bookmark has expired. ${signInAdvice}`;
+  return failure ? usedLink : `${t("This bookmark has expired.")} ${signInAdvice}`;
 }

@@ -1,6 +1,7 @@
 // Buttons, fields, dialogs and menus.
 
 import { byID, make, setText } from "./dom.js";
+import { t } from "./language.js";
 import { politely, urgently } from "./speech.js";
 import * as words from "./words.js";
 
@@ -15,11 +16,11 @@ export const element = /** @type {(id: string) => HTMLElement} */ (byID);
 export const paragraph = (text, className) => make("p", { text, class: className });
 
 /**
- * Folds away what may name a command.
+ * Folds away what is English, and may name a command.
  * @type {(...parts: HTMLElement[]) => HTMLElement}
  */
 export const technicalDetails = (...parts) =>
-  make("details", {}, make("summary", { text: "For your administrator" }), ...parts);
+  make("details", {}, make("summary", { text: t("For your administrator") }), make("div", { lang: "en" }, ...parts));
 
 /**
  * The items of a list with the class `code`.
@@ -60,6 +61,20 @@ export const select = (label, name, options, chosen) =>
   );
 
 /**
+ * A question that must be answered. Unlike the options of a list, long answers wrap.
+ * @type {(question: string, name: string, options: string[][]) => HTMLElement}
+ */
+export const radios = (question, name, options) =>
+  make(
+    "fieldset",
+    { class: "choices" },
+    make("legend", { text: question }),
+    ...options.map(([value, text]) =>
+      make("label", { class: "choice" }, make("input", { type: "radio", name, value, required: true }), text),
+    ),
+  );
+
+/**
  * A dialog's button that copies a field's text, and leaves the dialog open.
  * @param {string} label
  * @param {HTMLInputElement | HTMLTextAreaElement} source
@@ -74,7 +89,7 @@ export const copyAction = (label, source, status, confirmation) => ({
     try {
       await navigator.clipboard.writeText(source.value);
     } catch {
-      throw new Error("the text is selected; copy it with your keyboard or its menu");
+      throw new Error(t("The text is selected; copy it with your keyboard or its menu."));
     }
     setText(status, confirmation);
     return true;
@@ -143,7 +158,7 @@ export class Sheet {
    * @param {Action[]} [actions]
    * @param {string} [closing] the label of the button that closes it
    */
-  fill(body, actions = [], closing = actions.length ? "Cancel" : "Close") {
+  fill(body, actions = [], closing = actions.length ? t("Cancel") : t("Close")) {
     this.#actions = actions;
     this.#body.replaceChildren(...body.filter(Boolean));
     setText(this.#problem, "");
@@ -159,6 +174,13 @@ export class Sheet {
     const entry = "input:not([type=checkbox], [type=radio], [type=date], [readonly]), select";
     (this.#body.querySelector(entry) ?? this.#body).focus();
     return this;
+  }
+
+  /** Returns a signal that aborts when the dialog closes. */
+  whenClosed() {
+    const controller = new AbortController();
+    this.#dialog.addEventListener("close", () => controller.abort());
+    return controller.signal;
   }
 
   /**

@@ -1,13 +1,12 @@
 // The first run: joins or founds a newsroom, starts Byline, and goes on to the board.
 
-import "./site-data.js";
-
 import { request, signIn, signedOut } from "./api.js";
 import { reloadOnNewLink } from "./connection.js";
 import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js";
 import { examine, examining, findingView } from "./doctor.js";
 import { setText } from "./dom.js";
-import * as words from "./words.js";
+import { t, translatePage } from "./language.js";
+import { listDoors, visit } from "./nearby-visit.js";
 
 /**
  * @typedef {object} Progress
@@ -60,11 +59,11 @@ async function follow(progress) {
   element("to-founding").hidden = isLeaving || isJoining;
   setText(
     element("leaving"),
-    `Joining sets ${words.clean(membership?.newsroom)} aside. Your documents and their versions stay.`,
+    t("Joining sets {newsroom} aside. Your documents and their versions stay.", { newsroom: membership?.newsroom }),
   );
   complain("welcome", problem?.text ?? "");
   if (problem?.needsAddress) element("address").hidden = false;
-  setText(element("joining"), isJoining ? "Looking for your colleagues…" : "");
+  setText(element("joining"), isJoining ? t("Looking for your colleagues…") : "");
   form("welcome").querySelector("[type=submit]")?.toggleAttribute("disabled", isJoining);
   if (!isJoining) return;
   sessionStorage.setItem("first", "true");
@@ -72,10 +71,28 @@ async function follow(progress) {
   await follow(await request("/v1/setup"));
 }
 
+/** @param {import("./nearby-visit.js").Door} door */
+async function joinNearby(door) {
+  const name = /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name"));
+  if (form("welcome").ariaBusy === "true" || !name.reportValidity()) return;
+  form("welcome").ariaBusy = "true";
+  try {
+    await visit(door, name.value, () => show("pairing", "#digits"));
+    const progress = await request("/v1/setup");
+    // The join can be over before `follow` has seen it.
+    if (progress.membership?.colleagues) sessionStorage.setItem("first", "true");
+    await follow(progress);
+  } catch (error) {
+    show("welcome", "#doors button");
+    complain("welcome", causeOf(error));
+  }
+  form("welcome").ariaBusy = "false";
+}
+
 /** @param {NonNullable<Progress["founded"]>} founded */
 function showSheet({ name, recovery }) {
   sessionStorage.setItem("first", "true");
-  setText(element("sheet-name"), words.clean(name));
+  setText(element("sheet-title"), t("Recovery sheet of {newsroom}", { newsroom: name }));
   element("sheet-code").replaceChildren(...codeGroups(recovery));
   show("recovery", "button");
 }
@@ -83,14 +100,14 @@ function showSheet({ name, recovery }) {
 /** Goes on to the board, or says why Byline does not start. */
 async function finish() {
   show("starting");
-  setText(element("starting-title"), "Starting Byline…");
+  setText(element("starting-title"), t("Starting Byline…"));
   element("findings").replaceChildren();
   element("again").hidden = true;
   try {
     const { url } = await request("/v1/setup/finish", {});
     location.replace(sessionStorage.getItem("first") ? `${url}&first` : url);
   } catch (error) {
-    setText(element("starting-title"), "Byline cannot start");
+    setText(element("starting-title"), t("Byline cannot start"));
     element("findings").replaceChildren(paragraph(examining, "faint"));
     const findings = (await examine()).filter(({ code }) => code !== "no-daemon");
     element("findings").replaceChildren(...(findings.length ? findings.map(findingView) : [paragraph(causeOf(error))]));
@@ -146,7 +163,9 @@ async function start() {
       () => {},
     );
   }
+  listDoors(joinNearby);
   return follow(progress);
 }
 
+translatePage();
 await start().catch((error) => refuse(causeOf(error)));

@@ -15,6 +15,7 @@ from .connection import Json
 from .document import Document
 from .files import is_in_folder, is_writable, path_of
 from .focus import focus_opened
+from .languages import set_language
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
 from .office import EventListener, controllers_of, format_of, service, value_of
@@ -53,6 +54,7 @@ class Extension(unohelper.Base, XTerminateListener):
     def receive(self, method: str, params: Json, reply: Reply) -> bool:
         document = self._documents.get(path_of(params.get("uri", "")))
         if method == "byline/state":
+            set_language(params.get("language"))
             if document:
                 document.set_state(params)
         elif method == "byline/yield":
@@ -63,7 +65,7 @@ class Extension(unohelper.Base, XTerminateListener):
         elif method == "window/showMessage":
             # Each bar already has Byline as its title.
             text = params["message"].removeprefix("Byline: ")
-            self._show_message(Bar(params["type"], text[:1].upper() + text[1:]))
+            self._show_message(Bar(params["type"], text))
         else:
             return False
         return True

@@ -133,12 +133,12 @@ let daemon: [Target] = [
     module(
         "Daemon/LocalAPI",
         on: nio + [
-            "AcceptPause", "BylineClient", "DurableFiles", "PrivateFiles", "Web", logging, crypto,
-            http, lifecycle,
+            "AcceptPause", "BylineClient", "DurableFiles", "Languages", "PrivateFiles", "Web",
+            logging, crypto, http, lifecycle,
         ],
         exclude: ["openapi.yaml"]),
     module("Daemon/Hooks", on: subprocess + ["BylineClient", "PrivateFiles", logging]),
-    module("Daemon/Notifications", on: ["BylineClient", "CDBus", logging]),
+    module("Daemon/Notifications", on: ["BylineClient", "CDBus", "Languages", logging]),
     module("Daemon/Logind", on: ["CDBus", logging]),
     module(
         "Daemon/Node",
@@ -149,51 +149,45 @@ let daemon: [Target] = [
     module(
         "Daemon/NewsroomAPI",
         on: [
-            "BylineClient", "DurableFiles", "Hooks", "LocalAPI", "Newsroom", "Node",
-            "Notifications", "Pairing", "Redux",
-            "Replication", "Storage", "TimeLimits", "Transport", "Wire", logging,
+            "BylineClient", "DurableFiles", "Hooks", "Languages", "LocalAPI", "Newsroom", "Node",
+            "Notifications", "Pairing", "Redux", "Replication", "Storage", "TimeLimits",
+            "Transport", "Wire", logging,
             .product(name: "NIOCore", package: "swift-nio"), lifecycle,
         ]),
     module(
         "Daemon/Doctor",
         on: subprocess + [
-            "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
-            "Replication", "Storage", "TimeLimits", "Transport", "Wire",
+            "BylineClient", "Discovery", "DocumentIO", "Folders", "Languages", "Newsroom",
+            "PrivateFiles", "Replication", "Storage", "TimeLimits", "Transport", "Wire",
         ]),
     module(
         "Daemon/Seats",
         on: nio + certificates + subprocess + [
-            "BylineClient", "DurableFiles", "LocalAPI", "PrivateFiles", "QRCodes", "Vocabulary",
-            logging, crypto,
-            http,
-            lifecycle, tls,
+            "BylineClient", "DurableFiles", "Languages", "LocalAPI", "PrivateFiles", "QRCodes",
+            "Vocabulary", logging, crypto, http, lifecycle, tls,
         ]),
     program(
         "Daemon/bylined",
         on: nio + subprocess + [
             "BylineClient", "CMalloc", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles",
-            "Hooks",
-            "LocalAPI",
-            "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Pairing", "Redux",
-            "Replication",
-            "Seats", "StandardStreams", "Storage", "TimeLimits", "Transport", "TypedNames", "Wire",
-            argumentParser, logging,
+            "Hooks", "Languages", "LocalAPI", "Logind", "Newsroom", "NewsroomAPI", "Node",
+            "Notifications", "Pairing", "Redux", "Replication", "Seats", "StandardStreams",
+            "Storage", "TimeLimits", "Transport", "TypedNames", "Wire", argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
         ]),
 ]
 
 let clients: [Target] = [
     module(
-        "Client/BylineClient", on: nio + ["PrivateFiles", "Vocabulary", http],
+        "Client/BylineClient", on: nio + ["Languages", "PrivateFiles", "Vocabulary", http],
         exclude: ["BylineClient.docc"]),
     module("Client/TypedNames", on: ["BylineClient", "Vocabulary"]),
     program(
         "Client/byline",
         on: [
             "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
-            "Folders", "JSONRPC", "LanguageServer", "PrivateFiles", "QRCodes", "StandardStreams",
-            "TimeLimits", "TypedNames", "Vocabulary",
-            argumentParser, signals,
+            "Folders", "JSONRPC", "LanguageServer", "Languages", "PrivateFiles", "QRCodes",
+            "StandardStreams", "TimeLimits", "TypedNames", "Vocabulary", argumentParser, signals,
         ]),
     module(
         "Web",
@@ -208,11 +202,11 @@ let editing: [Target] = [
     module(
         "Editing/DocumentIO",
         on: ["BylineClient", "Documents", "DurableFiles", "PrivateFiles", crypto]),
-    module("Editing/Folders", on: documentShell + ["CSpawn"]),
+    module("Editing/Folders", on: documentShell + ["CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
-    module("Editing/LanguageServer", on: documentShell + ["JSONRPC"]),
+    module("Editing/LanguageServer", on: documentShell + ["JSONRPC", "Languages"]),
     module("Editing/Agents", on: documentShell + ["JSONRPC"]),
-    module("Editing/EditorActions", on: documentShell + subprocess + ["Folders"]),
+    module("Editing/EditorActions", on: documentShell + subprocess + ["Folders", "Languages"]),
 ]
 
 let simulation: [Target] = [
@@ -232,6 +226,7 @@ let simulation: [Target] = [
 
 let support: [Target] = [
     module("Support/AcceptPause", on: [logging, .product(name: "NIOCore", package: "swift-nio")]),
+    module("Languages", exclude: ["po", "python"], plugins: ["EmbedFiles"]),
     module("Support/StandardStreams"),
     module("Support/TimeLimits"),
     module("Support/PrivateFiles"),
@@ -258,6 +253,7 @@ let testTargets: [Target] = [
         name: "APITestSupport",
         dependencies: nio + ["BylineClient", "LocalAPI", "TestSupport", logging, lifecycle],
         path: "Tests/APITestSupport", swiftSettings: strict),
+    tests("LanguagesTests", on: ["BylineClient", "Languages"]),
     tests("ReduxTests", on: ["Redux"]),
     tests("VocabularyTests", on: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"]),
     tests("ReplicationTests", on: ["Newsroom", "Replication", "TestSupport"]),
@@ -331,8 +327,7 @@ let fuzzer: Target = .executableTarget(
         nio + [
             "Agents", "BylineClient", "Discovery", "DocumentIO", "Documents", "Hooks", "JSONRPC",
             "LocalAPI", "Newsroom", "NewsroomAPI", "Node", "Pairing", "Redux", "Replication",
-            "Seats",
-            "Storage", "Transport", "Wire", logging,
+            "Seats", "Storage", "Transport", "Wire", logging,
         ]), path: "Tests/Fuzzer", swiftSettings: instrumentation,
     linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])])
 

@@ -1,7 +1,5 @@
 // The board: a Redux store with the newsroom and the page's own state, and the views of it.
 
-import "./site-data.js";
-
 import { Acts } from "./acts.js";
 import { request, signIn, signedOut } from "./api.js";
 import { Articles } from "./articles.js";
@@ -13,12 +11,15 @@ import { element } from "./controls.js";
 import { log, renderDetails } from "./details.js";
 import { openDoctor } from "./doctor.js";
 import { setText } from "./dom.js";
+import { logText } from "./event-log.js";
 import { keepingFocus } from "./focus.js";
 import { FolderSearch } from "./folder-search.js";
 import { FolderChooser } from "./folders.js";
 import { showGate } from "./gate.js";
 import { openSignOut, signInGuest } from "./guest-sign-in.js";
 import { openDeviceLink, returnTo } from "./guest.js";
+import { followLanguages, isLanguageOutdated, tellSeatLanguage } from "./language-choice.js";
+import { t, translatePage } from "./language.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
@@ -96,11 +97,13 @@ class Page {
     }
   }
 
-  run() {
+  async run() {
     useClock(() => this.#byline.now());
     this.#byline.listen(({ payload }) => this.#hear(payload));
     this.#store.subscribe(() => this.#plan());
+    if (isSeat) await tellSeatLanguage();
     this.#byline.start();
+    followLanguages();
     if (isSeat) this.#followSeat();
     else this.#followMachine();
     // Times go on, and the pointer leaves, without an action.
@@ -131,7 +134,7 @@ class Page {
     if (event.event === "snapshot") words.learn(this.#board().members);
     const isRepeated = this.#news.isRepeated(event);
     for (const news of this.#news.of(event, this.#store.getState().byline)) {
-      log(eventText(news));
+      log(logText(news));
       if (isSeat && news.event !== "fileChanged") notify(news);
     }
     // Her alerts are shown from the list of folders, which also has those that came during a break.
@@ -166,6 +169,7 @@ class Page {
     if (document.body.classList.contains("refused")) return;
     const board = this.#board();
     const isLive = board.connection.status === "live";
+    if (isLive && isLanguageOutdated(board)) return location.reload();
     if (board.members !== this.#shown.members) words.learn(board.members);
     if (board.dismissed !== this.#shown.dismissed) localStorage.setItem("dismissed", JSON.stringify(board.dismissed));
     this.#shown = board;
@@ -233,7 +237,9 @@ function refuse(text) {
 /** @param {any} error */
 const giveUp = (error) =>
   refuse(
-    `This page stopped working (${words.clean(error?.message ?? error)}). Reload it, and please report the error.`,
+    t("This page stopped working ({error}). Reload it, and please report the error.", {
+      error: String(error?.message ?? error),
+    }),
   );
 
 const directory = new URL(".", import.meta.url).href;
@@ -242,6 +248,7 @@ window.addEventListener("unhandledrejection", (event) => isOwnError(event, direc
 
 const isFirstRun = location.hash.endsWith("&first");
 const sender = isSeat && new URLSearchParams(location.hash.slice(1)).get("return");
+translatePage();
 document.body.classList.toggle("guest", isSeat);
 reloadOnNewLink();
 if (!isSeat && location.search === "?connect") {
@@ -250,5 +257,5 @@ if (!isSeat && location.search === "?connect") {
   const problem = await (isSeat ? signInGuest() : signIn());
   if (problem) refuse(problem);
   else if (sender) refuse(await returnTo(sender));
-  else new Page(isFirstRun).run();
+  else await new Page(isFirstRun).run();
 }

@@ -119,9 +119,9 @@ package struct Door<Link: Hashable & Sendable>: Sendable {
         case (.committed(let hash), .reveal(let nonce, let party))
         where current.keys.commitment(to: nonce, of: party) == hash:
             newcomer = party
-            caller?.step = .revealed(
-                current.keys.digits(
-                    greeting, adminNonce: current.nonce, party, newcomerNonce: nonce))
+            let digits = current.keys.digits(
+                greeting, adminNonce: current.nonce, party, newcomerNonce: nonce)
+            caller?.step = .revealed(digits)
             return []
         case (.accepted, .confirmed):
             caller?.step = .confirmed

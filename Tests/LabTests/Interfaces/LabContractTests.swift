@@ -50,7 +50,7 @@ extension LabSuite {
                 let left = [
                     "/v1/seats/alerts", "/v1/board/origins", "/v1/board/codes", "/v1/language",
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
-                    "/v1/members/recover", "/v1/seats/enable", "/v1/seats/disable",
+                    "/v1/members/recover", "/v1/seats/enable", "/v1/seats/disable", "/v1/door",
                 ]
                 try await check(
                     on: lab[1], port: 7948,

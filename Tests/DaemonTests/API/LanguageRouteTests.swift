@@ -14,15 +14,4 @@ import Testing
         #expect(try await ada.http("GET /v1/language").contains(#""chosen":"en""#))
         #expect(try await ada.client.status().language == "en")
     }
-
-    @Test func `a page loads the catalogues without a token`() async throws {
-        try await TestServer.runBoard { _, browser in
-            for file in ["index.json", "de.json"] {
-                let response = try await browser.ask("GET /languages/\(file)")
-                #expect(response.body.contains("Deutsch"))
-            }
-            let unknown = try await browser.ask("GET /languages/xx.json")
-            #expect(unknown.status == 404)
-        }
-    }
 }

@@ -50,6 +50,7 @@ systemctl daemon-reload >/dev/null 2>&1 || true
 %preun libreoffice
 # A LibreOffice that root has run leaves byte code here.
 rm -rf %{extensions}/byline/pythonpath/*/__pycache__
+rm -rf %{extensions}/byline/pythonpath/*/languages/__pycache__
 
 %files
 %config(noreplace) /etc/ufw/applications.d/byline

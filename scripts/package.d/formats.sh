@@ -29,6 +29,10 @@ lay_out() {
     DESTDIR=$1 "$tree/install" --prefix /usr
     install -D -m 755 -t "$1/usr/share/byline" "$tree/daemons"
     gzip -9n "$1"/usr/share/man/man?/*
+    # One copy of the translations is enough, because a package's paths are fixed.
+    local languages=$1/usr/share/nautilus-python/extensions/byline/languages
+    rm -r "$languages"
+    ln -sr "$1/usr/share/byline/comparison/byline_comparison/languages" "$languages"
 }
 
 build_rpm() {

@@ -39,7 +39,7 @@ def hand_over(*machines):
         grace.picture("german-waiting")
         grace.press("Übernehmen")
         grace.sees(DRAFT + HALF, editable=True)
-        ada.sees(editable=False, bar="Ihre Änderungen wurden gespeichert.")
+        ada.sees(editable=False, bar="Was Sie geändert haben, wurde gespeichert.")
         ada.picture("german-yielded")
         grace.signal_server(signal.SIGSTOP)
         grace.append(" more")
@@ -55,11 +55,12 @@ def files(ada, grace):
         restart_in_german(grace)
         ada.byline("claim", STORY)
         window = Files(screen, grace.folder)
+        window.shows(grace.story, "Ada", "Diesen Artikel anfragen", "Auf diesen Artikel warten")
         window.choose(grace.story, "Auf diesen Artikel warten")
         window.shows(grace.story, "Ada (Sie warten)", "Diesen Artikel anfragen", "Nicht mehr warten")
         notifications.sees("she learns her place", lambda one: "Nummer 1 in der Warteschlange" in one.text)
         ada.byline("release", STORY)
-        notifications.sees("it is her turn", lambda one: "sind jetzt dran" in one.text)
+        notifications.sees("it is her turn", lambda one: f"Ada hat Ihnen {STORY} übergeben." in one.text)
 
 
 def elements(ada, grace):

@@ -47,8 +47,6 @@ function articleText({ event, article = "", lock, to, line = [] }) {
     }
     case "fileReported":
       return t("{article} is protected.", values);
-    case "fileResolved":
-      return t("The conflict in {article} is resolved.", values);
     default:
       return undefined;
   }

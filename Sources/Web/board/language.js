@@ -33,11 +33,11 @@ export const languageTag = language.replace("_", "-");
 /** Byline's English has no comma before "and". */
 export const listLocale = language === "en" ? "en-GB" : languageTag;
 
-/**
- * For dates and times. The browser's locale counts if it has the page's language, and on an English page, which
- * is also read by everybody whose language is missing.
- */
-export const locale = language === "en" || navigator.language.startsWith(`${languageTag}-`) ? undefined : languageTag;
+/** The page's language with the browser's region, such as "de-AT", if the browser has that language. */
+const regionalTag = () => (navigator.language.startsWith(`${languageTag}-`) ? navigator.language : languageTag);
+
+/** For dates and times. English keeps the browser's formats, because it also stands in for missing languages. */
+export const locale = language === "en" ? undefined : regionalTag();
 
 const numbers = new Intl.NumberFormat(listLocale);
 

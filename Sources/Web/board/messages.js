@@ -57,6 +57,9 @@ export function eventText(event) {
 export function editorSentences(event) {
   const { article = "", editorText = "", by, saves } = event;
   if (isTakeover(event) && event.since) return takeoverText(event);
+  // The watcher reports this only in English.
+  if (event.event === "fileResolved")
+    return t("The conflict in {article} is resolved.", { article: words.articleName(article) });
   if (event.event !== "revisionForked" || saves?.length !== 2) return words.withRealName(editorText, article);
   return t(
     "You saved {article} {when} and {name} {otherWhen}, both from the same text. " +

@@ -30,8 +30,15 @@ def sees_language(page, code):
     page.sees("#status[data-tone=good]")
 
 
+def open_section(page, name):
+    """Uses the keyboard, because rows that are still arriving would make a click miss."""
+    page.sees(row("probe"))
+    page.run("(name) => document.querySelector(`#${name} > summary`).focus()", name)
+    page.key("Enter")
+
+
 def choose_language(page, code):
-    page.click("#details > summary")
+    open_section(page, "details")
     page.sees("#language:has(option)")
     page.select("#language", code)
     page.click("#language-form button")
@@ -82,11 +89,12 @@ def board(ada, grace):
     page.fill("#find", "2027")
     page.click("#reserve")
     walk.check_dialog("reserve")
+    page.fill("#find", " ")
     enable_seats(ada)
     link_for("Mia", ada)
     walk_through_people(page, walk)
     for section in ("details", "log", "links"):
-        page.click(f"#{section} > summary")
+        open_section(page, section)
     walk.check("details", "#link-table table")
     page.click("#add-site")
     walk.check_dialog("site")
@@ -107,7 +115,7 @@ def documents(ada, grace):
     walk.check("versions", "dialog .list")
     page.click("dialog li:last-child [data-verb=diff]")
     walk.check_dialog("differences")
-    page.click("#details > summary")
+    open_section(page, "details")
     page.click("#folders button")
     walk.check_dialog("folder-removal")
     (ada.scratch / "2027").mkdir()
@@ -139,6 +147,7 @@ def guest(ada, grace):
     walk.check("sign-in", "[data-verb=sign-in]")
     page.click("[data-verb=sign-in]")
     page.sees("#status[data-tone=good]")
+    page.sees(row("probe"))
     page.click(f"{row(STORY)} [data-verb=claim]")
     walk.check("guest", "#outcome")
     page.click("#toast-close")
@@ -146,7 +155,7 @@ def guest(ada, grace):
     walk.check_dialog("guest-release")
     page.click("#sign-out")
     walk.check_dialog("sign-out")
-    page.click("#details > summary")
+    open_section(page, "details")
     page.click("#add-device")
     walk.check_dialog("device", ".qr")
     page.reload()
@@ -178,7 +187,7 @@ def choice(ada, grace):
     sees_language(page, "de")
     assert ada.byline("status")["language"] == "de"
     assert re.search(r"Grace, seit \d\d:\d\d$", page.sees(f"{row('lead')} .state"))
-    page.click("#details > summary")
+    open_section(page, "details")
     page.sees("#language", "de")
     page.check("german")
     # An open board follows a choice that was made elsewhere.

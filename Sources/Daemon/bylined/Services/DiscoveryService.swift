@@ -72,6 +72,9 @@ final class DiscoveryService: Service, Sendable {
 
     /// Announces an open door until the task is cancelled.
     func announceDoor() async {
+        // A second embedded responder would warn of the first.
+        var logger = logger
+        logger.logLevel = .error
         let door = Discovery(
             mode: backlog.withLock { $0.active?.mode } ?? options.discovery,
             advertisement: .door(port: port), interfaces: options.interfaces, logger: logger

@@ -22,7 +22,9 @@ def set_language(machine, code):
 def walk_on_board(machine):
     page = Page.on(machine)
     page.sees("#board")
-    return page, Walk(page, f"{NAMES} {FORMATS} {machine.scratch}")
+    walk = Walk(page, f"{NAMES} {FORMATS} {machine.scratch}")
+    page.sees(row("probe"))
+    return page, walk
 
 
 def sees_language(page, code):
@@ -74,9 +76,11 @@ def board(ada, grace):
     grace.byline("ask", STORY, "14:00?", "--within", "1h")
     grace.byline("take", "ferry", "--yes")
     ask(grace, "/v1/presence/away", {"note": "14:00"})
+    page.sees("[data-editor=Grace][data-away=true]")
+    for kind in ("request", "alarm"):
+        page.sees(f".card[data-kind={kind}]")
     page.choose("lead", "wait")
-    page.sees(f"{row('lead')} [data-verb=unwait]")
-    walk.check("board", ".card[data-kind=alarm]")
+    walk.check("board", f"{row('lead')} [data-verb=unwait]")
     page.click(".card [data-verb=reply]")
     walk.check_dialog("reply")
     page.click(f"{row(STORY)} .more")

@@ -8,8 +8,12 @@ extension Code {
         let names = language.list(machines, naming: DoctorLimits.namedMachines)
         let who = ["names": machines.isEmpty ? language.t("your colleagues") : names]
         return switch self {
-        case .folderProblem, .otherNewsroom, .unsafeWatcher, .unprotected, .diskStalled: nil
-        case .longSilent, .oneAdmin: nil
+        case .folderProblem, .unsafeWatcher, .unprotected, .diskStalled: nil
+        case .otherNewsroom:
+            language.t("You are alone in your newsroom, and another one is on this network.")
+        case .longSilent: language.t("This machine has not heard {names} for weeks.", who)
+        case .oneAdmin:
+            language.t("You are the only admin. While you are away, nobody can add a colleague.")
         case .addressConflict:
             language.t("Another device may have the network address of {names}.", who)
         case .portTaken: language.t("Another program on this machine is in Byline's way.")

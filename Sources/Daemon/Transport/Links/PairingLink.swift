@@ -61,12 +61,14 @@ private final class FrameReader: ChannelInboundHandler {
         let frame = unwrapInboundIn(data)
         framesLeft -= 1
         guard framesLeft > 0, frame.readableBytes <= TransportLimits.pairingFrameBytes else {
-            return errorCaught(context: context, error: ChannelError.inputClosed)
+            return end(context)
         }
         frames.yield(Array(frame.readableBytesView))
     }
 
-    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    func errorCaught(context: ChannelHandlerContext, error: any Error) { end(context) }
+
+    private func end(_ context: ChannelHandlerContext) {
         framesLeft = 0
         context.channel.closeAbruptly()
     }

@@ -62,7 +62,8 @@ def commands(ada, grace):
     assert refused.returncode != 0 and "only an admin" in refused.stderr, refused
     noor = Desktop(grace)
     nothing = noor.run("byline", "join", "--nearby", "--name", "Noor", "--timeout", "2s")
-    assert nothing.returncode == 1 and "Add a colleague" in nothing.stderr and "a code" in nothing.stderr, nothing
+    assert nothing.returncode == 1 and "Add a colleague" in nothing.stderr, nothing
+    assert "a code" in nothing.stderr
 
     door, visitor = open_door(ada), knock(noor)
     visitor.says("opened by Ada on host-1")
@@ -184,7 +185,8 @@ def callers(ada, grace):
                     "-keyout", f"{identity}.key", "-out", f"{identity}.pem"], check=True, capture_output=True)
 
     def caller(act):
-        return Talk(start([*grace.launcher(), sys.executable, "-B", __file__, "call", act, identity], **PIPES))
+        command = [*grace.launcher(), sys.executable, "-B", __file__, "call", act, identity]
+        return Talk(start(command, **PIPES))
 
     def is_closed():
         return caller("byline-pair/1").ends(0) == caller("unknown/1").ends(0) == "None b''\n"

@@ -6,7 +6,7 @@ import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js
 import { examine, examining, findingView } from "./doctor.js";
 import { setText } from "./dom.js";
 import { t, translatePage } from "./language.js";
-import { listDoors, visit } from "./nearby-visit.js";
+import { listDoors, visit } from "./setup.nearby.js";
 
 /**
  * @typedef {object} Progress
@@ -71,7 +71,7 @@ async function follow(progress) {
   await follow(await request("/v1/setup"));
 }
 
-/** @param {import("./nearby-visit.js").Door} door */
+/** @param {import("./setup.nearby.js").Door} door */
 async function joinNearby(door) {
   const name = /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name"));
   if (form("welcome").ariaBusy === "true" || !name.reportValidity()) return;

@@ -213,6 +213,10 @@ import Testing
         #expect(DocumentRun(Scenario(seed: 54_263_995)).violation?.text == nil)
     }
 
+    @Test func `a write just after a recorded save is based on that save`() {
+        #expect(DocumentRun(Scenario(seed: 91_710_402)).violation?.text == nil)
+    }
+
     @Test func `a save just before a colleague's claim is reported as the conflict that it is`() {
         let run = DocumentRun(Scenario(seed: 54_264_090))
         #expect(run.violation?.text == nil)

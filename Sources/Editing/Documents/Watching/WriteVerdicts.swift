@@ -99,7 +99,19 @@ extension Document {
             reportStaleSave(over: save, from: base)
         }
         let isKept = keep(file.content, because: .saved)
+        let mayBeWindowsText = facts.isSaveByOwnProgram && !watch.own.wasReportedOn
+        if !mayBeWindowsText, base == old?.revision { base = unseenOwnSave(after: old) ?? base }
         queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
+    }
+
+    /// Returns a save that the editor's program has recorded, and that was replaced before the
+    /// watcher read it. For example, a formatter runs a moment after Neovim has saved.
+    private func unseenOwnSave(after old: FileContent?) -> String? {
+        guard let lastSave, lastSave.by.isSelf, lastSave.by.isThisEditor,
+            let old, lastSave.base == old.revision,
+            let written = old.stamp?.changed, written < lastSave.at.since1970
+        else { return nil }
+        return lastSave.revision
     }
 
     /// Keeps the old and the new text as versions, and alerts the editor to the overwrite.

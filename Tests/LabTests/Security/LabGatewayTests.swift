@@ -9,7 +9,7 @@ extension LabSuite {
             [
                 "events", "presence", "members", "history", "notices", "actions", "locks",
                 "locks/{article}", "locks/{article}/why", "locks/{article}/revisions", "folders",
-                "documents",
+                "documents", "language",
             ].map { "GET /v1/" + $0 }
             + [
                 "claim", "release", "take", "wait", "unwait", "give", "ask", "answer", "check",
@@ -17,7 +17,7 @@ extension LabSuite {
             ].map { "POST /v1/locks/{article}/" + $0 }
             + [
                 "batch/claim", "batch/release", "presence/away", "notices/seen", "actions",
-                "sessions", "sessions/{session}/activity",
+                "sessions", "sessions/{session}/activity", "language",
             ].map { "POST /v1/" + $0 } + ["DELETE /v1/sessions/{session}"]
 
         @Test func `a token reaches only the listed routes of its own seat`() async throws {

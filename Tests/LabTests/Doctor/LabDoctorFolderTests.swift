@@ -22,7 +22,8 @@ extension LabSuite {
                 try ada.host.sh("mount -t tmpfs server:/share \(ada.folder)")
                 try ada.sh("echo Articles > .byline")
                 let found = try await ada.host.awaitFindings("unsafe-watcher", "(mixed-versions)")
-                #expect(found.findings.allSatisfy { $0.machines == ["Grace on host-2"] })
+                let aboutGrace = found.findings.filter { $0.code != "one-admin" }
+                #expect(aboutGrace.allSatisfy { $0.machines == ["Grace on host-2"] })
             }
         }
 

@@ -63,6 +63,12 @@ import Testing
         play(options)
     }
 
+    @Test func `a removed member's dormant claims leave the disk without a restart`() {
+        var options = Options(seed: 70, policy: .advisory, faults: .all)
+        options.isWorkingYear = true
+        play(options)
+    }
+
     @Test func `subscribers follow a cut-off claim that yields while it still decides`() {
         var options = Options(seed: 81_230_017, policy: .advisory, faults: .all)
         options.hasWriters = true

@@ -105,7 +105,10 @@ final class WorkingYear {
     }
 
     private func free(_ article: ArticleID) {
-        let colleague = simulation.newsroomHosts.randomElement(using: &random)
+        // A restored backup may lack the release, which I16 exempts.
+        let restored = simulation.options.seed % 3 == 0 ? simulation.hosts[2].index : nil
+        let colleague = simulation.newsroomHosts.filter { $0.index != restored }
+            .randomElement(using: &random)
         order(.take(article, ClaimDetails(), offline: false, .confirmed), by: colleague)
         order(.release(article), by: colleague)
         freedBy[article] = colleague?.member

@@ -94,6 +94,12 @@ extension LogLayer {
     /// Persists the changed entries, and when the present peers were last heard.
     package mutating func savePeerCache(refreshing: Bool = true, _ out: inout Outbox) {
         guard !isDiskRefusing else { return }
+        // A removed member's dormant claims are not in the replica, so nothing else deletes them.
+        // order-free: changes a dictionary and a set
+        for claim in peerCache.dormant.values.joined() where !roster.includes(claim.member) {
+            peerCache.dormant[claim.article]?.removeAll { $0.member == claim.member }
+            peerCache.markChanged([.claim(claim.article)], of: claim.member)
+        }
         let records =
             peerCache.takeEntries(of: replica, at: moment)
             + peerCache.takeLastSeen(of: peers.detector.peers, refreshing: refreshing)

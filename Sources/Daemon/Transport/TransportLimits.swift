@@ -109,8 +109,9 @@ public enum TransportLimits {
     static let datagramBufferBytes = 2_048
     /// The maximum number of datagrams read per loop iteration, in which each local client gets one
     /// request answered. If it is too low, members claim faster than they receive each other's
-    /// claims, and links must resend the lost ones.
-    static let datagramsAtOnce: UInt = 32
+    /// claims, and links must resend the lost ones. If it is too high, a colleague's bulk release
+    /// delays every answer: a full datagram has about five signatures to verify.
+    static let datagramsAtOnce: UInt = 8
     /// The requested size of the kernel's receive buffer. It holds 1,000 claims, as when a program
     /// claims a whole edition. The kernel may grant less.
     static let unreadDatagramBytes: CInt = 1_024 * 1_024

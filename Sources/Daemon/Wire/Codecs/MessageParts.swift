@@ -15,7 +15,12 @@ extension MessageCodec {
     /// Splits `message` into frame payloads, which must be sent in order. A delta is split into
     /// contiguous ranges of versions.
     public static func frames(for message: Message) -> [[UInt8]] {
-        envelopes(for: message, limit: NewsroomLimits.frameBytes)
+        let limit = NewsroomLimits.frameBytes
+        guard case .deltas(let deltas) = message, !deltas.isEmpty else {
+            return envelopes(for: message, limit: limit)
+        }
+        // They can have a megabyte, which is too much to encode only for its size.
+        return parts(of: message, limit: limit - Cost.envelope).map(encode)
     }
 
     /// Splits a received message into messages of about `bytes` each, as its sender could have.

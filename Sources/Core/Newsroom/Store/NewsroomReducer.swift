@@ -107,7 +107,7 @@ extension NewsroomState {
         if let announced = peers.sleepAnnounced, moment - announced > NewsroomLimits.sleepDelay {
             resume(after: .zero, &out)
         }
-        if moment >= peers.beaconDue { sendBeacon(&out) }
+        if moment >= locking.log.peers.beaconDue { sendBeacon(&out) }
         // Update liveness first, because the following steps depend on it.
         locking.follow(peers.updateStatuses(), &out)
         monitorConnectivity(&out)

@@ -80,7 +80,7 @@ extension LockLayer {
     /// Retries this member's pending claims: makes a new claim if that helps, or else requests the
     /// acks again.
     mutating func retryPendingClaims(_ out: inout Outbox) {
-        guard !peers.isCloned(member) else { return }
+        guard !lockTable.attempts.isEmpty, !peers.isCloned(member) else { return }
         for article in lockTable.attempts.keys.sorted() {
             guard var attempt = lockTable.attempts[article], moment >= attempt.next,
                 let mine = ownPending(article)

@@ -59,8 +59,10 @@ extension LockLayer {
     /// This member's releases that are older than the horizon. There are none until a sync has
     /// shown the other members' claims.
     var oldReleases: [Claim] {
-        guard peers.connectivity == .connected || !roster.hasPeers(of: member) else { return [] }
         let oldest = moment - NewsroomLimits.horizon
+        // order-free: any of them
+        guard lockTable.releases.values.contains(where: { $0 < oldest }) else { return [] }
+        guard peers.connectivity == .connected || !roster.hasPeers(of: member) else { return [] }
         // order-free: sorted
         return lockTable.releases.compactMap { $0.value < oldest ? $0.key : nil }.sorted()
             .compactMap { lockTable.claim(of: $0, by: member) }

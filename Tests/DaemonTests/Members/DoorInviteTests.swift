@@ -3,6 +3,7 @@ import BylineClient
 import LocalAPI
 import Newsroom
 import Node
+import ServiceLifecycle
 import Testing
 import Wire
 
@@ -34,11 +35,31 @@ import Wire
         #expect(refusal?.error == .forbidden)
     }
 
-    @Test func `no site and no guest can reach the door`() async throws {
+    @Test func `a daemon that stops withdraws its door's unused invite`() async throws {
         let office = try await TestOffice("Ada")
         let newsroom = try #require(office.ada.run).newsroom
+        _ = try await newsroom.signDoorInvite()
+        let group = ServiceGroup(services: [try await door(of: newsroom)], logger: DaemonRun.logger)
+        async let running: Void = group.run()
+        // It has started once the invite of an earlier run is gone.
+        while await !newsroom.unusedDoorInvites().isEmpty { await office.advance(by: .seconds(1)) }
+        await office.advance(by: .seconds(6))
+        let code = try await newsroom.signDoorInvite()
+        #expect(await newsroom.unusedDoorInvites() == [code])
+        await group.triggerGracefulShutdown()
+        try await running
+        #expect(try await office.ada.client.invites().isEmpty)
+    }
+
+    @Test func `no site and no guest can reach the door`() async throws {
+        let office = try await TestOffice("Ada")
+        let door = try await door(of: #require(office.ada.run).newsroom)
+        #expect(door.routes.map(\.callers) == [.editor, .editor])
+    }
+
+    private func door(of newsroom: LocalNewsroom) async throws -> DoorService {
         let (node, identity) = (newsroom.node, newsroom.identity)
-        let door = try await DoorService(
+        return try await DoorService(
             node: node, newsroom: newsroom,
             transport: node.makeTransport(
                 port: 0, identity: identity, interfaces: [], linksOn: node.eventLoop),
@@ -46,6 +67,5 @@ import Wire
                 node: node, newsroom: node.read { $0.membership.newsroom }, member: identity.member,
                 port: 1,
                 options: NetworkOptions.parse([]), logger: DaemonRun.logger))
-        #expect(door.routes.map(\.callers) == [.editor, .editor])
     }
 }

@@ -47,13 +47,14 @@ actor DoorService: Service {
 
     /// Withdraws the invites that a crash has left, and at the end those of this run.
     func run() async throws {
-        for code in await newsroom.unusedDoorInvites() {
+        let leftOver = await newsroom.unusedDoorInvites()
+        if !leftOver.isEmpty, await node.read({ $0.roster.hasPeers(of: $0.member) }) {
             // A colleague may have let the newcomer in meanwhile.
             _ = await within(DaemonLimits.doorSync) { [node] in
                 await node.first { $0.peers.connectivity == .connected ? true : nil }
             }
-            withdraw(code, after: .zero)
         }
+        for code in leftOver { withdraw(code, after: .zero) }
         try? await gracefulShutdown()
         for code in await newsroom.unusedDoorInvites() {
             // If the disk refuses, the next run does it.

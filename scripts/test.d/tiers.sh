@@ -6,7 +6,7 @@
 allow_list=(
     BylinedTests ClientTests CommandTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
     LocalAPITests LogindTests ManualTests NewsroomTests NotificationsTests DaemonTests ReduxTests ReleaseTests
-    PairingTests
+    LanguagesTests PairingTests
     ReplicationTests SeatsTests SimulatorTests StorageTests TidyTests TransportTests VocabularyTests WebTests WireTests
     LabTests.LabSuite/Upgrades LabTests.LabSuite/UpgradedGuestsAndConflicts
 )

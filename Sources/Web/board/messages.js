@@ -13,6 +13,8 @@ const noGuest = t("This guest has been removed from this machine.");
  * @type {Record<string, Record<string, string>>}
  */
 const errors = {
+  "/v1/door": { failed: t("Colleagues cannot find this machine on the network. Send a code instead.") },
+  "/v1/door/digits": { failed: t("Nobody is asking to join. Wait for your colleague.") },
   "/v1/history": { unavailable: t("The history is not available. Try again later, or tell your administrator.") },
   "/v1/seats/add": { forbidden: t("Only an admin can add a guest here. Ask your administrator.") },
   "/v1/seats/link": { noEditor: noGuest },

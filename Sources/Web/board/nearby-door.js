@@ -4,6 +4,7 @@ import { follow, request } from "./api.js";
 import { Sheet, field, paragraph } from "./controls.js";
 import { make } from "./dom.js";
 import { t } from "./language.js";
+import { withSummary } from "./words.js";
 
 /** @typedef {{stage: string, editor?: string, device?: string, failures: string[], problem?: string}} DoorStatus */
 
@@ -85,5 +86,6 @@ function endText({ stage, problem }) {
   if (stage === "expired") return t("Nobody joined within five minutes. A code also works from another network.");
   if (stage === "tooManyTries")
     return t("Three tries have failed. If they were not your colleague's, somebody is interfering: send a code.");
-  return problem ?? t("Nobody was added. Byline has stopped, or another window is adding a colleague.");
+  if (problem) return withSummary(t("That did not work."), problem);
+  return t("Nobody was added. Byline has stopped, or another window is adding a colleague.");
 }

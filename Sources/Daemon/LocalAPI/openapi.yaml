@@ -57,7 +57,8 @@ tags:
     description: >-
       These routes serve only the board's own origin and the Unix socket. A failure has status 400 if the
       request is invalid, 403 if the file is outside the watched folders or may not be opened, and otherwise
-      409 with the code `failed`.
+      409 with the code `failed`. The answers of `diff` and `merge` are English, unless the request's
+      `Accept-Language` asks for another of Byline's languages.
   - name: Members and invites
     description: >-
       If a change of membership needs confirmation, the status is 409 and `text` describes the consequences.

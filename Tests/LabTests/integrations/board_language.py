@@ -1,8 +1,9 @@
 """Ada and her guest choose a language, and walk through their pages in a longer one on a narrow screen."""
 
+import json
 import re
 
-from board import PLAN, ask, fork
+from board import PLAN, ask, fork, on_document, revision
 from board_folders import use_own_home
 from first_run import Desktop
 from guests import enable_seats, let_go, link_for
@@ -119,6 +120,9 @@ def documents(ada, grace):
     walk.check("versions", "dialog .list")
     page.click("dialog li:last-child [data-verb=diff]")
     walk.check_dialog("differences")
+    # A program gets English from the same route.
+    _, report = ask(ada, on_document(PLAN, "diff"), {"revision": revision("debates")})
+    assert json.loads(report)["old"].startswith("the version of"), report
     open_section(page, "details")
     page.click("#folders button")
     walk.check_dialog("folder-removal")

@@ -16,11 +16,12 @@ struct PageCommand: AsyncParsableCommand {
     /// Autostart entries run `byline page start {}`. Other arguments come from a 0.10.0 daemon.
     @Argument var action: String?
     @Argument var json: String?
+    @Option var language: String?
     @OptionGroup var home: HomeOption
 
     func run() async throws {
         let home = try home.location()
-        Language.current = home.language
+        Language.current = .named(language) ?? home.language
         // No article may be taken for a file of the daemon's directory.
         chdir("/")
         if action == "start" { return try Output.json(await Startup(home: home).board()) }

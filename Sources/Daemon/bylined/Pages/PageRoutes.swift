@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Languages
 internal import LocalAPI
 internal import NewsroomAPI
 
@@ -56,9 +57,15 @@ struct PageRoutes {
         _ action: @escaping @Sendable (Body) throws -> HelperRequest.Action
     ) -> Route {
         Route(method, "/v1/documents/{article}/" + verb) { call in
-            let request = HelperRequest.document(
-                article: call.article, try action(call.decode(Body.self)))
-            return try await Helper(home: home).ask(request) as JSONValue
+            let action = try action(call.decode(Body.self))
+            var helper = Helper(home: home)
+            switch action {
+            case .diff, .proposeMerge, .merge:
+                // Their reports have words, which a program gets in English.
+                helper.language = .accepted(by: call.request.field("accept-language") ?? "")
+            case .open, .versions, .restore, .compare, .resolve: break
+            }
+            return try await helper.ask(.document(article: call.article, action)) as JSONValue
         }
     }
 }

@@ -1,14 +1,18 @@
 internal import BylineClient
 internal import Foundation
+internal import Languages
 internal import Subprocess
 internal import SystemPackage
 
 /// Runs work that reads the editor's files in another process. The daemon itself never opens them.
 struct Helper {
     let home: HomeLocation
+    /// The language of the answer; nil for the editor's.
+    var language: Language?
 
     func ask<Value: Decodable>(_ request: HelperRequest) async throws(APIError) -> Value {
-        switch try await run("byline", "page", input: request) as HelperReply<Value> {
+        let options = language.map { ["--language", $0.code] } ?? []
+        switch try await run("byline", ["page"] + options, input: request) as HelperReply<Value> {
         case .result(let value): return value
         case .failure(let error): throw error
         }
@@ -20,17 +24,17 @@ struct Helper {
 
     /// The doctor examines the folders, and the daemon from outside.
     func examine() async throws(APIError) -> DoctorReport {
-        try await run("bylined", "doctor", input: nil)
+        try await run("bylined", ["doctor"], input: nil)
     }
 
     private func run<Value: Decodable>(
-        _ program: String, _ subcommand: String, input: HelperRequest?
+        _ program: String, _ arguments: [String], input: HelperRequest?
     ) async throws(APIError) -> Value {
         let daemon =
             (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
         let path = FilePath(daemon).removingLastComponent().appending(program).string
         let command = Self.outsideService(
-            [path, subcommand] + (home.named.map { ["--home", $0] } ?? []))
+            [path] + arguments + (home.named.map { ["--home", $0] } ?? []))
         var cause = "it cannot be started"
         do {
             let result = try await Subprocess.run(

@@ -14,7 +14,7 @@ extension LabSuite.BoardPage {
             try await browser.type("budg", into: "#find")
             try await choose("history", "budget", in: browser)
             try await eventually("its day is drawn and told") {
-                try browser.text("dialog .past").contains("released, revision r42")
+                try browser.text("dialog .past").contains("The saved revision was r42.")
                     && browser.count("dialog .day .own") == 1
             }
             #expect(try Accessibility.complaints(of: browser) == [])
@@ -33,7 +33,7 @@ extension LabSuite.BoardPage {
             try await browser.press("[data-editor=Grace]")
             try await browser.press("dialog [data-verb=promote]")
             try await eventually("it explains") {
-                try browser.text("dialog").contains("Grace on host-2 would become an admin")
+                try browser.text("dialog").contains("Grace would become an admin")
             }
             try await browser.press("dialog [type=submit]")
             try await eventually("she can invite") { try lab[2].byline("invite").status == 0 }

@@ -151,7 +151,7 @@ def board(ada, grace):
 
     phone.click("#details > summary")
     phone.sees("#add-device")
-    assert phone.texts("#details button") == ["Use another device"]
+    assert phone.texts("#details button") == ["Use another device", "Use this language"]
     phone.check("guest-details")
     phone.click("#add-device")
     second_link = phone.sees("dialog input", f"{GATEWAY}/#code=")
@@ -230,7 +230,7 @@ def colliding(mia, grace):
         taker.click("#budget .edit")
         taker.click(f"{BAR} [data-verb=take]")
         taker.click(f"{BAR} [data-verb=takeNow]")
-        taker.sees(f"{BAR} p", name, "saved it as revision")
+        taker.sees(f"{BAR} p", f"{name} saved it.")
         taker.sees("byline-lock[state=editing]")
         writer.sees("byline-lock[state=lost]")
         assert taker.texts("textarea") == writer.texts("textarea") == [text]

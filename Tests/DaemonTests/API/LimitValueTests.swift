@@ -207,5 +207,6 @@ import Testing
         let response = try await ada.http(
             "POST /v1/locks/a/claim", body: "{\"title\":\"\(title)\"}")
         #expect(response.contains("The headline is too long. Shorten it by about 15 characters."))
+        #expect(response.contains("shorten it to about 85 characters"))
     }
 }

@@ -164,4 +164,11 @@ extension PastTenure.Change {
             try await office.values { try await $0.outline() }.count == 1
         }
     }
+
+    @Test func `the history finds an editor whose name has a dotted capital I`() async throws {
+        let ipek = try await TestOffice("Ada").join("İpek")
+        _ = try await ipek.http("POST /v1/locks/budget/claim", body: "{}")
+        await ipek.world.settle()
+        #expect(try await ipek.http("GET /v1/history?editor=ipek").contains("budget"))
+    }
 }

@@ -318,7 +318,12 @@ public struct LocalNewsroom: Sendable {
         do {
             return try Text(value.normalFormC, limit: limit)
         } catch {
-            var problem = APIError.badRequest("the \(field) \(error)", field: field)
+            var message = "the \(field) \(error)"
+            if case .tooLong(let bytes, _) = error {
+                let fitting = value.normalFormC.unicodeScalars.count * limit / bytes
+                message += "; shorten it to about \(fitting) characters"
+            }
+            var problem = APIError.badRequest(message, field: field)
             problem.editorText = Wording.editor.excess(
                 of: value.normalFormC, in: field, over: limit)
             throw problem

@@ -4,6 +4,7 @@ import LocalAPI
 import Newsroom
 import Node
 import ServiceLifecycle
+import TestSupport
 import Testing
 import Wire
 
@@ -42,7 +43,10 @@ import Wire
         let group = ServiceGroup(services: [try await door(of: newsroom)], logger: DaemonRun.logger)
         async let running: Void = group.run()
         // It has started once the invite of an earlier run is gone.
-        while await !newsroom.unusedDoorInvites().isEmpty { await office.advance(by: .seconds(1)) }
+        try await eventually("the door starts", within: .generous) {
+            await office.advance(by: .seconds(1))
+            return await newsroom.unusedDoorInvites().isEmpty
+        }
         await office.advance(by: .seconds(6))
         let code = try await newsroom.signDoorInvite()
         #expect(await newsroom.unusedDoorInvites() == [code])

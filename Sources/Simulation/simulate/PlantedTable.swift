@@ -6,8 +6,8 @@ import Simulator
 private let lastFound: [PlantedBug: UInt64] = [
     .restampForgotten: 21, .quorumUnnamedTenure: 268, .quorumOpenPromiseIgnored: 187,
     .instanceNotCompared: 32, .relaysRunOpened: 47,
-    .relaysOmissionBelieved: 584, .relayedEntriesDropped: 112,
-    .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 275,
+    .relaysOmissionBelieved: 584, .relayedEntriesDropped: 181,
+    .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 542,
     .orphanJudgedFromOwnHearingOnly: 580, .suspendUnnoticed: 11,
     .cutOffShownAsHeld: 14,
 ]

@@ -3,12 +3,17 @@ internal import Replication
 
 /// I15: among the facts that its author knows, a removal or a grant changes only its target.
 final class Removals: Checker {
+    /// While a change waits for the disk, facts can arrive that its author did not know. It is
+    /// therefore not checked again at a later command.
+    private var checked: Set<[FactID]> = []
+
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard case .reduced(let host, .command, _) = observation, let process = host.process,
             process.state.membership.isStaging
         else { return }
-        let facts = process.state.facts
-        if let effect = Self.sideEffect(of: process.state.membership.stagedFacts, on: facts) {
+        let change = process.state.membership.stagedFacts
+        guard checked.insert(change.map(\.id)).inserted else { return }
+        if let effect = Self.sideEffect(of: change, on: process.state.facts) {
             simulation.fail(.removals, "a roster change of node \(host.index) \(effect)")
         }
     }

@@ -9,7 +9,7 @@ private let lastFound: [PlantedBug: UInt64] = [
     .relaysOmissionBelieved: 584, .relayedEntriesDropped: 181,
     .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 542,
     .orphanJudgedFromOwnHearingOnly: 580, .suspendUnnoticed: 11,
-    .cutOffShownAsHeld: 14,
+    .cutOffShownAsHeld: 14, .removalKeepsNothing: 45,
 ]
 
 /// Searches for planted bugs and prints how each was found. `name` selects one bug, or is `fast` to

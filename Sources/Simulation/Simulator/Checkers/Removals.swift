@@ -4,11 +4,11 @@ internal import Replication
 /// I15: among the facts that its author knows, a removal or a grant changes only its target.
 final class Removals: Checker {
     /// While a change waits for the disk, facts can arrive that its author did not know. It is
-    /// therefore not checked again at a later command.
+    /// therefore checked only once, after the action that stages it.
     private var checked: Set<[FactID]> = []
 
     func observe(_ observation: Observation, in simulation: Simulation) {
-        guard case .reduced(let host, .command, _) = observation, let process = host.process,
+        guard case .reduced(let host, _, _) = observation, let process = host.process,
             process.state.membership.isStaging
         else { return }
         let change = process.state.membership.stagedFacts
@@ -18,7 +18,7 @@ final class Removals: Checker {
         }
     }
 
-    static func sideEffect(of change: [Fact], on known: FactSet) -> String? {
+    private static func sideEffect(of change: [Fact], on known: FactSet) -> String? {
         let before = known.roster
         var targets: Set<MemberID> = []
         var all = known.facts

@@ -17,6 +17,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     // Durability.
     case promiseNotDurable, promiseRecordedAfterItsAck, ceilingNotReserved
     case quorumWordBeforeItsDisk, doneAnsweredAsRefused, rosterChangedBeforeItsDisk
+    // Membership.
+    case removalKeepsNothing
     // Notifications.
     case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice
     // Limits on a single member.
@@ -89,6 +91,10 @@ extension PlantedBug {
             Row(
                 summary: "a roster change takes effect before it is on disk",
                 invariant: .refused, faults: .disk)
+        case .removalKeepsNothing:
+            Row(
+                summary: "a removal voids everything that its target has signed",
+                invariant: .removals, policy: .quorum, faults: .none)
         case .twinReportIgnored:
             Row(
                 summary: "reports of a key that runs on two machines are ignored",

@@ -12,6 +12,12 @@ test("an error is shown in the editor's wording, else by its route and code, els
   assert.equal(errorText("/v1/invites", problem), "Run `byline status`.");
 });
 
+test("the door's two routes word the same error code differently", () => {
+  const problem = { error: "failed", detail: "run `byline invite`" };
+  assert.match(errorText("/v1/door", problem), /Send a code instead/);
+  assert.match(errorText("/v1/door/digits", problem), /^Nobody is asking to join/);
+});
+
 test("an answer has its warning once", () => {
   const answer = { text: "you hold lead", warning: "lead is old" };
   assert.equal(answerText(answer, "lead"), "You hold lead. lead is old.");

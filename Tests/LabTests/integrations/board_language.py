@@ -107,10 +107,17 @@ def board(ada, grace):
     walk.check("stopped", "#status[data-tone=bad]")
 
 
+def merge_summary(machine, *options):
+    _, report = ask(machine, on_document(PLAN, "merge"), None, "--unix-socket", machine.home / "byline.sock", *options)
+    return json.loads(report)["summary"]
+
+
 def documents(ada, grace):
     set_language(ada, "de")
     use_own_home(ada)
     fork(ada, grace, ["approves"], ["debates", "Friday"])
+    english, german = (merge_summary(ada, "-H", f"Accept-Language: {code}") for code in ("en", "de"))
+    assert merge_summary(ada) == english != german, (english, german)
     page, walk = walk_on_board(ada)
     page.click(f"{row(PLAN)} [data-verb=merge]")
     walk.check("merge", ".merged")

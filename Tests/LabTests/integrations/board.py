@@ -241,9 +241,10 @@ def texts(ada, grace):
     assert next(ada.folder.glob("plan.restored-*")).read_bytes() == document("debates")
 
 
-def ask(machine, path, body=None, *options):
+def ask(machine, path, body=None, *options, language=None):
     """Returns the status and the text of a response from the board's port, or from the socket."""
     sent = [] if body is None else ["--json", json.dumps(body)]
+    sent += ["-H", f"Accept-Language: {language}"] if language else []
     where = options or ("--unix-socket", machine.home / "byline.sock")
     command = ["curl", "-s", "-w", "\n%{http_code}", *where, *sent, f"http://127.0.0.1:7948{path}"]
     output = subprocess.check_output([ROOT / "scripts/lab", "exec", str(machine.number), *command], text=True)

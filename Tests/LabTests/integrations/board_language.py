@@ -107,8 +107,8 @@ def board(ada, grace):
     walk.check("stopped", "#status[data-tone=bad]")
 
 
-def merge_summary(machine, *options):
-    _, report = ask(machine, on_document(PLAN, "merge"), None, "--unix-socket", machine.home / "byline.sock", *options)
+def merge_summary(machine, language=None):
+    _, report = ask(machine, on_document(PLAN, "merge"), language=language)
     return json.loads(report)["summary"]
 
 
@@ -116,7 +116,7 @@ def documents(ada, grace):
     set_language(ada, "de")
     use_own_home(ada)
     fork(ada, grace, ["approves"], ["debates", "Friday"])
-    english, german = (merge_summary(ada, "-H", f"Accept-Language: {code}") for code in ("en", "de"))
+    english, german = merge_summary(ada, "en"), merge_summary(ada, "de")
     assert merge_summary(ada) == english != german, (english, german)
     page, walk = walk_on_board(ada)
     page.click(f"{row(PLAN)} [data-verb=merge]")

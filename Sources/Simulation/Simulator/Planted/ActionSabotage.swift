@@ -1,22 +1,26 @@
 internal import Newsroom
 internal import Redux
 internal import Replication
+internal import Wire
 
 // The bugs that give the reducer other actions than the checkers see.
 extension PlantedBug {
     /// The request of an added command, whose answer nobody gets.
     private static let added = RequestID(.max)
 
-    var changingActions: Sabotage {
+    func changingActions(signer: Signer) -> Sabotage {
         { state, timed, next in
-            let actions = replacements(for: timed.action, in: state()) ?? [timed.action]
+            let actions =
+                replacements(for: timed.action, in: state(), signer: signer) ?? [timed.action]
             return actions.flatMap { next(TimedAction(at: timed.time, $0)) }.filter {
                 if case .answer(Self.added, _) = $0 { false } else { true }
             }
         }
     }
 
-    private func replacements(for action: Action, in state: NewsroomState) -> [Action]? {
+    private func replacements(for action: Action, in state: NewsroomState, signer: Signer)
+        -> [Action]?
+    {
         switch (self, action) {
         case (.knownNetworksIgnored, .started(var boot)):
             boot.trustsKnownNetworks = false
@@ -30,6 +34,10 @@ extension PlantedBug {
             let owners = state.locking.sessionTable.claimOwners
             let open = owners.keys.sorted().filter { owners[$0]?.sessions.contains(id) == true }
             return open.map { .command(Self.added, .release($0)) } + [action]
+        case (.removalKeepsNothing, .command(let request, .remove(let member, _))):
+            let removal = Removal(member: member, remains: [])
+            let fact = signer.sign(.removal(removal), lamport: state.node.clock.now.advanced())
+            return [.command(request, .adopt(fact))]
         case (_, .command(let request, let command)):
             return replacement(for: command, in: state).map { [.command(request, $0)] }
         default: return nil

@@ -14,7 +14,6 @@ extension Simulation {
             [Simulation.trustingTheDisk { if case .promise = $0 { true } else { false } }]
         case .rosterChangedBeforeItsDisk:
             [Simulation.trustingTheDisk { if case .fact = $0 { true } else { false } }]
-        case .removalKeepsNothing: [Simulation.emptyingRemovals(signedBy: host.signer)]
         case .suspendUnnoticed: [Simulation.sleepingClock()]
         case .noticeSentTwice: [Simulation.transformingEffects { $0.isLoss ? [$0, $0] : [$0] }]
         case .doneAnsweredAsRefused: [Simulation.transformingEffects { [$0.deniedIfHeld] }]
@@ -25,7 +24,7 @@ extension Simulation {
         case .digestOffByOne: [Simulation.droppingFirstDeltaEntry]
         default:
             incomingSabotage.map { [Simulation.transformingInput($0)] } ?? bug.map {
-                [$0.changingActions]
+                [$0.changingActions(signer: host.signer)]
             } ?? []
         }
     }
@@ -81,19 +80,6 @@ extension Simulation {
                 disk.pending = []
             }
             return effects
-        }
-    }
-
-    /// Replaces the command to remove a member with a removal that keeps none of its facts.
-    private static func emptyingRemovals(signedBy signer: Signer) -> Sabotage {
-        { state, timed, next in
-            guard case .command(let request, .remove(let member, _)) = timed.action else {
-                return next(timed)
-            }
-            let fact = signer.sign(
-                .removal(Removal(member: member, remains: [])),
-                lamport: state().node.clock.now.advanced())
-            return next(TimedAction(at: timed.time, .command(request, .adopt(fact))))
         }
     }
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, board, folder, grace, linus, load, local, lock } from "./support.mjs";
 
-const { historyStart, learnFile, selectRows, withRealName } = await load(["rows.js", "words.js"]);
+const { hasRowForConflict, historyStart, learnFile, selectRows, withRealName } = await load(["rows.js", "words.js"]);
 const forGuest = await load("rows.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -84,6 +84,16 @@ test("a conflict comes before newer files, and offers a merge", () => {
   const conflicts = [{ article: lead, authors: ["Grace", "you"], own: true, others: ["Grace"] }];
   const { state, isWarning, verbs } = row({ folders: [folder([file("Articles/a.md", "14:59")], { conflicts })] });
   assert.deepEqual([state, isWarning, verbs[0]], ["two texts: yours and Grace's", true, "merge"]);
+});
+
+test("a conflict that the watcher does not list stays in its file's row, and needs no card", () => {
+  const notices = [{ article: lead, conflict: true, by: grace }];
+  const inSmallFolder = { notices, folders: [folder([file(lead, "14:59")])] };
+  for (const fields of [inSmallFolder, { notices, documents: [lead] }]) {
+    assert.deepEqual([hasRowForConflict(board(fields), lead), row(fields).verbs[0]], [true, "merge"]);
+  }
+  assert.equal(hasRowForConflict(board({ notices, folders: [folder([])] }), lead), false);
+  assert.equal(forGuest.hasRowForConflict(board(inSmallFolder), lead), false);
 });
 
 test("a guest has no action that needs the file on her machine", () => {

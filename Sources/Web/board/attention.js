@@ -15,7 +15,8 @@ import { t, tn } from "./language.js";
 import { eventText, isTakeover, requestAdvice } from "./messages.js";
 import { avatar } from "./people.js";
 import { isAimingAt, settle } from "./pointer.js";
-import { alertKey, conflictsOf } from "./state.js";
+import { hasRowForConflict } from "./rows.js";
+import { alertKey } from "./state.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
@@ -134,10 +135,8 @@ function eventCard(event, key, choices) {
  * @returns {Card[]}
  */
 function noticeCards(board, dispatch) {
-  const hasRow = (/** @type {string} */ article) =>
-    conflictsOf(board).some((one) => one.article === article) || board.documents?.includes(article);
   const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) =>
-    conflict && (!board.folders || hasRow(article));
+    conflict && (!board.folders || hasRowForConflict(board, article));
   const notices = board.notices
     .filter((notice) => !isListed(notice))
     .map((notice) => {

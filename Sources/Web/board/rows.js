@@ -47,6 +47,19 @@ function foldedName(article) {
 }
 
 /**
+ * Whether a conflict in this article is dealt with in a row. Any listed file counts, because the watcher may drop
+ * a merged conflict before its notice ends. A guest cannot merge, so she needs the notice's card to dismiss it.
+ * @param {Board} board
+ * @param {string} article
+ * @returns {boolean}
+ */
+export function hasRowForConflict(board, article) {
+  const ownFiles = isSeat ? [] : (board.folders ?? []).flatMap(({ files }) => files);
+  const isListedByWatcher = [...conflictsOf(board), ...ownFiles].some((one) => one.article === article);
+  return isListedByWatcher || Boolean(board.documents?.includes(article));
+}
+
+/**
  * @param {Board} board
  * @returns {Map<string, Facts>}
  */

@@ -141,6 +141,8 @@ class ExampleCMS(Canary):
 
     def open_details(self, page, machine):
         page.new_tab(machine.byline("board")["url"])
+        # The folder's rows move what is below them.
+        page.sees("#rows [data-key]")
         page.click("#details > summary")
 
     def try_a_foreign_page(self, page, daemon, site):

@@ -79,6 +79,8 @@ def declining(page):
     page.click("dialog [data-verb=decline]")
     page.sees(GREEN)
     page.reload()
+    # The history's row arrives last, and moves what is below it.
+    page.sees(row("probe"))
     page.click("#details > summary")
     page.sees("#declined", "Articles")
     page.check("folder-declined")

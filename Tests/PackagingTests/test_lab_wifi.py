@@ -1,4 +1,4 @@
-"""The emulated access point of `scripts/lab wifi`. Times are only lower bounds, so load cannot fail them."""
+"""`scripts/lab wifi`, and the parts of its benchmark. Times are lower bounds, so load cannot fail them."""
 
 import concurrent.futures
 import os
@@ -16,6 +16,8 @@ sys.path += [str(SCRIPTS / "lab.d"), str(SCRIPTS / "bench.d")]
 
 from access_point import Reception, Station  # noqa: E402
 from newsroom import LAB, inside, lab  # noqa: E402
+from unicast import Meter  # noqa: E402
+from wifi import phases  # noqa: E402
 
 PATIENCE_S = 60
 PORT = 7000
@@ -73,6 +75,9 @@ class ModelTests(unittest.TestCase):
                   for spell in range(10_000)]
         self.assertNotIn({True, False}, spells)
         self.assertAlmostEqual(spells.count({True}) / len(spells), 0.2, delta=0.02)
+
+    def test_the_benchmark_samples_every_part_of_the_period_once(self) -> None:
+        self.assertEqual(sorted(int(offset / 0.003) for offset in phases(100, 0.3)), list(range(100)))
 
 
 @unittest.skipIf(subprocess.run([LAB, "check"], capture_output=True).returncode, "needs a lab")
@@ -139,6 +144,15 @@ class LabTests(unittest.TestCase):
         self.sender.sendto(b"blocked", ("10.77.0.2", PORT))
         lab("heal")
         self.transmit("10.77.0.2")
+
+    def test_the_meter_counts_unicast_once_and_no_group_frames(self) -> None:
+        lab("wifi", "1")
+        meter = Meter(members=2)
+        for _ in range(20):
+            for address in ("10.77.0.2", "224.0.0.1", "10.77.0.255"):
+                self.transmit(address)
+        # ARP may add a few frames.
+        self.assertIn(2 * meter.frames_per_member(), range(20, 40))
 
     def test_wrong_settings_are_refused(self) -> None:
         for settings in ([], ["0"], ["soon"], ["307", "101"], ["307", "5", "5"]):

@@ -19,14 +19,18 @@ class Contestant:
     answer = b""
     # Whether the claimant is waited for, too.
     tells_author = False
+    # The host of its server.
+    server = 1
+    # A method that returns the request to release a claim, if it has one.
+    release = None
 
     def start(self, hosts):
         """Starts it, and gives its processes."""
         raise NotImplementedError
 
-    def connect(self, number, host="10.77.0.1"):
+    def connect(self, number, host=None):
         def make():
-            connection = socket.create_connection((host, self.port), timeout=5)
+            connection = socket.create_connection((host or f"10.77.0.{self.server}", self.port), timeout=5)
             connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             return connection
         return inside(number, make)
@@ -44,6 +48,9 @@ class Contestant:
         """Whether what a subscriber heard tells of the claim."""
         return name in heard
 
+    def tells_release(self, heard, name):
+        return name in heard
+
     def is_up(self):
         try:
             self.connect(1).close()
@@ -52,7 +59,7 @@ class Contestant:
             return False
 
     def serve(self, *command):
-        process = begin(1, *command)
+        process = begin(self.server, *command)
         wait(f"{self.name} answers", self.is_up)
         return [process]
 
@@ -84,19 +91,29 @@ class Byline(Contestant):
         connection.sendall(b"GET /v1/events HTTP/1.1\r\nHost: localhost\r\n\r\n")
         return connection
 
-    def request(self, name):
-        return (b"POST /v1/locks/" + name + b"/claim HTTP/1.1\r\nHost: localhost\r\n"
+    def request(self, name, verb=b"claim"):
+        return (b"POST /v1/locks/" + name + b"/" + verb + b" HTTP/1.1\r\nHost: localhost\r\n"
                 b"Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}")
 
-    def tells(self, heard, name):
+    def release(self, name):
+        return self.request(name, b"release")
+
+    def tells(self, heard, name, event=b"event: claimed"):
         # Under quorum a claim is told of twice: it counts once a majority has it.
-        return any(b"event: claimed" in one and name in one for one in heard.split(b"\n\n"))
+        return any(event in one and name in one for one in heard.split(b"\n\n"))
+
+    def tells_release(self, heard, name):
+        return self.tells(heard, name, b"event: released")
 
 
 class Redis(Contestant):
     name = "Redis"
     port = 6379
-    answer = b"+OK"
+    # The number of subscribers that PUBLISH returns, after the reply to SET or DEL.
+    answer = b"\r\n:"
+
+    def __init__(self, server=1):
+        self.server = server
 
     def start(self, hosts):
         return self.serve("redis-server", "--bind", "0.0.0.0", "--protected-mode", "no", "--save", "",
@@ -109,6 +126,9 @@ class Redis(Contestant):
 
     def request(self, name):
         return b"SET " + name + b" 1 NX PX 600000\r\nPUBLISH claims " + name + b"\r\n"
+
+    def release(self, name):
+        return b"DEL " + name + b"\r\nPUBLISH claims " + name + b"\r\n"
 
 
 class Nats(Contestant):

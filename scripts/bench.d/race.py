@@ -22,6 +22,8 @@ class Race:
     def __init__(self, contestant, hosts):
         self.contestant = contestant
         self.count = 0
+        # The author and the article of the last claim.
+        self.last = None
         # Claims of which somebody never heard.
         self.lost = 0
         # Seconds until a claimant's own programs were told, where they are waited for.
@@ -61,6 +63,15 @@ class Race:
         author = self.count % len(self.claimants)
         self.count += 1
         name = f"bench-{self.count:07d}".encode()
+        self.last = author, name
+        return self.write(author, name, self.contestant.request(name), self.contestant.tells)
+
+    def release(self):
+        """The same times for the release of the last claim."""
+        author, name = self.last
+        return self.write(author, name, self.contestant.release(name), self.contestant.tells_release)
+
+    def write(self, author, name, request, tells):
         for line in self.lines.values():
             line.heard = b""
         claimant = self.claimants[author]
@@ -68,12 +79,12 @@ class Race:
                    if line and (place != author or self.contestant.tells_author)}
         answered = known = None
         begin = time.monotonic()
-        claimant.connection.sendall(self.contestant.request(name))
+        claimant.connection.sendall(request)
         while waiting or answered is None:
             for line, now in self.read(LIMIT_S):
                 if line is claimant and answered is None and self.contestant.answer in line.heard:
                     answered = now - begin
-                if line in waiting and self.contestant.tells(line.heard, name):
+                if line in waiting and tells(line.heard, name):
                     waiting.remove(line)
                     known = now - begin
                     if line is self.told[author]:

@@ -1,7 +1,8 @@
 """Decides whether a window can be changed without disturbing the editor.
 
 A reload or a change of bars moves the keyboard focus to the document's text. It does so from a field, from
-another document, and in some versions from another program.
+another document, and in some versions from another program. So an update waits while the editor is in
+another window, a dialog, a menu or a toolbar's field, and during a slide show.
 """
 
 from typing import Any

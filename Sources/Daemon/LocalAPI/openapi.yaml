@@ -1649,7 +1649,20 @@ components:
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: The warnings with their codes }
         protection: { $ref: '#/components/schemas/Protection' }
         language: { type: string, description: 'The language of every `editorText`, such as de; absent up to 0.12.0' }
-        cutOffReason: { type: string, examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody] }
+        cutOffReason:
+          type: string
+          examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
+          description: |
+            Why this machine is cut off:
+            - `listening`: The daemon started or woke less than 5 s ago.
+            - `sleeping`: The machine is going to sleep. If that fails, this ends after 35 s.
+            - `unheard`: The daemon hears colleagues, but they do not hear it.
+            - `syncing`: It is heard, but has not synced yet.
+            - `noMajority`: Under the policy quorum, it reaches no majority.
+            - `suspectedPartition`: Several colleagues vanished together. Without logind, or if the network goes down first, a sleep is not announced, and counts as vanishing.
+            - `unreachable`: A colleague's daemon answers only mDNS. Behind a router that reflects mDNS, a daemon that has vanished seems to answer for up to two minutes.
+            - `awaitingGateway`: The router of a known network ignores probes.
+            - `hearsNobody`: Neither a colleague nor the router of a known network responds.
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
         discovery: { type: string }
         stateDigest: { type: string }

@@ -6,6 +6,16 @@ internal import NIOCore
 internal import NIOHTTP1
 
 /// Everything that a guest's browser can reach.
+///
+/// A token belongs to one seat, and gets status 401 once it or the seat has ended. It reaches:
+///
+/// - From that seat: the routes in the sections of Routes.md from "Locks" to "Events and actions",
+///   `GET /v1/members`, and `/v1/language`.
+/// - From the host: `GET /v1/folders` and `GET /v1/documents`, without paths, conflicts or others'
+///   alerts.
+/// - The routes under `/v1/seat`, for her own links, alerts and signing out.
+///
+/// The board's files, `POST /v1/board/token` and `POST /v1/seat/name` need no token.
 struct GuestRoutes: PageGate {
     private struct SignIn: Decodable { let code: String }
     private struct Seen: Decodable { let article: String }

@@ -9,6 +9,9 @@ internal import Synchronization
 
 /// The part of the host's daemon that concerns seats. While they are enabled, it keeps the gateway
 /// running as its child, which so shares the daemon's user, its sandbox and its end.
+///
+/// It starts `bylined gateway`, which starts `bylined seat` for each guest who has a page open or
+/// waits in line. A gateway that dies is restarted, and `byline status` warns while that fails.
 package actor SeatHost: Service {
     static let disabled = APIError(
         .failed, "seats are disabled on this machine; run `byline seats enable`")

@@ -67,6 +67,10 @@ public enum TransportLimits {
 
     /// The interval of unsolicited membership reports. A switch prunes a group after 260 s by
     /// default (RFC 3376, 8.4), and after 130 s if it queries every minute.
+    ///
+    /// The reports keep multicast working if a firewall drops the switch's queries. They need a
+    /// switch that understands IGMPv3 or MLDv2, and have no effect on a machine that runs several
+    /// daemons.
     static let membershipReportPeriod: TimeAmount = .seconds(60)
 
     /// The UDP port of the gateway probe: traceroute's first, which routers keep closed.

@@ -4,6 +4,20 @@ public import Wire
 
 /// A daemon's directory: its identity key, its database, its journal of lock changes, and the lock
 /// that excludes a second daemon. The directory and its contents are private to their owner.
+///
+/// The man page of `bylined` lists the main files. The others are:
+///
+/// - `joining.key`: the private key of a join that has failed.
+/// - `backup-before-format-N/`: copies of the databases that an upgrade has changed.
+/// - `declined-folders.json`: the colleagues' folders that the editor does not use.
+/// - `language`: the language that the editor has chosen.
+/// - `daemon.lock`: prevents a second daemon from using the home.
+/// - `setup.sock`: the socket of the set-up page's server, while that runs.
+/// - In `versions/`, besides the copies: saves that are not reported yet, open conflicts, what the
+///   editor's programs have loaded, and which `.byline` files she made.
+/// - In `seats/`, besides the seats' homes: the gateway's socket, its options (`gateway.json`), the
+///   digests of links and tokens with unseen alerts (`seats.json`), the list of articles
+///   (`articles.json`), and its own certificate with the key (`certificate.pem`).
 public struct Home: Sendable {
     /// The directory's absolute path.
     public let path: String

@@ -4,6 +4,10 @@ package import Documents
 ///
 /// There, `lstat` alone can answer from the cache for a file that has gone, and finds a name in
 /// any letter case. On SMB it also opens the file, unless a listing has just filled the cache.
+///
+/// Regular listings have two side effects on SMB. Renaming a directory can fail while one of its
+/// subdirectories is listed. The `cifs` client is also likelier to meet one directory under two
+/// names, after a rename or in another letter case, and then turns `serverino` off for that mount.
 package final class Listings {
     private struct Listing {
         let names: Set<String>

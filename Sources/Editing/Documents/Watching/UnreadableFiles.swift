@@ -2,6 +2,18 @@ internal import BylineClient
 
 /// Tracks a file that must not be opened while anybody may save it, as on SMB. Its size and time
 /// stand in for its hash, and inotify events distinguish local saves from remote ones.
+///
+/// Without a read, less is known:
+///
+/// - A save has no revision, so a save from a stale window lists no conflict. The exceptions are a
+///   last save that `keepLastSave` reads, `byline edit` and an agent's `saved` on `cifs`, and a
+///   buffer that has the file's size.
+/// - Markers are not read either. Vim and nano always show as possibly unsaved, and a document that
+///   is open outside Byline is listed without a user's name.
+/// - If a saved file's size differs from its buffer's, as in another encoding, the lock shows as
+///   possibly unsaved until the editor reloads or closes the file.
+/// - A save of the same size, within `DocumentLimits.lateTime` after a program has loaded or saved
+///   the file, does not make that program stale.
 extension Document {
     /// Whether inotify has reported a write since the file's last change was classified.
     var wasWrittenHere: Bool { watch.writes.activity.wasDownloaded != nil }

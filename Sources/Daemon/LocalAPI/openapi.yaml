@@ -968,7 +968,19 @@ paths:
     get:
       tags: [Events and actions]
       summary: Lists the emitted actions that are still in their members' windows, ordered by stamp.
-      description: 'A window contains a member''s last 1,000 actions of the last 24 hours, up to 1 MiB. If all windows together exceed 16 MiB, only the newest actions are returned.'
+      description: |
+        A window contains a member's last 1,000 actions of the last 24 hours, up to 1 MiB. If all windows together exceed 16 MiB, only the newest actions are returned.
+
+        Byline's folder watchers emit actions too. `byline-folder/ancestry` says which texts of a conflict are the sender's, and which saves led to them. `byline-folder/resolved` ends a text of a conflict, and is repeated for 30 days. `byline-folder/changed` reports an overwrite on the sender's machine, so that the holder is warned before a sync tool delivers the file. Its payload has:
+
+        - `article`: the article's id.
+        - `kind`: `written`, `renamed` or `deleted`.
+        - `revision`: the new text's revision, which is the first 16 hexadecimal digits of the file's SHA-256.
+        - `bytes`: the new text's size, where the file cannot be read.
+        - `to`: the new id, after a rename.
+        - `byEditor`: true if the sender knows that its editor made the change. The holder is then told that editor's name, and otherwise only the machine's.
+        - `base`: the revision that the new text was made from, if that is known.
+        - `replaced`: after a save from a stale window, the revision that it has overwritten.
       parameters: [{ $ref: '#/components/parameters/type' }]
       responses:
         default: { $ref: '#/components/responses/Error' }

@@ -94,7 +94,8 @@ final class Desktop: @unchecked Sendable {
         if backlog.count > NotificationLimits.open { backlog.removeFirst() }
     }
 
-    /// Plasma shows only the oldest popups, so the later alarms are shown again after the request.
+    /// Plasma shows only its few oldest popups, so undismissed alarms could hide a new request. The
+    /// later alarms are therefore withdrawn, and shown again after the request.
     private func makeRoomForRequest() {
         let places = NotificationLimits.popups - 1 - open.count(where: \.notification.isRequest)
         let later = open.filter { $0.notification.isLasting && !$0.notification.isRequest }

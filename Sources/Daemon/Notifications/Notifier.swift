@@ -9,6 +9,10 @@ internal import Synchronization
 /// desktop, or if it starts later.
 ///
 /// No method blocks the caller's thread.
+///
+/// An alarm, or a notification with buttons, stays until the editor dismisses it. Most also close
+/// when their cause ends. GNOME shows a banner for a few seconds, and then keeps the notification
+/// with its buttons in the list under the clock.
 public final class Notifier: Sendable {
     private let desktop: Desktop
     private let limits: NotificationLimits

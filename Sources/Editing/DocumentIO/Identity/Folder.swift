@@ -61,6 +61,9 @@ public struct Folder: Hashable, Sendable {
     ///
     /// A path that is too long for an id, or has characters that no id may have, keeps its end
     /// with `_` for those characters, and gets `~` and a hash of the whole path.
+    ///
+    /// `...` stands for the omitted beginning, and the hash is 16 hexadecimal digits of the path's
+    /// SHA-256.
     public func article(of relativePath: String) -> String {
         if let id = try? ArticleName.normalized("\(name)/\(relativePath)") { return id }
         let path = relativePath.normalFormC

@@ -64,6 +64,9 @@ package struct ConflictStore: Sendable {
     }
 
     /// Moves an open conflict to its article's new name.
+    ///
+    /// If no watcher was running during the move, the file must still have its name and one of the
+    /// texts.
     package func move(_ old: FolderFile, to new: FolderFile) throws(FolderError) {
         guard old.article != new.article, conflict(of: old.article)?.isOpen == true else { return }
         try edit([new.article, old.article]) {

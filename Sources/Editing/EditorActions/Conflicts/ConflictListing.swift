@@ -3,6 +3,9 @@ internal import DocumentIO
 internal import Documents
 
 /// An open conflict as `byline conflicts --json` prints it.
+///
+/// `text` is a sentence for people. Each of `texts` has a `place`, which is `file`, `conflictFile`,
+/// `version` or `colleague`. Its other fields are present where they are known.
 package struct ConflictListing: Encodable {
     struct Text: Encodable {
         let place: TextPlace

@@ -6,6 +6,10 @@ internal import Glibc
 ///
 /// With inotify it lists no files, so its memory grows only with the directories. All paths are
 /// relative to the folder's root.
+///
+/// A local disk needs only inotify. A network file system or FUSE is also polled, because the
+/// kernel does not report other machines' changes. So are the directories that cannot be watched
+/// because a limit of inotify is reached.
 final class FolderTree {
     /// What the kernel has reported about a file.
     struct Activity {

@@ -5,6 +5,15 @@ internal import Glibc
 
 /// Makes the watcher's own markers in a folder match the locks. Each pass states what should
 /// exist, so markers from before a crash need no special case.
+///
+/// They are the regular files `.~lock.NAME#`, `.NAME.swp` and `.#NAME`, so Vim uses `.NAME.swo`
+/// meanwhile. They stay until the colleague's lock has ended and her last save has arrived, but at
+/// most `DocumentLimits.linger` longer than the lock. They go at once if this editor gets the
+/// article, if the lock can no longer be confirmed, or if the watcher ends or crashes. After a loss
+/// of power, they go at the next login.
+///
+/// A planted marker replaces one that a crash has left, unless that is a swap file with unsaved
+/// changes.
 final class MarkerPlanter {
     private let folder: Folder
     private let isConfirmed: Bool
@@ -89,6 +98,9 @@ final class MarkerPlanter {
     }
 
     /// Writes a colleague's name into this machine's own LibreOffice marker.
+    ///
+    /// LibreOffice then refuses to save, even after the colleague has finished. If the file is
+    /// unchanged when it becomes free, the editor gets it back and can save again.
     func replace(
         _ path: String, revision: String, for holder: Holder, since: Timestamp,
         in table: inout MarkerTable

@@ -13,7 +13,7 @@ from byline_comparison.formats.outline import Outline, Table
 from byline_comparison.languages import t
 
 FIGURE = re.compile(r"[\"$€£+−-]*\d[\d.,' ]*[%€\"]*")
-# Unlike other figures, years often head columns.
+# Unlike other figures, years often head columns. So "ward,2024" after a blank line may begin a new table.
 YEAR = re.compile(r"\b(19|20)\d\d\b")
 
 

@@ -12,6 +12,15 @@ internal import Transport
 /// 3. If a machine on the LAN was partly silent, it waits until the kernel has checked it by ARP,
 ///    and the daemons' reports show a fault that has only just begun.
 /// 4. It asks the daemon again, so that a colleague who came or left meanwhile is not a fault.
+///
+/// It sends:
+///
+/// - Probes of the router and of mDNS, like the daemon's.
+/// - A TCP connection without data, and empty datagrams to Byline's UDP port. They go to each
+///   member's current address or a few earlier ones, to configured peers on which no daemon
+///   reports, and before joining to announced daemons of any newsroom.
+/// - To test the firewall: a connection to its own daemon, and multicast that never leaves the
+///   machine.
 package struct Examination: Sendable {
     private let home: HomeLocation
     private let isAlwaysOn: Bool

@@ -5,6 +5,10 @@ internal import Transport
 
 /// Checks that a newcomer's mDNS query for this daemon would be answered. A backend can run without
 /// that: avahi-daemon may serve only the loopback, or hang.
+///
+/// If avahi-daemon hangs or omits an interface, `bylined` uses its own responder until its next
+/// start, unless `discovery` is `avahi`. If its own responder is silent, it restarts that once
+/// before it warns.
 struct FindabilityCheck {
     enum Result {
         /// It is answered, or the check cannot tell.

@@ -961,6 +961,7 @@ paths:
     get:
       tags: [The daemon and the board]
       summary: Returns the daemon's metrics in the Prometheus text format. On loopback it needs a token.
+      description: Unlike the metrics port, it adds the series `clock.advance.MEMBER` to `byline_count`, which identify members.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The metrics, content: { text/plain: { schema: { type: string } } } }

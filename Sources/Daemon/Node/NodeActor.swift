@@ -12,6 +12,13 @@ public import Wire
 ///
 /// It runs on the transport's event loop, so a datagram is reduced and answered without switching
 /// threads.
+///
+/// The next action starts only after all effects of the previous one have been issued. An effect
+/// never dispatches directly: its result is queued as a new action.
+///
+/// A long computation on the loop would delay the beacons, and make the daemon look dead to its
+/// colleagues. So lists and snapshots are built on other threads, from a copy of the state. A large
+/// frame is verified on another thread, and merged in parts.
 public actor NodeActor {
     /// Receives a command's result and the state at that moment.
     public typealias ReplyHandler = (Result<Reply, Obstacle>, NewsroomState) -> Void

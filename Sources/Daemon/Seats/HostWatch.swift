@@ -3,6 +3,9 @@ internal import LocalAPI
 internal import NIOHTTP1
 
 /// What the gateway knows of its host, from the host's daemon.
+///
+/// A seat always hears its host. If the host is cut off, the seat would take the colleagues for
+/// gone, so the gateway then stops the seats and answers with status 503.
 actor HostWatch {
     struct View: Sendable {
         let status: Status

@@ -133,6 +133,8 @@ final class DiscoveryService: Service, Sendable {
 
     /// Keeps mDNS from resolving the members who are here and whose addresses are known. It returns
     /// when the task is cancelled.
+    ///
+    /// Those queries would grow with the square of the newsroom's size.
     private func skipPresentMembers() async {
         for await _ in node.presenceChanges {
             let tags = await node.read { state in

@@ -5,6 +5,13 @@ package import BylineClient
 /// ``reduce(_:at:)`` is the only way to change a document. The caller does all I/O: it performs the
 /// returned effects in order and passes back their results. The document reconciles actual and
 /// desired state after every observation, so a missed observation only causes a delay.
+///
+/// After each observation, all steps run in order, and each does only unfinished work. A step that
+/// needs an answer returns `.waiting`, which ends the round.
+///
+/// An observation is known if a program has reported it and the file confirms it, and otherwise
+/// inferred. A message names a person as the author of a change only if that person's machine knows
+/// it.
 package struct Document: Sendable {
     /// How the process learns what the editor's program does.
     package enum Role: Sendable {

@@ -1,6 +1,9 @@
 internal import Replication
 
 /// A guest edits in programs that her seat cannot see, and her page may sleep at any time.
+///
+/// A page may also vanish because she has closed her laptop. A seat's session with unsaved changes
+/// therefore keeps its claim, as an unsaved orphan.
 extension LockLayer {
     /// Whether this member is a guest who may be typing in such a program.
     var isGuestWorkingUnseen: Bool {

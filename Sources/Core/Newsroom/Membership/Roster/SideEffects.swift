@@ -15,6 +15,13 @@ public enum SideEffect: Hashable, Sendable {
 }
 
 /// A roster change affects only its target (I15). See Architecture.md, Invariants.
+///
+/// There are three exceptions:
+///
+/// - A removal that would have to keep more than `NewsroomLimits.remainingFacts` facts.
+/// - Newcomers who have used one invite more often than it allows, and whom no admin's daemon has
+///   confirmed yet. Removing one of them can admit another.
+/// - Two removals whose authors did not know of each other's.
 extension MembershipLayer {
     /// Returns a change together with the earlier decisions that it would void, signed again.
     ///

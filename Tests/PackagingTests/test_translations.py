@@ -86,6 +86,24 @@ class Translations(unittest.TestCase):
         texts = [tn("{count} mark", "{count} marks", count) for count in (1, 2, 12, 201, 1022)]
         self.assertEqual(texts, ["1 znak", "2 znaki", "12 znaków", "201 znaków", "1022 znaki"])
 
+    def plural_forms(self, code, *counts):
+        plurals = json.loads((self.root / f"Sources/Languages/data/{code}.json").read_text())["plurals"]
+        return [plurals[count] for count in counts]
+
+    def test_a_language_whose_plural_rule_gettext_lacks_can_be_added(self):
+        expected = {"ca": [1, 0, 1, 1, 1, 1], "zh_CN": [0] * 6, "ar": [0, 1, 2, 3, 4, 5]}
+        for code, forms in expected.items():
+            self.script("--add", code, code)
+            self.assertEqual(self.plural_forms(code, 0, 1, 2, 3, 11, 100), forms)
+        self.assertIn('msgstr[5] ""', (self.root / "Sources/Languages/po/ar.po").read_text())
+
+    def test_an_unknown_or_wrong_plural_rule_leaves_no_file(self):
+        add = ("--add", "se", "Davvisámegiella")
+        self.assertIn("--plurals", self.script(*add, status=1))
+        self.script(*add, "--plurals", "nplurals=2; plural=n;", status=1)
+        self.script(*add, "--plurals", "nplurals=3; plural=(n == 1 ? 0 : n == 2 ? 1 : 2);")
+        self.assertEqual(self.plural_forms("se", 1, 2, 3), [0, 1, 2])
+
     def test_the_locale_chooses_the_language(self):
         choose = self.formatter()["locale_language"]
         self.assertEqual(choose({"LANG": "pl_PL.UTF-8"}), "pl")

@@ -10,6 +10,11 @@ test("control and reordering characters are replaced, and other scripts stay", (
   assert.equal(words.quoted("a\u2028"), "“a\ufffd”");
 });
 
+test("direction marks are dropped, and overrides beside them are replaced", () => {
+  assert.equal(words.isolated("\u200fתקציב 2027\u200f"), "\u2068תקציב 2027\u2069");
+  assert.equal(words.quoted("a\u200e\u061c\u202eb"), "“a\ufffdb”");
+});
+
 test("a short name is the last part of an id, and is never empty", () => {
   assert.deepEqual(["a/b/lead.md", "lead", "sport/"].map(words.shortName), ["lead.md", "lead", "sport/"]);
 });

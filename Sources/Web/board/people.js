@@ -30,7 +30,7 @@ export const avatar = (editor) =>
     class: "avatar",
     "data-colour": String(colourOf(editor)),
     "aria-hidden": "true",
-    text: words.capital([...words.clean(editor)][0]),
+    text: words.capital([...words.clean(editor)][0] ?? ""),
   });
 
 /**

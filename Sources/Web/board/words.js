@@ -192,7 +192,7 @@ const fullNames = new Map();
  * @param {string} [name] the folder's name and the file's real path
  */
 export function learnFile(article, name) {
-  if (name) fullNames.set(article, name.replace(/[\u061c\u200e\u200f]/g, ""));
+  if (name) fullNames.set(article, name);
 }
 
 /** @type {(article: string) => string} */

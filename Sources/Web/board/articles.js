@@ -9,6 +9,7 @@ import { avatar, colourOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
 import { isWithoutFolders } from "./state.js";
+import { plain } from "./typed-names.js";
 
 /** @import { Acts } from "./acts.js" */
 /** @import { Row } from "./rows.js" */
@@ -68,7 +69,7 @@ export class Articles {
       /** @type {HTMLElement} */ (document.querySelector("#rows .main") ?? element("reserve")).focus();
     });
     element("more").addEventListener("click", () => dispatch("board/extended"));
-    element("reserve").addEventListener("click", () => acts.reserve(this.#field.value.trim(), () => this.#find("")));
+    element("reserve").addEventListener("click", () => acts.reserve(plain(this.#field.value), () => this.#find("")));
   }
 
   /** @param {Board} board */

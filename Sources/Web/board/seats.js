@@ -6,6 +6,7 @@ import { make } from "./dom.js";
 import { t } from "./language.js";
 import { showLink } from "./seat-link.js";
 import { say } from "./toast.js";
+import { checkedName } from "./typed-names.js";
 import * as words from "./words.js";
 
 /** @typedef {{name: string, state: string, signedIn: boolean, linkExpires?: string}} Seat */
@@ -31,7 +32,7 @@ export function openSeats() {
         field(t("The guest's name"), "name", { required: true, maxlength: 64 }),
         current.length > 0 && make("ul", { class: "list", "aria-label": t("Guests") }, ...current.map(seatView)),
       ],
-      [{ label: t("Make a link"), run: ({ name }) => makeLink(sheet, "add", name) }],
+      [{ label: t("Make a link"), run: ({ name }) => makeLink(sheet, "add", checkedName(name)) }],
     );
   });
 }

@@ -7,6 +7,7 @@ import { examine, examining, findingView } from "./doctor.js";
 import { setText } from "./dom.js";
 import { t, translatePage } from "./language.js";
 import { listDoors, visit } from "./setup.nearby.js";
+import { checkedName } from "./typed-names.js";
 
 /**
  * @typedef {object} Progress
@@ -77,7 +78,7 @@ async function joinNearby(door) {
   if (form("welcome").ariaBusy === "true" || !name.reportValidity()) return;
   form("welcome").ariaBusy = "true";
   try {
-    await visit(door, name.value, () => show("pairing", "#digits"));
+    await visit(door, checkedName(name.value), () => show("pairing", "#digits"));
     const progress = await request("/v1/setup");
     // The join can be over before `follow` has seen it.
     if (progress.membership?.colleagues) sessionStorage.setItem("first", "true");
@@ -137,8 +138,12 @@ async function start() {
   reloadOnNewLink();
   const problem = await signIn();
   if (problem) return refuse(problem);
-  onSubmit("welcome", async (values) => follow(await request("/v1/setup/join", { name: "", ...values })));
-  onSubmit("founding", async (values) => follow(await request("/v1/setup/found", { name: "", ...values })));
+  onSubmit("welcome", async (values) =>
+    follow(await request("/v1/setup/join", { ...values, name: checkedName(values.name) })),
+  );
+  onSubmit("founding", async ({ name, newsroom }) =>
+    follow(await request("/v1/setup/found", { name: checkedName(name), newsroom: checkedName(newsroom) })),
+  );
   onSubmit("recovery", finish);
   onSubmit("starting", finish);
   element("print").addEventListener("click", () => print());

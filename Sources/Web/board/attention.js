@@ -124,7 +124,7 @@ function eventCard(event, key, choices) {
     editor: by?.editor,
     kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event.event) ? "note" : "alarm",
     headline: eventText(event),
-    advice: at && !isTakeover(event) ? words.capital(words.time(at)) : "",
+    advice: at && !isTakeover(event) ? words.capital(words.timeLabel(at)) : "",
   };
 }
 

@@ -67,7 +67,7 @@ function sidesOf(authors, { self }) {
     return {
       ...texts,
       colour: String(colours[side]),
-      heading: make("h3", {}, editor ? avatar(editor) : "", at ? `${title} (${words.time(at)})` : title),
+      heading: make("h3", {}, editor ? avatar(editor) : "", at ? `${title} (${words.timeLabel(at)})` : title),
     };
   });
 }

@@ -167,7 +167,7 @@ function machineView(one, { daemon, members, self }, isNamed) {
   const some = (/** @type {string[]} */ articles) =>
     words.list([
       ...articles.slice(0, 5).map(words.shortName),
-      ...(articles.length > 5 ? [tn("{count} more", "{count} more", articles.length - 5)] : []),
+      ...(articles.length > 5 ? [tn("{count} more article", "{count} more articles", articles.length - 5)] : []),
     ]);
   const host = members.find(({ member }) => member === one.host);
   const facts = [

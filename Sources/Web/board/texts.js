@@ -74,11 +74,11 @@ export function openVersions(row) {
         ({ revision }, index) => index === versions.findIndex((one) => one.revision === revision),
       );
       const items = texts.toReversed().map((version) => {
-        const time = words.time(version.at);
+        const [time, label] = [words.time(version.at), words.timeLabel(version.at)];
         return make(
           "li",
           { "data-revision": version.revision },
-          make("p", {}, words.capital(time), make("small", { text: versionText(version) })),
+          make("p", {}, words.capital(label), make("small", { text: versionText(version) })),
           button(t("Differences"), () => show(version), {
             class: "quiet",
             "data-verb": "diff",
@@ -86,7 +86,7 @@ export function openVersions(row) {
           }),
           button(t("Restore"), () => sheet.run(() => restore(version)), {
             "data-verb": "restore",
-            "aria-label": t("Restore the version of {time}", { time }),
+            "aria-label": t("Restore the version of {time}", { time: label }),
           }),
         );
       });

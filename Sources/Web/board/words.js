@@ -2,7 +2,7 @@
 
 import { now } from "./clock.js";
 import { clean, harmful, isolated } from "./isolation.js";
-import { language, listLocale, locale, t } from "./language.js";
+import { language, listLocale, locale, t, tc, tn } from "./language.js";
 
 /** @import { Holder, Lock } from "../redux/byline-redux.js" */
 /** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
@@ -126,13 +126,33 @@ function partsOf(moment) {
 }
 
 /**
- * "14:03", "yesterday 14:03", "23 Nov 14:03" or "23 Nov 2024".
+ * The hour as it is shown. It chooses a message's plural form, as in the Spanish "la 1:04" and "las 2:04".
+ * @type {(time?: string) => number}
+ */
+const hourOf = (time = "") => Number(folded(time).match(/\d+/)?.[0] ?? 0);
+
+/**
+ * "14:03", "yesterday 14:03", "23 Nov 14:03" or "23 Nov 2024", to stand by itself.
+ * @param {string} moment
+ */
+export function timeLabel(moment) {
+  const { date, time: minute, isYesterday } = partsOf(moment);
+  return isYesterday ? time(moment) : [date, minute].filter(Boolean).join(" ");
+}
+
+/**
+ * The same, to follow "since" or "until". Some languages need an article there.
  * @param {string} moment
  */
 export function time(moment) {
   const { date, time, isYesterday } = partsOf(moment);
-  // Translators: The {time} of the board's other messages is this, "14:03", "23 Nov 14:03" or "23 Nov 2024".
-  return isYesterday ? t("yesterday {time}", { time }) : [date, time].filter(Boolean).join(" ");
+  // Translators: A day of another year. It is the {time} after "since", "from" or "until" in the board's messages.
+  if (!time) return tc("after a preposition", "{date}", { date });
+  // Translators: The {time} after "since", "from" or "until" in the board's messages. The hour chooses the form.
+  if (date) return tn("{date} {time}", "{date} {time}", hourOf(time), { date, time });
+  // Translators: The {time} after "since", "from" or "until" in the board's messages. The hour chooses the form.
+  if (!isYesterday) return tn("{time}", "{time}", hourOf(time), { time });
+  return tn("yesterday {time}", "yesterday {time}", hourOf(time), { time });
 }
 
 /**
@@ -142,9 +162,11 @@ export function time(moment) {
 export function at(moment) {
   const { date, time, isYesterday } = partsOf(moment);
   // Translators: The {when} of the board's other messages is this, "at {time}", "on {date}" or "on {date} at {time}".
-  if (isYesterday) return t("yesterday at {time}", { time });
-  if (!date) return t("at {time}", { time });
-  return time ? t("on {date} at {time}", { date, time }) : t("on {date}", { date });
+  // The hour chooses the form.
+  if (isYesterday) return tn("yesterday at {time}", "yesterday at {time}", hourOf(time), { time });
+  if (!date) return tn("at {time}", "at {time}", hourOf(time), { time });
+  if (!time) return t("on {date}", { date });
+  return tn("on {date} at {time}", "on {date} at {time}", hourOf(time), { date, time });
 }
 
 /** @type {(count: number, unit: "minute" | "hour") => string} */

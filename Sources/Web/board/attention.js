@@ -271,7 +271,9 @@ export class Strip {
     if (board.isTouring && board.folders?.some(({ state }) => state === "watched"))
       advice.push(tourCard(board, this.#dispatch));
     if (isSeat) advice.push(...guestCards(board, this.#dispatch));
-    const groups = [requests, [...offerCards(board, this.#dispatch), ...notices], advice];
+    const ofKind = (/** @type {string} */ kind) => notices.filter((card) => card.kind === kind);
+    const problems = [...offerCards(board, this.#dispatch), ...ofKind("warning")];
+    const groups = [requests, ofKind("alarm"), problems, ofKind("note"), advice];
     const before = this.#cards;
     this.#arrange(new Map(groups.flatMap((cards, rank) => cards.map((card) => [card.key, { ...card, rank }]))));
     reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);

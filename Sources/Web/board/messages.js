@@ -7,15 +7,25 @@ import * as words from "./words.js";
 /** @typedef {{revision: string, at: string, reason: string, author?: string, own?: boolean, merged?: boolean}} Version */
 
 const noGuest = t("This guest has been removed from this machine.");
+const noMember = t("This colleague is no longer a member.");
+const notAdmin = t("Only an admin can do that.");
 
 /**
- * The errors whose own message names a command, by route and code.
+ * The errors whose own message is English, or names a command, by route and code.
  * @type {Record<string, Record<string, string>>}
  */
 const errors = {
-  "/v1/door": { failed: t("Colleagues cannot find this machine on the network. Send a code instead.") },
+  "/v1/door": {
+    failed: t("Colleagues cannot find this machine on the network. Send a code instead."),
+    forbidden: notAdmin,
+  },
   "/v1/door/digits": { failed: t("Nobody is asking to join. Wait for your colleague.") },
   "/v1/history": { unavailable: t("The history is not available. Try again later, or tell your administrator.") },
+  "/v1/members/promote": {
+    forbidden: t("You cannot make this member an admin. Another admin may have changed something just now."),
+    noEditor: noMember,
+  },
+  "/v1/members/remove": { forbidden: t("You cannot remove this member. Ask a more senior admin."), noEditor: noMember },
   "/v1/seats/add": { forbidden: t("Only an admin can add a guest here. Ask your administrator.") },
   "/v1/seats/link": { noEditor: noGuest },
   "/v1/seats/remove": {

@@ -1,10 +1,11 @@
-// The people of the newsroom: an initial and a colour each, and what an admin does about them.
+// The people of the newsroom: an initial and a colour each, and their machines.
 
 import { request } from "./api.js";
-import { Sheet, button, element, field, paragraph, technicalDetails } from "./controls.js";
+import { Sheet, button, element, field } from "./controls.js";
 import { make, reconcile } from "./dom.js";
 import { openInvite } from "./invite.js";
-import { t, tc, tn } from "./language.js";
+import { t, tc } from "./language.js";
+import { mayRemove, openChange, openRename } from "./member-changes.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
@@ -134,11 +135,19 @@ export class People {
 
   /** @param {string} editor empty for everybody */
   #open(editor) {
-    const board = this.#board();
-    const { members, self } = board;
-    const listed = members.filter((one) => !editor || one.editor === editor);
     const sheet = new Sheet(editor ? words.clean(editor) : t("Everybody"));
-    const list = make("ul", { class: "list" }, ...listed.map((one) => machineView(one, board, !editor)));
+    sheet.load(t("Loading…"), () => this.#fill(sheet, editor));
+  }
+
+  /**
+   * @param {Sheet} sheet
+   * @param {string} editor
+   */
+  async #fill(sheet, editor) {
+    const { members, self } = this.#board();
+    const listed = members.filter((one) => !editor || one.editor === editor);
+    const views = await Promise.all(listed.map((one) => machineView(one, this.#board, !editor)));
+    const list = make("ul", { class: "list" }, ...views);
     if (editor !== self.editor) return sheet.fill([list]);
     const setNote = async (/** @type {string | undefined} */ note) => {
       await request("/v1/presence/away", { note });
@@ -159,83 +168,36 @@ export class People {
 
 /**
  * @param {Person} one
- * @param {Board} board
+ * @param {() => Board} board returns the current state
  * @param {boolean} isNamed
  */
-function machineView(one, { daemon, members, self }, isNamed) {
-  const mayChange = self.role === "admin";
-  const some = (/** @type {string[]} */ articles) =>
-    words.list([
-      ...articles.slice(0, 5).map(words.shortName),
-      ...(articles.length > 5 ? [tn("{count} more article", "{count} more articles", articles.length - 5)] : []),
-    ]);
+async function machineView(one, board, isNamed) {
+  const { members, self } = board();
+  const mayChange = self.role === "admin" && !one.self;
+  const isRemovable = mayChange && (await mayRemove(one));
   const host = members.find(({ member }) => member === one.host);
   const facts = [
     one.host && guestText(host),
-    one.role === "admin" && tc("label", "admin"),
+    one.role === "admin" && (mayChange && !isRemovable ? t("admin, senior to you") : tc("label", "admin")),
     one.kind === "agent" && tc("label", "agent"),
     one.own && t("your linked device"),
-    one.editing.length > 0 && t("has {articles}", { articles: some(one.editing) }),
-    one.viewing.length > 0 && t("reads {articles}", { articles: some(one.viewing) }),
+    one.editing.length > 0 && t("has {articles}", { articles: words.someArticles(one.editing) }),
+    one.viewing.length > 0 && t("reads {articles}", { articles: words.someArticles(one.viewing) }),
   ];
   const machine = isNamed ? words.machine(one) : words.isolated(one.device);
   const label = one.host ? words.isolated(one.editor) : machine;
-  const verbs = !mayChange || one.self ? [] : one.role === "admin" || one.host ? ["remove"] : ["promote", "remove"];
+  /** @type {(verb: string, text: string, run: () => void) => HTMLElement} */
+  const act = (verb, text, run) => button(text, run, { class: "quiet", "data-verb": verb });
+  const isPromotable = mayChange && one.role !== "admin" && !one.host;
+  const acts = [
+    one.self && !one.host && act("rename", t("Change name…"), () => openRename(one)),
+    isPromotable && act("promote", t("Make admin…"), () => openChange(one, "promote", board)),
+    isRemovable && act("remove", t("Remove…"), () => openChange(one, "remove", board)),
+  ];
   return make(
     "li",
     {},
     make("p", {}, `${label}: ${whereabouts(one)}`, make("small", { text: facts.filter(Boolean).join(", ") })),
-    ...verbs.map((verb) =>
-      button(
-        verb === "remove" ? t("Remove…") : t("Make admin…"),
-        () => openChange(one, verb, daemon.policy === "quorum"),
-        {
-          class: "quiet",
-          "data-verb": verb,
-        },
-      ),
-    ),
+    ...acts.filter(Boolean),
   );
-}
-
-/**
- * Asks the daemon what a change would mean, and then the admin.
- * @param {Person} one
- * @param {string} verb
- * @param {boolean} hasVoters whether a change can block all claims, which only the daemon's English text says
- */
-function openChange(one, verb, hasVoters) {
-  const isRemoval = verb === "remove";
-  const name = words.holder(one);
-  const sheet = new Sheet(isRemoval ? t("Remove {name}", { name }) : t("Make {name} an admin", { name }));
-  const [plan, outcome] = isRemoval
-    ? [
-        t(
-          "{name} would be removed from the newsroom permanently, and could join again only with a new code. " +
-            "That releases this member's articles, and removes any guests on that machine.",
-          { name },
-        ),
-        t("{name} is removed.", { name }),
-      ]
-    : [
-        t(
-          "{name} would become an admin, who can invite and remove members and appoint other admins. " +
-            "Only removing the member undoes this.",
-          { name },
-        ),
-        t("{name} is an admin now.", { name }),
-      ];
-  const change = (/** @type {object} */ body) => request(`/v1/members/${verb}`, { member: one.member, ...body });
-  const confirm = async (/** @type {object} */ values) => {
-    const { text } = await change({ ...values, confirmed: true });
-    say(hasVoters ? words.withSummary(outcome, text) : outcome);
-  };
-  sheet.load(t("Loading…"), async () => {
-    const details = technicalDetails(paragraph(words.sentence((await change({})).text)));
-    details.toggleAttribute("open", hasVoters);
-    sheet.fill(
-      [paragraph(plan), details, isRemoval && field(t("Reason, which all members see"), "reason")],
-      [{ label: isRemoval ? t("Remove permanently") : t("Make admin"), style: "danger", run: confirm }],
-    );
-  });
 }

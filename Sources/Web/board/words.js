@@ -226,6 +226,16 @@ export const fullName = (article) => fullNames.get(article) ?? article;
  */
 export const shortName = (article) => clean(fullName(article).split("/").at(-1) || article);
 
+/** Articles that a list names before it counts the rest. */
+const namedArticles = 5;
+
+/** @param {string[]} articles */
+export function someArticles(articles) {
+  const rest = articles.length - namedArticles;
+  const more = rest > 0 ? [tn("{count} more article", "{count} more articles", rest)] : [];
+  return list([...articles.slice(0, namedArticles).map(shortName), ...more]);
+}
+
 /** @type {(article: string) => string} */
 const withoutFolder = (article) => article.slice(article.startsWith(folderPrefix) ? folderPrefix.length : 0);
 

@@ -17,7 +17,7 @@ REPLACE_CATALOGUE = """{
 }"""
 # Hidden texts count too. Commands, documents and the administrator's details are not translated.
 TEXTS = """() => [...document.body.querySelectorAll("*")]
-  .filter((one) => !one.closest("noscript, pre, code, [translate=no], details [lang=en], p[dir=auto]"))
+  .filter((one) => !one.closest("noscript, pre, code, [translate=no], [lang=en], p[dir=auto]"))
   .flatMap((one) => [
     ...[...one.childNodes].filter((node) => node instanceof Text).map(({ data }) => data),
     ...["aria-label", "placeholder", "title"].map((name) => one.getAttribute(name)),

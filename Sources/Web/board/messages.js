@@ -21,6 +21,11 @@ const errors = {
   },
   "/v1/door/digits": { failed: t("Nobody is asking to join. Wait for your colleague.") },
   "/v1/history": { unavailable: t("The history is not available. Try again later, or tell your administrator.") },
+  "/v1/invites": { forbidden: notAdmin },
+  "/v1/invites/withdraw": {
+    forbidden: notAdmin,
+    noInvite: t("This invitation is no longer open. It has been used or withdrawn, or has expired."),
+  },
   "/v1/members/promote": {
     forbidden: t("You cannot make this member an admin. Another admin may have changed something just now."),
     noEditor: noMember,

@@ -11,7 +11,7 @@ import { withSummary } from "./words.js";
 /** @type {(text: string, className?: string) => HTMLElement} */
 const news = (text, className = "lead") => make("p", { text, class: className, role: "alert" });
 
-/** @param {() => void} useCode opens the dialog with an invitation's code */
+/** @param {() => void} useCode opens the dialog for invitations */
 export function openDoor(useCode) {
   const sheet = new Sheet(t("Add a colleague"));
   sheet.load(t("Waiting for your colleague…"), async () => {

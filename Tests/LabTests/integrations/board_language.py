@@ -49,7 +49,9 @@ def choose_language(page, code):
 
 def walk_through_people(page, walk):
     page.click("[data-editor=Ada]")
-    walk.check_dialog("own-note")
+    walk.check("own-note", "dialog [type=submit]")
+    page.click("dialog [data-verb=rename]")
+    walk.check_dialog("rename", "[name=name]")
     for verb in ("promote", "remove"):
         page.click("[data-editor=Grace]")
         walk.check("colleague", "dialog .list")
@@ -60,6 +62,8 @@ def walk_through_people(page, walk):
     page.click("[data-verb=nearby]")
     walk.check("door", "dialog .lead")
     page.click("[data-verb=code]")
+    walk.check("invitations", "dialog [data-verb=withdraw]")
+    page.click("dialog [data-verb=sign]")
     walk.known_words.update(words_in(page.sees("dialog .code")))
     walk.check_dialog("invitation")
     page.click("#invite")
@@ -97,6 +101,7 @@ def board(ada, grace):
     page.fill("#find", " ")
     enable_seats(ada)
     link_for("Mia", ada)
+    ada.byline("invite")
     walk_through_people(page, walk)
     for section in ("details", "log", "links"):
         open_section(page, section)

@@ -110,6 +110,7 @@ def found_in_browser(ada):
     page.click("[data-verb=use]")
     page.click(".card [data-verb=invite]")
     page.click("dialog [data-verb=member]")
+    page.click("dialog [data-verb=sign]")
     page.click("dialog button", "Copy message")
     page.sees("dialog", "Copied")
     page.check("invite")

@@ -4,7 +4,7 @@ import { follow, request } from "./api.js";
 import { Sheet, field, paragraph } from "./controls.js";
 import { make } from "./dom.js";
 import { t } from "./language.js";
-import { withSummary } from "./words.js";
+import * as words from "./words.js";
 
 /** @typedef {{stage: string, editor?: string, device?: string, failures: string[], problem?: string}} DoorStatus */
 
@@ -44,6 +44,7 @@ function show(status, sheet, useCode) {
       return sheet.fill(
         [
           news(t("{name} on {machine} wants to join.", names)),
+          namesakeView(status.editor),
           field(t("The six digits on your colleague's screen"), "digits", {
             class: "digits",
             inputmode: "numeric",
@@ -59,13 +60,32 @@ function show(status, sheet, useCode) {
         t("Cancel"),
       );
     case "invited":
-      return sheet.fill([news(t("{name} is joining the newsroom.", names))]);
+      return sheet.fill(
+        [news(t("{name} is joining the newsroom.", names))],
+        [{ label: t("Add another"), verb: "another", run: () => openDoor(useCode) }],
+        t("Close"),
+      );
     default:
       return sheet.fill(
         [news(endText(status), "problem")],
         [code, { label: t("Try again"), verb: "again", run: () => openDoor(useCode) }],
       );
   }
+}
+
+/**
+ * After a reinstall, the old machine stays a member, with its key and its locks.
+ * @param {string} [editor] the newcomer's name
+ */
+function namesakeView(editor = "") {
+  const machines = words.namesakes(editor).map(words.machine);
+  if (machines.length === 0) return null;
+  const text = t(
+    "The newsroom already has {machines}. If the new machine replaces an old one, remove that afterwards: " +
+      "click the colleague's initial, then Remove. If this is somebody else, ask for another name.",
+    { machines: words.list(machines) },
+  );
+  return news(text, "finding");
 }
 
 /** @param {Record<string, string>} values */
@@ -86,6 +106,6 @@ function endText({ stage, problem }) {
   if (stage === "expired") return t("Nobody joined within five minutes. A code also works from another network.");
   if (stage === "tooManyTries")
     return t("Three tries have failed. If they were not your colleague's, somebody is interfering: send a code.");
-  if (problem) return withSummary(t("That did not work."), problem);
+  if (problem) return words.withSummary(t("That did not work."), problem);
   return t("Nobody was added. Byline has stopped, or another window is adding a colleague.");
 }

@@ -201,6 +201,15 @@ export function learn(all) {
 /** @type {(who: Pick<Named, "editor" | "device">) => string} */
 export const machine = ({ editor, device }) => t("{editor} on {device}", { editor, device });
 
+/**
+ * The members whose name is this one, apart from accents, capitals and blanks.
+ * @param {string} editor
+ */
+export function namesakes(editor) {
+  const letters = (/** @type {string} */ text) => folded(text).replace(/\s/g, "");
+  return members.filter((one) => letters(one.editor) === letters(editor));
+}
+
 /** @type {(who: Named) => string} */
 const name = ({ editor, device }) =>
   (machines.get(editor) ?? 0) > 1 ? machine({ editor, device }) : isolated(editor);

@@ -29,6 +29,7 @@ import { askToNotify, notify, notifyOnce } from "./notifications.js";
 import { isOwnError } from "./own-errors.js";
 import { People } from "./people.js";
 import { guarded } from "./pointer.js";
+import { unlessPressed } from "./press.js";
 import { followSites } from "./sites.js";
 import { politely, urgently } from "./speech.js";
 import { conflictsOf, isWithoutFolders, pageReducer, selectBoard } from "./state.js";
@@ -166,6 +167,10 @@ class Page {
   }
 
   #render() {
+    unlessPressed(this.#draw);
+  }
+
+  #draw = () => {
     if (document.body.classList.contains("refused")) return;
     const board = this.#board();
     const isLive = board.connection.status === "live";
@@ -174,7 +179,7 @@ class Page {
     if (board.dismissed !== this.#shown.dismissed) localStorage.setItem("dismissed", JSON.stringify(board.dismissed));
     this.#shown = board;
     const status = selectStatus(board);
-    const draw = () => {
+    const change = () => {
       renderStatus(status);
       // What was last known can be read, and nothing can be done on it.
       element("work").toggleAttribute("disabled", !isLive);
@@ -188,7 +193,7 @@ class Page {
       this.#articles.render(board);
       renderDetails(board, this.#dispatch);
     };
-    guarded(() => keepingFocus(draw));
+    guarded(() => keepingFocus(change));
     const count = this.#strip.count + conflictsOf(board).length;
     const isAtRisk = !isLive || ["warning", "bad"].includes(status.tone);
     const marks = [isAtRisk && "(!)", isLive && count > 0 && `(${count})`].filter(Boolean);
@@ -200,7 +205,7 @@ class Page {
       articleToMerge = null;
     }
     if (isLive && !isSeat) this.#greet(board);
-  }
+  };
 
   /**
    * Continues the first run with the choice of a folder, once in a tab.

@@ -14,6 +14,12 @@ let pointer = null;
 /** Where the last click was. The page follows the editor's own act, until the pointer aims at something else. */
 let clicked = { x: -Infinity, y: -Infinity };
 
+/** A finger gives no sign of where it is going. */
+let usesTouch = matchMedia("(hover: none)").matches;
+
+document.addEventListener("pointerdown", ({ pointerType }) => {
+  usesTouch = pointerType === "touch";
+});
 document.addEventListener(
   "click",
   ({ clientX, clientY }) => {
@@ -44,17 +50,25 @@ export const isAimingAt = (selector) =>
   Math.hypot(pointer.x - clicked.x, pointer.y - clicked.y) > tremor &&
   under(selector) !== null;
 
+/** The buttons that she may be about to press, each with its label and its place. */
+function targets() {
+  const buttons = usesTouch && !pointer ? [...element("work").querySelectorAll("button")] : [under("button")];
+  const found = buttons.filter((one) => one !== null);
+  return new Map(found.map((one) => [one, { label: one.textContent, box: one.getBoundingClientRect() }]));
+}
+
 /**
- * Changes the page. If that brings another button under the pointer, the button ignores clicks for a moment.
+ * Changes the page. A button that this brings under the pointer, or to another place on a touch screen, ignores clicks
+ * for a moment, because they were meant for another article or another act.
  * @param {() => void} change
  */
 export function guarded(change) {
-  const before = under("button");
-  const label = before?.textContent;
+  const before = targets();
   change();
-  const after = under("button");
-  if (!after || (after === before && after.textContent === label)) return;
-  settle(after);
+  for (const [button, { label, box }] of targets()) {
+    const old = before.get(button);
+    if (old?.label !== label || Math.abs(old.box.top - box.top) > box.height / 2) settle(button);
+  }
 }
 
 /**

@@ -16,7 +16,7 @@ export const unreachable = isSeat
   ? t("Byline cannot be reached. Its machine may be off, or you are not on the office's network.")
   : `${t("Byline is not running.")} ${signInAdvice}`;
 
-/** @typedef {{token?: string | null, signal?: AbortSignal}} Options */
+/** @typedef {{token?: string | null, signal?: AbortSignal, keepalive?: boolean}} Options */
 
 /**
  * Returns the response's JSON. A refused request about an article is a response, with `isDone` false.
@@ -49,12 +49,12 @@ export async function* follow(path, signal) {
 }
 
 /** @type {(path: string, body?: object, options?: Options) => Promise<Response>} */
-function send(path, body, { token = kept(), signal } = {}) {
+function send(path, body, { token = kept(), ...options } = {}) {
   return fetch(path, {
     method: body ? "POST" : "GET",
     body: JSON.stringify(body),
     cache: "no-store",
-    signal,
+    ...options,
     headers: {
       ...(token && { Authorization: `Bearer ${token}` }),
       "Content-Type": "application/json",

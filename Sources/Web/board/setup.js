@@ -6,7 +6,8 @@ import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js
 import { examine, examining, findingView } from "./doctor.js";
 import { setText } from "./dom.js";
 import { t, translatePage } from "./language.js";
-import { listDoors, visit } from "./setup.nearby.js";
+import { visit } from "./setup.nearby.js";
+import { chooseListedDoor, isCodeFolded, listDoors } from "./setup.welcome.js";
 import { checkedName } from "./typed-names.js";
 
 /**
@@ -34,11 +35,17 @@ const form = (id) => /** @type {HTMLFormElement} */ (element(id));
 function show(step, focus = "input") {
   if (!form(step).hidden) return;
   for (const one of document.forms) one.hidden = one.id !== step;
+  complain(step, "");
   /** @type {HTMLElement | null} */ (form(step).querySelector(focus))?.focus();
 }
 
 /** @type {(step: string, text: string) => void} */
-const complain = (step, text) => setText(form(step).querySelector(".problem"), text);
+function complain(step, text) {
+  const line = form(step).querySelector(".problem");
+  if (line) setText(line, text);
+}
+
+const showWelcome = () => show("welcome", isCodeFolded() ? "input" : "textarea");
 
 /** @param {string} text */
 function refuse(text) {
@@ -55,7 +62,7 @@ async function follow(progress) {
   const mayLeave = membership && (!membership.member || membership.colleagues === 0);
   const isLeaving = Boolean(mayLeave && (sessionStorage.getItem("rejoin") || problem));
   if (hasNewsroom && !isLeaving) return finish();
-  show("welcome", "textarea");
+  showWelcome();
   for (const id of ["leaving", "stay"]) element(id).hidden = !isLeaving;
   element("to-founding").hidden = isLeaving || isJoining;
   setText(
@@ -77,8 +84,9 @@ async function joinNearby(door) {
   const name = /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name"));
   if (form("welcome").ariaBusy === "true" || !name.reportValidity()) return;
   form("welcome").ariaBusy = "true";
+  complain("welcome", "");
   try {
-    await visit(door, checkedName(name.value), () => show("pairing", "#digits"));
+    if (!(await visit(door, checkedName(name.value), () => show("pairing", "#digits")))) return showWelcome();
     const progress = await request("/v1/setup");
     // The join can be over before `follow` has seen it.
     if (progress.membership?.colleagues) sessionStorage.setItem("first", "true");
@@ -86,8 +94,9 @@ async function joinNearby(door) {
   } catch (error) {
     show("welcome", "#doors button");
     complain("welcome", causeOf(error));
+  } finally {
+    form("welcome").ariaBusy = "false";
   }
-  form("welcome").ariaBusy = "false";
 }
 
 /** @param {NonNullable<Progress["founded"]>} founded */
@@ -121,9 +130,14 @@ async function finish() {
  * @param {(values: Record<string, string>) => Promise<unknown>} submit
  */
 function onSubmit(step, submit) {
+  // She reads the advice about an address while she types it.
+  form(step).addEventListener("input", ({ target }) => {
+    if (!element("address").contains(/** @type {Node} */ (target))) complain(step, "");
+  });
   form(step).addEventListener("submit", async (event) => {
     event.preventDefault();
     if (form(step).ariaBusy === "true") return;
+    if (step === "welcome" && isCodeFolded()) return chooseListedDoor();
     form(step).ariaBusy = "true";
     await submit(valuesOf(form(step))).catch((error) =>
       form(step).hidden || !form(step).querySelector(".problem")
@@ -148,7 +162,7 @@ async function start() {
   onSubmit("starting", finish);
   element("print").addEventListener("click", () => print());
   element("stay").addEventListener("click", finish);
-  element("to-welcome").addEventListener("click", () => show("welcome", "textarea"));
+  element("to-welcome").addEventListener("click", showWelcome);
   element("to-founding").addEventListener("click", () => {
     /** @type {HTMLInputElement} */ (form("founding").elements.namedItem("name")).value =
       valuesOf(form("welcome")).name ?? "";

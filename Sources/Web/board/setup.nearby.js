@@ -1,51 +1,32 @@
-// The newcomer's side of joining by six digits: the list of open newsrooms, and one try at one of them.
+// The newcomer's side of joining by six digits: one try at an open newsroom.
 
 import { request } from "./api.js";
-import { button, element } from "./controls.js";
-import { make, reconcile, setText } from "./dom.js";
+import { element } from "./controls.js";
+import { setText } from "./dom.js";
 import { t } from "./language.js";
+import { unlessPressed } from "./press.js";
 import * as words from "./words.js";
 
 /** @typedef {{newsroom: string, editor: string, device: string, address: string}} Door */
 
-/** Milliseconds between two searches. Each makes every daemon on the network answer. */
-const searchPause = 700;
-
 /**
- * Keeps the welcome page's list current while it is in sight.
- * @param {(door: Door) => void} choose
- */
-export async function listDoors(choose) {
-  const views = new Map();
-  for (;;) {
-    if (!element("welcome").hidden && !document.hidden) {
-      /** @type {Door[]} */
-      const doors = await request("/v1/setup/doors").catch(() => []);
-      reconcile(element("doors"), views, doors, JSON.stringify, (/** @type {Door} */ door) => doorView(door, choose));
-      element("no-doors").hidden = doors.length > 0;
-    }
-    await new Promise((resolve) => setTimeout(resolve, searchPause));
-  }
-}
-
-/** @type {(door: Door, choose: (door: Door) => void) => {element: HTMLElement, update: () => void}} */
-function doorView(door, choose) {
-  const made = button("", () => choose(door), { class: "option primary" });
-  const values = { name: door.editor, machine: door.device, address: door.address.replace(/:\d+$/, "") };
-  made.append(
-    make("strong", { text: t("Join {newsroom}", { newsroom: door.newsroom }) }),
-    make("small", { text: t("{name} on {machine} ({address})", values) }),
-  );
-  return { element: made, update() {} };
-}
-
-/**
- * Shows the digits, and returns when the join has begun, or she has cancelled.
+ * Shows the digits, and returns true when the join has begun, or false if she has cancelled.
  * @param {Door} chosen
  * @param {string} name hers
  * @param {() => void} showStep
  */
 export async function visit(chosen, name, showStep) {
+  // A closed tab would otherwise keep the door busy for two minutes.
+  const leave = () => request("/v1/setup/visit/leave", {}, { keepalive: true }).catch(() => {});
+  addEventListener("pagehide", leave);
+  const isConfirmed = await compare(chosen, name, showStep).finally(() => removeEventListener("pagehide", leave));
+  if (isConfirmed) await step("confirm");
+  await leave();
+  return isConfirmed;
+}
+
+/** @type {typeof visit} */
+async function compare(chosen, name, showStep) {
   const { digits, door } = await step("begin", { name, address: chosen.address });
   const admin = { name: door.editor };
   setText(element("pairing-title"), words.clean(door.newsroom));
@@ -54,13 +35,13 @@ export async function visit(chosen, name, showStep) {
   element("matched").hidden = true;
   showStep();
   const cancelled = pressed("unmatched", false);
-  if (await Promise.race([step("wait"), cancelled])) {
-    setText(element("pairing-step"), t("Ask {name}: does the screen there say that the digits match?", admin));
-    // It does not get the focus, so that she cannot confirm by reflex.
+  if (!(await Promise.race([step("wait"), cancelled]))) return false;
+  setText(element("pairing-step"), t("Ask {name}: does the screen there say that the digits match?", admin));
+  // It does not get the focus, so that she cannot confirm by reflex, nor the press that was meant for Cancel.
+  unlessPressed(() => {
     element("matched").hidden = false;
-    if (await Promise.race([pressed("matched", true), cancelled])) await step("confirm");
-  }
-  await step("leave");
+  });
+  return Promise.race([pressed("matched", true), cancelled]);
 }
 
 /** @type {(id: string, result: boolean) => Promise<boolean>} */

@@ -1,8 +1,9 @@
 """Editors and a guest use Byline's pages in Chromium."""
 
+from board_presses import with_mouse
 from canary import Canary, free_port, needs, only_with, sees_listener
 from guests import let_go, sign_in
-from harness import STORY
+from harness import STORY, eventually
 from page import row
 
 
@@ -49,6 +50,87 @@ class Browser(Canary):
         page.click(".card [data-verb=give]")
         grace.sees("Grace", article="ferry")
         page.sees(row("ferry"), "Grace")
+
+    def board_of(self, machine):
+        page = self.browse(machine.byline("board")["url"])
+        page.sees("#status[data-tone=good]")
+        return page
+
+    def test_a_click_acts_on_the_pressed_article_although_a_request_arrives(self):
+        ada, grace = self.newsroom("Ada", "Grace")
+        with_mouse(self.board_of(ada), ada, grace)
+
+    def test_an_admin_signs_an_invitation_only_on_request_and_withdraws_it(self):
+        (ada,) = self.newsroom("Ada")
+        ada.watch_folder()
+        ada.byline("invite", "--uses", "3", "--expires", "1d")
+        earlier = ada.byline("invites")
+        page = self.board_of(ada)
+
+        def look():
+            page.click("#invite")
+            page.click("dialog [data-verb=member]")
+            page.sees("dialog li", "made by you", "for 3 colleagues")
+
+        look()
+        self.assertEqual(ada.byline("invites"), earlier)
+        page.click("dialog [data-verb=sign]")
+        page.sees("dialog .code")
+        page.key("Escape")
+        look()
+        page.click("dialog li:last-child [data-verb=withdraw]")
+        page.sees("dialog li:last-child", "is withdrawn")
+        page.photograph("invitations")
+        self.assertEqual(ada.byline("invites"), earlier)
+        ada.byline("uninvite", earlier[0]["invite"])
+        page.click("dialog [data-verb=withdraw]")
+        page.sees("dialog .problem", "no longer open")
+
+    def test_an_editor_renames_herself_and_sees_a_loss_above_news(self):
+        ada, grace = self.newsroom("Ada", "Grace")
+        page = self.board_of(grace)
+        page.click("[data-editor=Grace]")
+        page.click("dialog [data-verb=rename]")
+        page.fill("dialog [name=name]", "Grace Okafor")
+        page.key("Enter")
+        page.sees("[data-editor='Grace Okafor']")
+
+        page.fill("#find", "原稿\u3000２０２７")
+        page.click("#reserve")
+        page.fill("dialog [name=title]", "\u200fתקציב")
+        page.key("Enter")
+        story = "原稿 ２０２７"
+        ada.sees("Grace Okafor", article=story)
+        self.assertNotIn("\ufffd", page.sees(row(story), "תקציב"))
+
+        ada.byline("promote", "Grace Okafor", "--yes")
+        page.sees(".card", "made you an admin")
+        ada.byline("take", story, "--yes")
+        page.sees(".card:first-child", "Ada took over")
+        page.photograph("loss-above-news")
+
+    def test_a_removal_shows_its_consequences_and_is_offered_only_where_allowed(self):
+        ada, grace = self.newsroom("Ada", "Grace")
+        ada.byline("promote", "Grace", "--yes")
+        page = self.board_of(grace)
+        page.sees("#invite")
+        page.click("[data-editor=Ada]")
+        page.sees("dialog li", "senior to you")
+        self.assertEqual(page.texts("dialog li button"), [])
+
+        port = free_port()
+        grace.byline("seats", "enable", "--listen", f"127.0.0.1:{port}", "--url", f"https://127.0.0.1:{port}")
+        grace.byline("seats", "add", "Mia")
+        grace.byline("claim", "ferry", "--wait")
+        ada.sees("Grace", article="ferry")
+        page.new_tab(ada.byline("board")["url"])
+        page.sees("[data-editor=Mia]")
+        page.click("[data-editor=Grace]")
+        page.click("dialog [data-verb=remove]")
+        page.sees("dialog .consequences", "ferry", "Mia")
+        page.photograph("removal")
+        page.click("dialog [type=submit]")
+        eventually("both are removed", lambda: len(ada.byline("members")) == 1)
 
     def test_a_browser_that_blocks_site_data_is_told_so_and_the_link_stays_valid(self):
         (ada,) = self.newsroom("Ada")

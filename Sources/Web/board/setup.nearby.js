@@ -14,6 +14,7 @@ import * as words from "./words.js";
  * @param {Door} chosen
  * @param {string} name hers
  * @param {() => void} showStep
+ * @returns {Promise<boolean>}
  */
 export async function visit(chosen, name, showStep) {
   // A closed tab would otherwise keep the door busy for two minutes.

@@ -17,7 +17,7 @@ extension LabSuite {
 
         @Test(
             .enabled(if: Browser.problem == nil, "needs a browser"),
-            arguments: ["browsers", "with_avahi"])
+            arguments: ["browsers", "with_avahi", "morning"])
         func `a newcomer joins by six digits with two browsers`(scenario: String) async throws {
             try await Lab.play(scenario, of: "nearby")
         }

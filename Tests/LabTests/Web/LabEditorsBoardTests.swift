@@ -23,6 +23,13 @@ extension LabSuite {
             try await Lab.play(scenario, of: "board_access")
         }
 
+        @Test(arguments: ["mouse", "keyboard", "finger"])
+        func `a press acts on the pressed article, although the rows change`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "board_presses")
+        }
+
         @Test(arguments: ["board", "documents", "guest", "setup", "choice"])
         func `the pages follow her language, and longer texts fit a phone`(scenario: String)
             async throws

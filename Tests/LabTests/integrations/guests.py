@@ -69,9 +69,11 @@ class Phone(Guest):
     def hover(self, point):
         pass
 
-    def click_at(self, point):
+    @contextlib.contextmanager
+    def pressing(self, point):
         # A wait for the answer could make it a long press.
         self.send("Input.dispatchTouchEvent", type="touchStart", touchPoints=[point])
+        yield
         self.call("Input.dispatchTouchEvent", type="touchEnd", touchPoints=[])
 
     def check(self, name):

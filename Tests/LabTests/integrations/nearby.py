@@ -254,6 +254,59 @@ def browsers(ada, grace):
     board.sees("dialog", "is joining")
 
 
+def fold_invitation(page, board):
+    """Her complaint ends, and Enter and the only main button lead to the listed newsroom."""
+    page.fill("[name=invitation]", "Hello")
+    page.click("#join")
+    page.sees("#welcome .problem", "not a whole invitation")
+    page.fill("[name=invitation]", " ")
+    page.sees_no("#welcome .problem")
+    page.reload()
+    page.sees("#welcome .problem", "not a whole invitation")
+    board.click("#invite")
+    board.click("dialog [data-verb=nearby]")
+    page.sees("#doors .primary")
+    assert len(page.texts("#welcome .primary")) == 1 and not page.texts("#invitation, #welcome .problem")
+    page.check("nearby-listed")
+    page.fill("#welcome [name=name]", " ")
+    page.key("Enter")
+    page.sees("#welcome .problem", "Type a name")
+    page.paste("grace")
+    page.key("Enter")
+    page.sees("#digits", " ")
+
+
+def morning(ada, grace):
+    """Grace has reinstalled her machine, and the next colleague is waiting."""
+    desktop = Desktop(grace)
+    page, board = desktop.choose_in_menu(), Page.on(ada)
+    fold_invitation(page, board)
+    board.sees("dialog .finding", "already has Grace on host-2", "Remove")
+    board.check("nearby-namesake")
+
+    # This closes her first tab.
+    page = desktop.choose_in_menu()
+    board.sees("dialog", "did not finish", "try 1 of 3")
+    page.click("#to-code")
+    assert page.texts("#welcome .primary") == ["Join"] and page.texts("[name=invitation]:focus")
+    page.check("nearby-unfolded")
+    page.fill("#welcome [name=name]", "Noor")
+    page.click("#doors button")
+    digits = page.sees("#digits", " ")
+    board.sees("dialog", "Noor on host-2 wants to join")
+    assert not board.texts("dialog .finding")
+    board.paste(digits)
+    board.key("Enter")
+    page.click("#matched")
+    board.sees("dialog", "is joining")
+    board.check("nearby-invited")
+    board.click("dialog [data-verb=another]")
+    page.sees("[data-editor=Ada][data-here=true]")
+    visitor = knock(desktop, "bylined", "pair", "--seconds", "30")
+    visitor.says(r"\d{3} \d{3}$")
+    board.sees("dialog", "Noor on laptop-7 wants to join")
+
+
 def with_avahi(ada, grace):
     for machine in (ada, grace):
         subprocess.run([ROOT / "scripts/lab", "avahi", str(machine.number), "start"], check=True)
@@ -264,4 +317,4 @@ def with_avahi(ada, grace):
 if sys.argv[1] == "call":
     call(*sys.argv[2:])
 else:
-    main({one.__name__: one for one in (commands, restart, unused, callers, browsers, with_avahi)})
+    main({one.__name__: one for one in (commands, restart, unused, callers, browsers, morning, with_avahi)})

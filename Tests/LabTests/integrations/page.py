@@ -173,10 +173,16 @@ class Page:
     def hover(self, point):
         self.call("Input.dispatchMouseEvent", type="mouseMoved", **point)
 
-    def click_at(self, point):
+    @contextlib.contextmanager
+    def pressing(self, point):
         self.clicks += 1
-        for kind in ("mousePressed", "mouseReleased"):
-            self.call("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
+        self.call("Input.dispatchMouseEvent", type="mousePressed", button="left", clickCount=1, **point)
+        yield
+        self.call("Input.dispatchMouseEvent", type="mouseReleased", button="left", clickCount=1, **point)
+
+    def click_at(self, point):
+        with self.pressing(point):
+            pass
 
     def click(self, selector, text=""):
         self.click_at(self.point(selector, text))

@@ -1,10 +1,10 @@
 """Editors and a guest use Byline's pages in Chromium."""
 
-from board_presses import with_mouse
 from canary import Canary, free_port, needs, only_with, sees_listener
 from guests import let_go, sign_in
 from harness import STORY, eventually
 from page import row
+from presses import with_mouse
 
 
 @needs("/usr/bin/chromium")

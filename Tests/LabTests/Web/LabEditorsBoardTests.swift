@@ -27,7 +27,7 @@ extension LabSuite {
         func `a press acts on the pressed article, although the rows change`(scenario: String)
             async throws
         {
-            try await Lab.play(scenario, of: "board_presses")
+            try await Lab.play(scenario, of: "presses")
         }
 
         @Test(arguments: ["board", "documents", "guest", "setup", "choice"])

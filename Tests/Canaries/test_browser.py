@@ -4,7 +4,6 @@ from canary import Canary, free_port, needs, only_with, sees_listener
 from guests import let_go, sign_in
 from harness import STORY, eventually
 from page import row
-from presses import with_mouse
 
 
 @needs("/usr/bin/chromium")
@@ -56,10 +55,6 @@ class Browser(Canary):
         page.sees("#status[data-tone=good]")
         return page
 
-    def test_a_click_acts_on_the_pressed_article_although_a_request_arrives(self):
-        ada, grace = self.newsroom("Ada", "Grace")
-        with_mouse(self.board_of(ada), ada, grace)
-
     def test_an_admin_signs_an_invitation_only_on_request_and_withdraws_it(self):
         (ada,) = self.newsroom("Ada")
         ada.watch_folder()
@@ -105,6 +100,7 @@ class Browser(Canary):
 
         ada.byline("promote", "Grace Okafor", "--yes")
         page.sees(".card", "made you an admin")
+        page.sees("#invite")
         ada.byline("take", story, "--yes")
         page.sees(".card:first-child", "Ada took over")
         page.photograph("loss-above-news")
@@ -125,9 +121,11 @@ class Browser(Canary):
         ada.sees("Grace", article="ferry")
         page.new_tab(ada.byline("board")["url"])
         page.sees("[data-editor=Mia]")
+        page.sees(row("ferry"), "Grace")
         page.click("[data-editor=Grace]")
         page.click("dialog [data-verb=remove]")
-        page.sees("dialog .consequences", "ferry", "Mia")
+        page.sees("dialog .consequences", "ferry", "Mia", "invitations")
+        self.assertEqual(page.texts("dialog [lang=en]"), [])
         page.photograph("removal")
         page.click("dialog [type=submit]")
         eventually("both are removed", lambda: len(ada.byline("members")) == 1)

@@ -3,7 +3,7 @@
 import { request } from "./api.js";
 import { Sheet, field, paragraph } from "./controls.js";
 import { make } from "./dom.js";
-import { language, t } from "./language.js";
+import { t } from "./language.js";
 import { say } from "./toast.js";
 import { checkedName } from "./typed-names.js";
 import * as words from "./words.js";
@@ -37,35 +37,38 @@ export function openRename({ editor }) {
     if (name !== editor) await request("/v1/members/rename", { editor: name });
     say(t("Your colleagues now see you as {name}.", { name }));
   };
-  new Sheet(t("Change your name")).fill(
-    [field(t("Your name"), "name", { value: editor, required: true, maxlength: 64 })],
-    [{ label: t("Use this name"), run: rename }],
-  );
+  const entry = field(t("Your name"), "name", { value: editor, required: true, maxlength: 64 });
+  new Sheet(t("Change your name")).fill([entry], [{ label: t("Use this name"), run: rename }]);
+  entry.querySelector("input")?.select();
 }
 
 /**
- * What the page itself knows of a removal. The daemon says the same, but only in English.
+ * What the page itself knows of a removal.
  * @param {Person} one
  * @param {Board} board
  */
-function removalFacts({ member }, { members }) {
+function removalFacts({ member, role }, { members }) {
   const articles = members.find((one) => one.member === member)?.editing ?? [];
   const guests = members.filter(({ host }) => host === member).map(({ editor }) => editor);
   return [
     articles.length > 0 && t("Released at once: {articles}.", { articles: words.someArticles(articles) }),
     guests.length > 0 && t("The guests on that machine are removed too: {names}.", { names: words.list(guests) }),
+    role === "admin" && t("This admin's unused invitations end."),
   ].filter(Boolean);
 }
 
+/** The daemon's clauses that the page words itself. If their wording changes, they are merely shown twice. */
+const coveredClause = /^(released immediately:|its seats go too:|only removing the member undoes this$)/;
+
 /**
- * @param {string} text the daemon's. Its first clause only repeats the change, and each other gets a line.
- * @param {(string | false)[]} translated
+ * @param {string} text the daemon's, which alone has the side effects. Its first clause repeats the change.
+ * @param {(string | false)[]} facts
  */
-function consequencesView(text, translated) {
-  const english = text.split("; ").slice(1);
+function consequencesView(text, facts) {
+  const others = text.split("; ").filter((clause, index) => index > 0 && !coveredClause.test(clause));
   const items = [
-    ...(language === "en" ? [] : translated).map((fact) => make("li", { text: fact })),
-    ...english.map((clause) => make("li", { lang: "en", text: words.sentence(clause) })),
+    ...facts.map((fact) => make("li", { text: fact })),
+    ...others.map((clause) => make("li", { lang: "en", text: words.sentence(clause) })),
   ];
   return items.length > 0 && make("ul", { class: "finding consequences" }, ...items);
 }

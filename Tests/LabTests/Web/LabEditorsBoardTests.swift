@@ -9,6 +9,10 @@ extension LabSuite {
             try await Lab.play(scenario, of: "board")
         }
 
+        @Test func `a removal's dialog shows that it would block all claims`() async throws {
+            try await Lab.play("last_majority", of: "board", policy: "quorum")
+        }
+
         @Test(arguments: ["moved", "late", "parent", "typed"])
         func `the board shows a missing or wrong folder, and the editor can correct it there`(
             scenario: String

@@ -162,6 +162,15 @@ def requests(ada, grace):
     grace.sees("Ada", article="ferry")
 
 
+def last_majority(ada, _grace):
+    """The newsroom's policy is quorum. Only the daemon knows what the removal does to the voters."""
+    eventually("both vote", lambda: all(one["votes"] for one in ada.byline("members")))
+    page = Page.on(ada)
+    page.click("[data-editor=Grace]")
+    page.click("dialog [data-verb=remove]")
+    page.sees("dialog .consequences", "nobody could claim")
+
+
 def fork(ada, grace, own, other):
     """Both save another text of the plan, and a sync tool puts Grace's beside Ada's."""
     for machine in (ada, grace):
@@ -331,4 +340,5 @@ def limits(ada, _grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (articles, opening, requests, texts, overlap, limits)})
+    scenarios = (articles, opening, requests, last_majority, texts, overlap, limits)
+    main({scenario.__name__: scenario for scenario in scenarios})

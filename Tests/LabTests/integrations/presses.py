@@ -30,8 +30,10 @@ def held_by(editor, machine):
     return [lock["article"] for lock in machine.byline("locks") if lock["holder"]["editor"] == editor]
 
 
-def with_mouse(page, ada, grace):
+def mouse(ada, grace):
     """A new row keeps its distance from a pointer, but a request's card pushes the whole list down."""
+    page = Page.on(ada)
+    page.sees("#status[data-tone=good]")
     free_rows(page, grace, "ferry", "lead")
     ada.byline("claim", "weather", "--wait")
     grace.sees("Ada", article="weather")
@@ -42,10 +44,6 @@ def with_mouse(page, ada, grace):
     grace.sees("Ada", article="ferry")
     page.sees(".card", "Grace would like weather")
     assert sorted(held_by("Ada", ada)) == ["ferry", "weather"]
-
-
-def mouse(ada, grace):
-    with_mouse(Page.on(ada), ada, grace)
 
 
 def keyboard(ada, grace):

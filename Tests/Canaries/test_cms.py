@@ -1,5 +1,6 @@
 """Editors use the example CMS and Byline's elements in Chromium."""
 
+import json
 import shutil
 import urllib.parse
 
@@ -96,6 +97,22 @@ class ExampleCMS(Canary):
         self.assertEqual(page.texts("textarea"), ["The council voted."])
         page.click("#close")
         taker.sees_free("budget")
+
+    def test_an_editor_types_through_an_outage_and_saves_without_a_lock(self):
+        port = free_port()
+        (ada,) = self.newsroom("Ada", BYLINE_ALLOW_ORIGIN=f"http://127.0.0.1:{port}")
+        page = self.open_cms(ada, port)
+        page.click("#budget .edit")
+        write(page, "The council")
+        ada.sees("Ada", "unsaved", article="budget")
+        ada.stop_daemon()
+        page.sees(f"{BAR} :popover-open", "does not answer", "You can keep typing")
+        page.paste(" voted.")
+        page.click(f"{BAR} [data-verb=confirm]")
+        page.sees(f"{BAR} p", "You are editing without a lock")
+        page.click("#save")
+        page.sees("#message", "budget is saved")
+        self.assertEqual(json.loads((self.scratch / "budget.json").read_text())["text"], "The council voted.")
 
     def test_an_editor_allows_the_cms_and_connects_it_on_her_board(self):
         (ada,) = self.newsroom("Ada")

@@ -100,9 +100,11 @@ export interface NewsroomEvent {
   [more: string]: any;
 }
 export interface Connection {
+  /** `live` only while the tab has received data from the daemon in the last 3.5 s. */
   status: "connecting" | "live" | "away" | "refused";
   /** Since when, as a value of `Date.now()`. */
   since: number | null;
+  /** While the status is `away` or `refused`: a message for the editor. */
   cause: string | null;
   /**
    * The daemon's error code, such as `unauthorized`; or `timeout`, `localNetworkDenied`,
@@ -189,10 +191,20 @@ export const matchers: {
   isAbout(article: string): (action: unknown) => action is PayloadAction<NewsroomEvent>;
 };
 
-/** Has every member's store dispatch what the creator returns. Dispatching it gives a promise of that. */
+/**
+ * Has every member's store dispatch what the creator returns, with all its fields. It also takes Redux Toolkit's
+ * creators and thunks. An action is copied, waits in memory for a live connection, and is sent once.
+ *
+ * Dispatching it gives a promise of the action, or of `byline/emitFailed`. After 30 s, or when the client stops, that
+ * gives `byline/emitDelayed` instead, and the action stays queued. A field with a name such as `token` or `password`
+ * is sent too, with one warning in the console.
+ */
 export function emitAction<Creator extends (...values: any[]) => any>(actionCreator: Creator): Creator;
 
-/** One state for all members, whatever the reducer does and in whatever order emitted actions come. */
+/**
+ * One state for all members, whatever the reducer does and in whatever order emitted actions come. It applies an
+ * optimistic action only when the daemon has confirmed it.
+ */
 export function converge<State>(reducer: Reducer<State>): Reducer<{
   present: State;
   base: State;
@@ -217,18 +229,27 @@ export interface ExplainedAnswer extends Answer {
   /** What was amiss although the request was carried out, such as a title that was shortened. */
   warning?: string;
 }
+/** An invalid detail is repaired or dropped, with a warning in the console, and never costs the lock. */
 export interface EditingDetails {
+  /** One line of at most 256 bytes. */
   title?: string;
+  /** One line of at most 64 bytes. */
   desk?: string;
-  /** The revision of the text that the tab has loaded. */
+  /** The revision of the text that the tab has loaded, in at most 128 bytes; by default the last recorded one. */
   revision?: Revision;
   /** Names the component. Only a stop with the same owner undoes this start, and repeating it counts once. */
   owner?: string;
   /** Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the article. */
   latest?: boolean;
-  /** The editor has just asked for the article, which verifies a lock while the daemon is alone. */
+  /**
+   * The editor has just asked for the article, which verifies a lock while the daemon is alone. With
+   * `serverChecksBase`, it also lets her save without a lock, if Byline cannot be reached or cannot confirm one now.
+   */
   confirmed?: boolean;
-  /** Takes the article over, after its holder has had time to save. Ask the editor first. */
+  /**
+   * Takes the article over, after its holder has had time to save. Ask the editor first. Afterwards, replace the text,
+   * and show `lock.handover.text`.
+   */
   take?: boolean;
   /** Takes back an article that was lost in the last ten minutes. */
   undo?: boolean;
@@ -240,16 +261,33 @@ export interface RequestCreator<Details> {
   <Returned extends Partial<Action> = {}>(article: string, details?: Details):
     RequestAction<{ article: string } & Details, Returned>;
 }
-/** Dispatching it gives a `Promise<Answer>`, which never fails. */
+/**
+ * Claims an article, and keeps it across lost requests and restarts of the daemon, until every start has its stop.
+ * A refusal or a loss sets that count to zero. Dispatching it gives a `Promise<Answer>`, which never fails:
+ * - `held`: this tab has the article.
+ * - `pending`: the claim waits for a majority (policy `quorum`).
+ * - `failed`: the daemon did not answer within `timeout`, and Byline keeps trying. Or the id is invalid.
+ * - `refused`: a colleague has the article. Byline does not try again, and needs no stop.
+ * - `left`: the app stopped before the article was claimed.
+ */
 export const startEditingArticle: RequestCreator<EditingDetails>;
-/** Dispatching it gives a `Promise<Answer>`, which never fails. `revision` is what the tab saved last. */
-export const stopEditingArticle: RequestCreator<{ revision?: Revision; owner?: string }>;
+/**
+ * Dispatching it gives a `Promise<Answer>`, which never fails. It reads only `owner`, and `revision`: what the tab saved
+ * last. It has the type of a start, because TypeScript cannot call a union of two different creators.
+ */
+export const stopEditingArticle: RequestCreator<EditingDetails>;
 
 export interface Permit {
+  /** 0 if the editor has chosen to go on without a lock. */
   token: number;
+  /** Empty without a lock. */
   claim: string;
   /** The revision that the text was made from. */
   revision: string | null;
+  /** With `serverChecksBase`: a random id, which is new for each page and each loaded text. */
+  form?: string;
+  /** With `serverChecksBase`: it rises with each permit of that form. */
+  sequence?: number;
 }
 export interface SavePermit extends Permit {
   /** Aborts when the save has taken a minute. */
@@ -258,17 +296,32 @@ export interface SavePermit extends Permit {
 /** Writes the text to the CMS, and returns its new revision. It throws if the CMS refuses. */
 export type SaveCallback = (permit: SavePermit) => Revision | void | Promise<Revision | void>;
 
-/** An app's own actions that take and release locks. */
+/**
+ * An app's own actions that take and release locks. In those that Byline dispatches, `meta.byline.by` is the verified
+ * holder, and `meta.byline.article` the article's id.
+ */
 export interface Locking {
+  /** Every store gets it when a lock begins, and for each lock when the store joins or `restart` is called. */
   start: string;
+  /** Every store gets it when a lock ends, with the holder's payload; after a crash, once anyone may claim the article. */
   stop: string;
+  /**
+   * A tab gets it when it is refused an article or loses it, with the next holder's payload. If none is known, the
+   * holder is called "Nobody". `meta.byline.text` says what happened.
+   */
   refused?: string;
   article(action: any): string | number;
-  /** The payload that stores get of a start; for a flat action, its fields. By default they get the whole action. */
+  /**
+   * The payload that stores get of a start; for a flat action, its fields. By default they get the whole action. If it
+   * throws, or has over 1,024 bytes of JSON, over 32 levels or a cycle, they get the result of `payload`.
+   */
   share?(action: any): unknown;
-  /** The details of a start, or the revision of a stop. */
+  /** The details of a start, or the revision of a stop, which counts as a save if it is new. */
   details?(action: any): EditingDetails | undefined;
-  /** The payload for a lock that was not taken by a start action, such as one from the CLI. */
+  /**
+   * The payload for a lock that was not taken by a start action, such as one from the CLI. The default is
+   * `{ article, user: { id, name }, channel: { id, name }, timestamp }`, with the member and the desk.
+   */
   payload?(lock: Lock): unknown;
 }
 
@@ -281,11 +334,23 @@ export interface Options {
   /** From `signIn`. */
   lateToken?: Credentials["lateToken"];
   key?: string;
+  /** Selects the emitted actions that this store gets. It replaces the default, which drops Redux's `@@` types. */
   accept?: (action: EmittedAction) => boolean;
   locking?: Locking;
-  /** Called when an article with unsaved changes is about to go to `to`. It should call `save`. */
+  /**
+   * Called when an article with unsaved changes is about to go to `to`. It should call `save`. Meanwhile the status is
+   * `yielding`, and `isMine` is false. If the lock does not move after all, it is `held` again within 7 s.
+   */
   onYield?: (request: { article: string; to: Holder; seconds: number; text: string }) => unknown;
-  /** Which emitted actions this store applies at once, before the daemon has them. */
+  /**
+   * Says that every route of the server has the rule of GuardACMS.md. A text whose revision the app has named is then
+   * blocked only if it is known to be outdated, and the editor may choose to save while Byline cannot be reached.
+   */
+  serverChecksBase?: boolean;
+  /**
+   * Which emitted actions this store applies at once, before the daemon has them. They have `meta.byline.local`, and
+   * no id or stamp. They are not applied again when they come back, and not undone if sending fails.
+   */
   optimistic?: boolean | ((action: any) => boolean);
   /** Milliseconds after which a request counts as lost; 10,000 by default. */
   timeout?: number;
@@ -293,10 +358,15 @@ export interface Options {
 }
 export interface Byline<Root = any> {
   reducer: Reducer<NewsroomState>;
+  /**
+   * For one store; a second one throws, unless the client was stopped. If an action resets or rehydrates Byline's
+   * slice, it dispatches `byline/stateRestored`.
+   */
   middleware: (api: { dispatch: any; getState(): any }) => (next: any) => (action: any) => any;
   selectors: {
     isLocked(state: Root, article: string): boolean;
     holderOf(state: Root, article: string): Holder | undefined;
+    /** False without a live connection, for an unverified lock, and in a tab whose claim or text is outdated. */
     isMine(state: Root, article: string): boolean;
     changesOf(state: Root, article: string): Changes | undefined;
     editingOf(state: Root, article: string): Editing | undefined;
@@ -304,14 +374,27 @@ export interface Byline<Root = any> {
     whoIsHere(state: Root): Member[];
   };
   listen(listener: (action: any) => void): () => void;
+  /** For RTK Query. It also applies the actions that arrive while the data is loading. */
   whileCached(
     entry: { cacheDataLoaded: Promise<unknown>; cacheEntryRemoved: Promise<unknown> },
     matches: (action: any) => boolean, apply: (action: any) => void): Promise<void>;
-  /** Runs `callback` only if this tab may save. The promise never fails: look at `isDone`. */
+  /**
+   * Runs `callback` only if this tab may save, and records the revision that it returns. Saves of one article run one
+   * after another, also across tabs, and a stop waits for them. The promise never fails: look at `isDone`.
+   * - `saved`: a `warning` says if the revision is not recorded yet, or the lock was lost or missing.
+   * - `stale`, `staleCopy`: this tab has lost the article, or its text is outdated.
+   * - `unverified`, `pending`: the daemon cannot confirm the lock yet.
+   * - `failed`: the daemon did not answer, or the callback threw `error` or took more than a minute.
+   * - `notOpen`: this tab has not started the article. Save a new article directly, and start it once it has an id.
+   */
   save(article: string, callback: SaveCallback): Promise<Answer>;
-  /** Reports a change, or with false that there is none. It may be called on every keystroke. */
+  /**
+   * Reports a change, or with false that there is none. It may be called on every keystroke.
+   * A save clears the change, unless the editor typed while it ran.
+   */
   setUnsaved(article: string, isUnsaved?: boolean): void;
   start(): void;
+  /** The daemon releases the client's articles after ten seconds, and the next `start` claims them again. */
   stop(): void;
   restart(): void;
   /** A store for a page without Redux. `reducers` are those of the page's own slices. */
@@ -329,7 +412,10 @@ export interface BylineClient<Root = any> extends Byline<Root> {
   // Declared twice like `RequestCreator`, so that callers get `text`, and a mock need not give it.
   save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
   save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
-  /** At once and without asking the daemon; null unless this tab may save. It outdates the text in other tabs. */
+  /**
+   * At once and without asking the daemon; null unless this tab may save. Without `serverChecksBase`, it
+   * outdates the text in other tabs.
+   */
   permit(article: string | number): Permit | null;
   /**
    * `(article: string | number, revision: Revision) => ExplainedAnswer`: reports a save that was made with `permit`.
@@ -341,6 +427,24 @@ export interface BylineClient<Root = any> extends Byline<Root> {
 }
 export function createByline(options?: Options): BylineClient;
 
+/** With a `token`, `setUpByline` does not sign in. */
+export interface SetUpOptions extends Options, SignInOptions {
+  /** Those of the page's own slices. */
+  reducers?: Record<string, Reducer<any>>;
+}
+export interface SetUpClient extends BylineClient {
+  store: ReturnType<Byline["createStore"]>;
+  /** Reports a save that was made with `permit`. */
+  saved(article: string | number, revision: Revision): ExplainedAnswer;
+}
+/** Signs in as `signIn` does, creates a client and its store, defines the elements, and starts. Call it once. */
+export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
+
+/**
+ * `<byline-lock>` claims its article independently of the app's own starts and stops, and also locks same-origin frames.
+ * Its bar floats above the page if it has urgent news, or if it explains a locked form and would be out of sight. Style
+ * it with `::part(bar)`, `::part(message)` and `::part(button)`. Both elements follow `<html lang>`.
+ */
 export interface LockElement extends HTMLElement {
   /**
    * Puts the article's current text into the form, and returns its revision. `signal` aborts when the element
@@ -348,13 +452,16 @@ export interface LockElement extends HTMLElement {
    */
   load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
 }
-/** The attributes of `<byline-holder>`. */
+/** The attributes of `<byline-holder>`. It sets `state` to `free`, `mine`, `locked` or `offline`. */
 export interface HolderAttributes { article?: string | number | null; class?: string }
 /** The attributes of `<byline-lock>`. */
 export interface LockAttributes extends HolderAttributes {
   headline?: string;
   revision?: Revision | null;
-  /** Adds `byline_token`, `byline_claim` and `byline_base` to the form's data. */
+  /**
+   * Adds `byline_token`, `byline_claim` and `byline_base` to the form's data; with `serverChecksBase` also
+   * `byline_form` and `byline_sequence`.
+   */
   fields?: true | "";
 }
 /** The elements for `JSX.IntrinsicElements`. `Common` is what your framework allows on every element. */
@@ -388,10 +495,18 @@ export interface SignInOptions {
   code?: string | null;
   /** The local daemon's address; by default `http://127.0.0.1:7948`. */
   local?: string;
+  /** As in `Options`. The editor then stays on the page if the gateway cannot be reached. */
+  serverChecksBase?: boolean;
 }
 /**
- * Chooses the local daemon if there is one, and the editor's seat otherwise. It keeps the token in
- * `localStorage`. An editor without a token leaves the page for her board, which sends her back.
- * Rejects if the daemon refuses a code.
+ * Gets a token from the first of these sources that applies, and keeps it in `localStorage`:
+ * 1. `code`.
+ * 2. An unrevoked token in `localStorage`, even if its daemon does not answer.
+ * 3. A visit to her own board, if a local daemon allows the page. It returns with `#byline=CODE`. A frame is never sent
+ *    there, and a tab that was there is sent again only after a reload.
+ * 4. None, if a local daemon answers, there is no `gateway`, or the browser blocks the gateway. The token is empty.
+ * 5. A visit to the guest's board, which returns with `#seat=CODE`.
+ *
+ * Rejects only if a code is refused. If the browser blocks the exchange, the client tries again until the code expires.
  */
 export function signIn(options?: SignInOptions): Promise<Credentials>;

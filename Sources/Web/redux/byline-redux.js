@@ -1,4 +1,4 @@
-// Byline for Redux apps. ReduxApps.md is the manual, and byline-redux.d.ts has the types.
+// Byline for Redux apps. GuardACMS.md and ReduxApps.md are the manual, and byline-redux.d.ts has the types.
 //
 // The daemon serves this file and those in src as one module. ReduxModule.swift joins them, and states
 // the rules that they must follow. Keep each export below on one line.
@@ -9,4 +9,5 @@ export { converge } from "./src/converge.js";
 export { Refused, causeOf } from "./src/errors.js";
 export { redeem } from "./src/http.js";
 export { initialState, reducer } from "./src/reducer.js";
+export { setUpByline } from "./src/set-up.js";
 export { signIn } from "./src/sign-in.js";

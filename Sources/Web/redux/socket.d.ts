@@ -6,31 +6,32 @@ export type Listener = (...values: any[]) => unknown;
 
 /** The options of `createByline`, and the rules that replace the server. `data` is an event's first value. */
 export interface SocketOptions extends Omit<Options, "locking" | "optimistic" | "accept"> {
-  /** The event that takes a lock. Every socket gets it when a lock begins. */
+  /** The event that takes a lock. Every socket gets it when a lock begins, and for each lock when it first connects. */
   start: string;
-  /** The event that releases a lock. Every socket gets it when a lock ends. */
+  /** The event that releases a lock. Every socket gets it when a lock ends, with the data of its start. */
   stop: string;
-  /** The event that asks for all locks, and that answers with each start's data by article. */
+  /** The event that asks for all locks, and that answers the sender alone with each start's data by article. */
   list?: string;
-  /** The event that this socket gets when it is refused an article, or loses it. */
+  /** The event that this socket gets when it is refused an article, or loses it, with the holder's data. */
   refused?: string;
   /** Events that are not sent, such as heartbeats. */
   ignore?: string[];
   /** The one event that carries Redux actions: "action" for redux-socket.io. The names above are then their types. */
   actionEvent?: string;
+  /** Finds the article's id in a start, a stop, and the result of `share`. */
   article(data: any): string | number;
   /** What sockets get of a start. By default they get all of its data. */
   share?(data: any): unknown;
   /** Wraps the data of the four events above for the listeners. For `list`, `request` is what was emitted. */
   reply?(event: string, data: any, request: any): unknown;
   details?(data: any): EditingDetails | undefined;
-  /** The data for a lock that was not taken by a start, such as one from the CLI. */
+  /** The data for a lock that was not taken by a start, such as one from the CLI. `Locking` has the default. */
   payload?(lock: Lock): unknown;
 }
 
 /**
- * More members that work as socket.io's do. They are always there. Only an optional `any` can be both called by an
- * app and left out by a mock.
+ * More members that work as socket.io's do, except that `auth`, `compress`, `binary` and `recovered` have no effect.
+ * They are always there. Only an optional `any` can be both called by an app and left out by a mock.
  */
 type MoreMembers = Partial<Record<
   "open" | "close" | "send" | "volatile" | "compress" | "binary" | "auth" | "active" | "recovered" | "nsp"
@@ -38,8 +39,15 @@ type MoreMembers = Partial<Record<
   | "onAny" | "prependAny" | "offAny" | "listenersAny"
   | "onAnyOutgoing" | "prependAnyOutgoing" | "offAnyOutgoing" | "listenersAnyOutgoing", any>>;
 
+/**
+ * Its own events are:
+ * - `connect`. After an outage, `reconnect` follows, and missed events arrive too. Attempts and pings have no events.
+ * - `disconnect`, with the reason `io client disconnect` or `transport close`.
+ * - `connect_error`, once for each cause, which is its `message`. For a missing sign-in, `data.code` is `unauthorized`.
+ * - `error`, if an event was not sent or has waited too long, or if some of a colleague's did not arrive.
+ */
 export interface Socket extends MoreMembers {
-  /** Undefined while it is not connected. */
+  /** Undefined while it is not connected, and the same after a reconnection. */
   readonly id?: string;
   readonly connected: boolean;
   readonly disconnected: boolean;
@@ -49,6 +57,7 @@ export interface Socket extends MoreMembers {
   once(event: string, listener: Listener): Socket;
   off(event?: string, listener?: Listener): Socket;
   connect(): Socket;
+  /** The tab's locks end after ten seconds, unless `connect` follows. A new socket has no listeners or starts. */
   disconnect(): Socket;
 }
 /** For `instanceof`. */

@@ -7,7 +7,7 @@ private let hasFormTools = [
 ].allSatisfy(FileManager.default.fileExists)
 
 extension LabSuite {
-    /// The recipe of Fencing.md, and real editors inside `<byline-lock>`.
+    /// The recipe for Django, and real editors inside `<byline-lock>`.
     @Suite(.enabled(if: Browser.problem == nil && hasFormTools, "needs a browser and Django"))
     struct Forms {
         @Test(arguments: ["handover", "old_pages", "posts"])
@@ -15,6 +15,20 @@ extension LabSuite {
             scenario: String
         ) async throws {
             try await Lab.play(scenario, of: "forms")
+        }
+
+        @Test func `in Django's admin, an editor who works alone is never refused`() async throws {
+            try await Lab.play("alone", of: "forms")
+        }
+
+        @Test(arguments: ["outages", "dialogs", "pages", "handing_over"])
+        func `a form loses no key and no click`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "lone_editor")
+        }
+
+        @Test(arguments: ["advisory", "quorum"])
+        func `an editor can choose to save without a lock`(policy: String) async throws {
+            try await Lab.play("without_a_lock", of: "lone_editor", policy: policy)
         }
 
         @Test func `after a loss, rich text stays whole and can be copied`() async throws {

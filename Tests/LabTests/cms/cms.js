@@ -6,7 +6,8 @@ import { converge, createByline, emitAction, signIn } from "./byline/byline-redu
 const code = location.hash.match(/^#(\w+)$/)?.[1];
 if (code) history.replaceState(null, "", location.pathname);
 const { gateway } = await (await fetch("/settings")).json();
-const byline = createByline({ ...await signIn({ gateway, code }), onYield: save });
+const serverChecksBase = true;
+const byline = createByline({ ...await signIn({ gateway, code, serverChecksBase }), serverChecksBase, onYield: save });
 
 /** Which articles are flagged, and by whom last: the order matters, and `converge` sees to it. */
 const flags = (state = {}, action) =>
@@ -29,8 +30,8 @@ lock.load = async (article, signal) => {
 };
 
 async function save({ article }) {
-  const { text } = await byline.save(article, async ({ token, claim, revision }) => {
-    const body = JSON.stringify({ text: textarea.value, token, claim, revision });
+  const { text } = await byline.save(article, async ({ revision, form, sequence }) => {
+    const body = JSON.stringify({ text: textarea.value, revision, form, sequence });
     const response = await fetch(`/articles/${article}`, { method: "PUT", body });
     if (!response.ok) throw new Error("the CMS has a newer text");
     return (await response.json()).revision;
@@ -58,7 +59,6 @@ for (const article of articles) {
 find("#close").onclick = () => open("");
 find("#save").onclick = () => save({ article: lock.getAttribute("article") });
 textarea.oninput = () => {
-  byline.setUnsaved(lock.getAttribute("article"));
   find("#message").textContent = "";
 };
 

@@ -12,15 +12,22 @@ const [port, site, store, gateway] = process.argv.slice(2);
 /** A guest has no daemon to import the module from, so the CMS serves a copy. */
 const library = fileURLToPath(new URL("../../../Sources/Web/redux", import.meta.url));
 
+/** The rule of GuardACMS.md. */
+function mayStore(stored, { revision, form, sequence }) {
+  const hasSequences = [sequence, stored.sequence].every((one) => /^\d{1,15}$/.test(one));
+  const isSameForm = typeof form === "string" && form !== "" && form === stored.form;
+  if (isSameForm && hasSequences) return Number(sequence) > Number(stored.sequence);
+  return revision === String(stored.revision);
+}
+
 async function article(request, id) {
   const path = `${store}/${id}.json`;
-  const stored = existsSync(path) ? JSON.parse(readFileSync(path)) : { text: "", revision: 0, token: 0 };
-  if (request.method !== "PUT") return [200, JSON.stringify(stored)];
-  const { text, token, claim, revision } = await json(request);
-  // Fencing: see Fencing.md.
-  if (revision !== String(stored.revision)) return [409, "{}"];
-  if (token < stored.token || token === stored.token && claim !== stored.claim) return [409, "{}"];
-  const saved = JSON.stringify({ text, revision: stored.revision + 1, token, claim });
+  const save = request.method === "PUT" && await json(request);
+  // Nothing is awaited from here on, so that no other request comes between the comparison and the write.
+  const stored = existsSync(path) ? JSON.parse(readFileSync(path)) : { text: "", revision: 0 };
+  if (!save) return [200, JSON.stringify(stored)];
+  if (!mayStore(stored, save)) return [409, "{}"];
+  const saved = JSON.stringify({ text: save.text, revision: stored.revision + 1, form: save.form, sequence: save.sequence });
   writeFileSync(`${path}.new`, saved);
   renameSync(`${path}.new`, path);
   return [200, saved];

@@ -1,7 +1,6 @@
-"""Django's admin with the very text of Fencing.md, and real editors inside <byline-lock>."""
+"""Django's admin with the recipe in cms/django, and real editors inside <byline-lock>."""
 
 import contextlib
-import re
 import shutil
 import sqlite3
 import subprocess
@@ -27,27 +26,21 @@ class Site:
     def __init__(self, *machines):
         self.path = machines[0].scratch / "site"
         self.create()
+        restart(*machines)
         for machine in machines:
-            machine.stop_daemon()
-            start_daemon(machine)
             server = [*machine.launcher(), PYTHON, self.path / "manage.py", "runserver", "9000", "--noreload"]
             start(server, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             eventually("Django answers", lambda one=machine: download(one, f"{SITE}/admin/login/"), 60)
-        for machine in machines:
-            eventually("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
         module = download(machines[0], "http://127.0.0.1:7948/byline-redux.js")
         (self.path / "news/static/byline-redux.js").write_bytes(module)
 
     def create(self):
+        shutil.copytree(CMS / "django", self.path / "news")
         shutil.copytree("/usr/share/javascript/codemirror/lib", self.path / "news/static/codemirror/lib")
         shutil.copy(CMS / "editors.html", self.path / "news/static")
         self.python("-m", "django", "startproject", "daily", ".")
         with open(self.path / "daily/settings.py", "a") as settings:
             settings.write('INSTALLED_APPS += ["news", "tinymce"]\n')
-        manual = (ROOT / "Sources/Documentation/integrator/Fencing.md").read_text()
-        for text, name in re.findall(r"^```\w+\n(\{?# (news/\S+).*?)^```", manual, re.MULTILINE | re.DOTALL):
-            (self.path / name).parent.mkdir(parents=True, exist_ok=True)
-            (self.path / name).write_text(text)
         self.python("manage.py", "migrate", "--run-syncdb")
         self.python("manage.py", "shell", "-c", FIXTURE)
 
@@ -66,24 +59,23 @@ def start_daemon(machine):
     machine.start_daemon({"BYLINE_ALLOW_ORIGIN": SITE})
 
 
+def restart(*machines):
+    """Restarts their daemons, so that they allow the site."""
+    for machine in machines:
+        machine.stop_daemon()
+        start_daemon(machine)
+    for machine in machines:
+        eventually("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
+
+
 def download(machine, url):
     return subprocess.run([*machine.launcher(), "curl", "-sf", "-m", "20", url], capture_output=True).stdout
 
 
-class Admin(Page):
-    options = f"{OPTIONS} --disable-features=BackForwardCache"
+class Form(Page):
+    """A page with a <byline-lock>."""
 
-    @classmethod
-    def signed_in(cls, machine):
-        page = cls.on(machine)
-        page.sees("#board")
-        page.go(f"{LIST}add/")
-        page.fill("#id_username", "editor")
-        page.fill("#id_password", "secret")
-        page.key("Enter")
-        page.click("[data-verb=connect]")
-        page.is_in("editing")
-        return page
+    options = f"{OPTIONS} --disable-features=BackForwardCache"
 
     @contextlib.contextmanager
     def leaving(self):
@@ -102,15 +94,52 @@ class Admin(Page):
 
     def is_in(self, state):
         self.sees(f"byline-lock[state={state}]")
-        self.until("TinyMCE has started", lambda: self.run("() => globalThis.tinymce?.get(0)?.initialized"))
-
-    def text(self, editor=0):
-        return self.run("(editor) => tinymce.get(editor).getContent({ format: 'text' })", editor)
 
     def shortcut(self, letter):
         for kind in ("rawKeyDown", "keyUp"):
             key = {"key": letter, "modifiers": 2, "windowsVirtualKeyCode": ord(letter.upper())}
             self.call("Input.dispatchKeyEvent", type=kind, **key)
+
+    def cannot_submit(self):
+        # The browser builds a form's data as the first step of sending it.
+        self.run("() => addEventListener('formdata', () => { globalThis.wasSent = true; })")
+        self.run("() => { globalThis.wasSent = false; }")
+        self.shortcut("s")
+        for method in ("requestSubmit", "submit"):
+            self.run("(method) => document.querySelector('byline-lock form')[method]()", method)
+        assert self.run("() => globalThis.wasSent") is False
+
+    def sees_on_top(self, text):
+        self.sees(f"{BAR} p", text)
+        assert self.run("""() => {
+          const root = document.querySelector("byline-lock").shadowRoot;
+          const { x, y } = root.querySelector("p").getBoundingClientRect();
+          return root.elementFromPoint(x + 2, y + 2) === root.querySelector("p");
+        }""")
+
+
+class Admin(Form):
+    @classmethod
+    def signed_in(cls, machine):
+        page = cls.on(machine)
+        page.sees("#board")
+        page.go(f"{LIST}add/")
+        page.log_in()
+        page.click("[data-verb=connect]")
+        page.is_in("editing")
+        return page
+
+    def log_in(self):
+        self.fill("#id_username", "editor")
+        self.fill("#id_password", "secret")
+        self.key("Enter")
+
+    def is_in(self, state):
+        super().is_in(state)
+        self.until("TinyMCE has started", lambda: self.run("() => globalThis.tinymce?.get(0)?.initialized"))
+
+    def text(self, editor=0):
+        return self.run("(editor) => tinymce.get(editor).getContent({ format: 'text' })", editor)
 
     def write(self, text):
         self.is_in("editing")
@@ -136,6 +165,26 @@ class Admin(Page):
         with self.leaving():
             self.click(f"[name={button}]")
 
+    def is_refused(self):
+        for _ in range(2):
+            self.write("Only the server can refuse this.")
+            self.save()
+            self.sees(".errorlist", "This form is outdated")
+            self.is_in("editing")
+            assert self.text() == "Only the server can refuse this."
+
+    def autosave(self, text, **changes):
+        """Sends the form without telling Byline the answer. Returns whether the server has accepted it."""
+        self.write(text)
+        script = """async (changes) => {
+          tinymce.triggerSave();
+          const body = new FormData(document.querySelector("byline-lock form"));
+          for (const [name, value] of Object.entries(changes)) body.set(name, value);
+          const response = await fetch("", { method: "POST", body, redirect: "manual" });
+          return { 0: "accepted", 200: "refused" }[response.status];
+        }"""
+        return {"accepted": True, "refused": False}[self.run(script, changes)]
+
     def load_current_text(self):
         self.is_in("outdated")
         self.cannot_submit()
@@ -143,23 +192,6 @@ class Admin(Page):
             self.click(f"{BAR} [data-verb=load]")
         self.is_in("editing")
         return self.text()
-
-    def cannot_submit(self):
-        # The browser builds a form's data as the first step of sending it.
-        self.run("() => addEventListener('formdata', () => { globalThis.wasSent = true; })")
-        self.run("() => { globalThis.wasSent = false; }")
-        self.shortcut("s")
-        for method in ("requestSubmit", "submit"):
-            self.run("(method) => document.querySelector('byline-lock form')[method]()", method)
-        assert self.run("() => globalThis.wasSent") is False
-
-    def sees_on_top(self, text):
-        self.sees(f"{BAR} p", text)
-        assert self.run("""() => {
-          const root = document.querySelector("byline-lock").shadowRoot;
-          const { x, y } = root.querySelector("p").getBoundingClientRect();
-          return root.elementFromPoint(x + 2, y + 2) === root.querySelector("p");
-        }""")
 
 
 def handover(ada, grace):
@@ -213,7 +245,10 @@ def old_pages(ada, grace):
     theirs.save()
     grace.sees_free(ARTICLE)
     start_daemon(ada)
-    assert hers.load_current_text() == "Before her daemon ran."
+    hers.is_refused()
+    site.has("Before her daemon ran.")
+    hers.go(FORM)
+    hers.is_in("editing")
 
     hers.go(LIST)
     grace.sees_free(ARTICLE)
@@ -266,15 +301,63 @@ def posts(ada, grace):
         page.run("(fragment) => { if (fragment) location.hash = fragment; }", fragment)
         assert page.load_current_text() == "Corrected."
 
-    for change in ("revision = revision + 1", "token = token + 1000000"):
-        page.go(LIST)
-        page.go(FORM)
-        site.query(f"UPDATE news_article SET {change}")
-        for _ in range(2):
-            page.write("Only the server can refuse this.")
-            page.save()
-            page.sees(".errorlist", "This form is outdated")
-        site.has("Corrected.")
+    page.go(FORM)
+    site.query("UPDATE news_article SET revision = revision + 1")
+    page.is_refused()
+    site.has("Corrected.")
+
+
+def alone(ada, grace):
+    site = Site(ada, grace)
+    page = Admin.signed_in(ada)
+
+    def saves(text):
+        page.write(text)
+        page.save("_continue")
+        site.has(text)
+        page.is_in("editing")
+
+    page.go(FORM)
+    assert page.autosave("Once.") and page.autosave("Twice.")
+    assert not page.autosave("Overtaken.", byline_sequence="1")
+    for malformed in ({"byline_sequence": "²"}, {"byline_sequence": "9" * 5000}, {"byline_form": "\0"}):
+        assert not page.autosave("Judged by its base.", **malformed)
+    page.fill("#id_title", " ")
+    page.save()
+    page.sees(".errorlist", "required")
+    page.fill("#id_title", "Budget")
+    saves("After autosaves and an invalid form.")
+    assert page.autosave("Judged by its base.", byline_sequence="x")
+    page.go(FORM)
+
+    assert page.autosave("Before an import.")
+    site.query("UPDATE news_article SET revision = revision + 1")
+    page.is_refused()
+
+    page.go(FORM)
+    with page.second_tab(FORM):
+        assert not page.autosave("A preview that stores nothing.", title="")
+    saves("After her other tab.")
+
+    page.fill("#id_title", "Typed before the login expired")
+    site.query("DELETE FROM django_session")
+    page.save()
+    page.log_in()
+    page.is_in("editing")
+    with page.leaving():
+        page.run("() => history.go(-2)")
+    page.sees("#id_title", "Typed before the login expired")
+    saves("After the login.")
+
+    ada.stop_daemon()
+    page.go(FORM)
+    page.sees(f"{BAR} [data-verb=confirm]")
+    page.photograph("django-no-daemon")
+    page.click(f"{BAR} [data-verb=confirm]")
+    page.write("Without a daemon.")
+    page.save()
+    site.has("Without a daemon.")
+    assert not page.errors, page.errors
 
 
 def editors(ada, grace):
@@ -320,4 +403,4 @@ def editors(ada, grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (handover, old_pages, posts, editors)})
+    main({scenario.__name__: scenario for scenario in (handover, old_pages, posts, alone, editors)})

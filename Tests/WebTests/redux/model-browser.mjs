@@ -1,5 +1,7 @@
 // Editors' browsers and a CMS in simulated time. Each page runs the real client.
 
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { createByline, startEditingArticle, stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
 import { navigationStart } from "../../../Sources/Web/redux/src/visit.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
@@ -7,6 +9,14 @@ import { breakable } from "./breakable.mjs";
 import "./support.mjs";
 
 const address = "https://cms.example/budget";
+
+/** What a server names as the base of a submission that had none. */
+const noText = 9999;
+
+const manual = readFileSync(new URL("../../../Sources/Documentation/integrator/GuardACMS.md", import.meta.url), "utf8");
+
+/** The server's rule, as the manual has it. */
+export const mayStore = new Function(`return ${manual.match(/^function mayStore.*?^}/ms)[0]}`)();
 
 /** Replaces the clocks and timers. The result lets time pass. */
 function simulateTime() {
@@ -42,21 +52,32 @@ class Storage {
 }
 
 /** A text is known by the number of its save. */
-export class CMS {
+class CMS {
   text = 0;
   /** The pages whose save has replaced a text that they never had. */
   overwriters = [];
   newsroom = createTestNewsroom({ grace: 1000 });
-  #token = 0;
+  /** The permit of the last save. */
+  last = { token: 0 };
 
-  constructor({ comparesBase = false, name = String } = {}) { Object.assign(this, { comparesBase, name }); }
+  /** Without a `rule`, it compares tokens, and perhaps the base. */
+  constructor({ comparesBase = false, name = String, rule, serverChecksBase = rule !== undefined } = {}) {
+    Object.assign(this, { comparesBase, name, rule, serverChecksBase });
+  }
 
-  store(page, { token, revision }) {
-    if (token < this.#token) return false;
-    if (this.comparesBase && revision !== this.name(this.text)) return false;
-    if (page.text !== this.text) this.overwriters.push(page);
-    this.#token = token;
+  accepts(permit) {
+    const revision = this.name(this.text);
+    if (this.rule) return this.rule({ ...this.last, revision }, permit);
+    return permit.token >= this.last.token && (!this.comparesBase || permit.revision === revision);
+  }
+
+  /** `edits` counts the page's saves up to this one, each of which has more words than the one before. */
+  store(page, permit, edits = ++page.edits) {
+    if (!this.accepts(permit)) return false;
+    if (page.text !== this.text || edits < page.storedEdits) this.overwriters.push(page);
+    this.last = permit;
     page.text = ++this.text;
+    page.storedEdits = edits;
     return true;
   }
 
@@ -64,6 +85,33 @@ export class CMS {
     const browser = { cms: this, daemon: breakable(this.newsroom.join(name)), localStorage: new Storage() };
     return { ...browser, tab: () => new Tab(browser) };
   }
+}
+
+export const revisionKinds = { numbers: String, hashes: (text) => `h${text * 7919 % 10_007}`, "no revisions": () => undefined };
+
+/** Ada and Grace have two tabs each. */
+export async function withTabs(options, body) {
+  const cms = new CMS(options);
+  const tabs = [cms.editor("Ada"), cms.editor("Grace")].flatMap((editor) => [editor.tab(), editor.tab()]);
+  try {
+    await body({ cms, tabs, ada: tabs[0], second: tabs[1], grace: tabs[2] });
+  } finally {
+    for (const tab of tabs) tab.leave();
+  }
+}
+
+export function leave(tab) {
+  tab.leave();
+  return pass(beyondGrace);
+}
+
+export async function saveAndLeave(tab) {
+  assert.ok(await (tab.page ?? await tab.load()).saveByPermit());
+  await leave(tab);
+}
+
+export async function assertOutdated(page) {
+  assert.deepEqual([page.byline.permit("budget"), await page.save(), page.status], [null, false, "stale"]);
 }
 
 class Tab {
@@ -89,25 +137,32 @@ class Tab {
 
   back(entry = this.entries.at(-1)) { return this.#show(entry, "back_forward"); }
 
+  /** The server sends the page again, with its last revision, and the browser puts the old words into it. */
+  backToNewPage(entry = this.entries.at(-1)) { return this.#show({ ...entry, shown: this.cms.text }, "back_forward"); }
+
   submit() {
     const { window, byline } = this.page;
-    byline.permit("budget");
+    const permit = byline.permit("budget");
     const form = {
       getAttribute: (name) => ({ method: "post" })[name], ownerDocument: { URL: address },
-      closest: () => null, querySelector: () => null,
+      closest: () => (this.cms.rule ? {} : null), querySelector: () => null,
     };
     window.dispatchEvent(Object.defineProperty(new Event("submit"), "target", { value: form }));
+    return permit;
   }
 
   /** The server finds a field invalid, and answers with the submitted text. */
   postInvalid(meanwhile) {
-    const { text } = this.page;
-    this.submit();
-    this.entries.push({ key: this.entries.length + 1, text });
+    const { text, loaded } = this.page;
+    const permit = this.submit();
+    const submitted = permit ? loaded : noText;
+    const entry = { key: this.entries.length + 1, text };
+    if (this.cms.rule) entry.shown = permit && this.cms.accepts(permit) ? this.cms.text : submitted;
+    this.entries.push(entry);
     return this.#show(this.entries.at(-1), "navigate", meanwhile);
   }
 
-  async #show({ key, text }, type, meanwhile) {
+  async #show({ key, text, shown = text }, type, meanwhile) {
     const startTime = performance.now();
     this.leave();
     await pass();
@@ -119,16 +174,22 @@ class Tab {
     window.document.defaultView = window;
     await pass();
     await meanwhile?.();
-    this.page = new Page(this, window, text);
+    this.page = new Page(this, window, text, shown);
     await this.page.start();
     return this.page;
   }
 }
 
 class Page {
-  constructor({ cms, daemon }, window, text) {
-    Object.assign(this, { cms, window, text, loaded: text });
-    this.byline = createByline({ fetch: (...request) => daemon.fetch(...request), locks: null, page: window.document });
+  edits = 0;
+  storedEdits = 0;
+
+  /** `text` is what the form has seen, and `loaded` the text whose revision the page names. */
+  constructor({ cms, daemon }, window, text, loaded) {
+    Object.assign(this, { cms, window, text, loaded });
+    this.byline = createByline({
+      fetch: daemon.fetch, locks: null, page: window.document, serverChecksBase: cms.serverChecksBase,
+    });
     this.store = this.byline.createStore();
     this.byline.start();
   }
@@ -159,13 +220,24 @@ class Page {
     return isStored;
   }
 
-  async save() {
+  /** Returns a function that delivers the request, and says whether it was stored. */
+  send() {
+    const permit = this.byline.permit("budget");
+    const edits = ++this.edits;
+    return permit && (() => this.cms.store(this, permit, edits));
+  }
+
+  /** Returns whether the CMS has stored the text. */
+  async save({ losesAnswer = false } = {}) {
     let answer;
+    let isStored = false;
     this.byline.save("budget", (permit) => {
-      if (!this.cms.store(this, permit)) throw new Error("the CMS refuses");
+      isStored = this.cms.store(this, permit);
+      if (!isStored || losesAnswer) throw new Error("the CMS refuses, or does not answer");
       return this.cms.name(this.text);
     }).then((result) => { answer = result; });
     while (!answer) await pass(250);
-    return answer.isDone;
+    assert.equal(answer.isDone, isStored && !losesAnswer, answer.text);
+    return isStored;
   }
 }

@@ -11,6 +11,7 @@ import { Demand } from "./demand.js";
 import { warnDeveloper } from "./details.js";
 import { Refused, causeOf, codeOf, isPermanent, notDone } from "./errors.js";
 import { FormBase, revisionName } from "./form-base.js";
+import { Permits } from "./permits.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
 import { StepLoop } from "./step-loop.js";
 
@@ -19,12 +20,15 @@ import { StepLoop } from "./step-loop.js";
 /** @import { Load, SaveReport } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
+/** @import { StoreBridge } from "./store.js" */
 
 /**
  * @typedef {object} ArticleContext
  * @property {HTTPClient} http
  * @property {Link} link
  * @property {BaseMemory} memory
+ * @property {StoreBridge} store
+ * @property {boolean} serverChecksBase
  * @property {() => boolean} isStarted
  * @property {(article: string) => Lock | undefined} lockOf this editor's pending claim, else the lock
  * @property {(article: Article) => void} onChange
@@ -85,7 +89,8 @@ export class Article {
   constructor(id, context, base) {
     this.id = id;
     this.memory = context.memory;
-    this.base = base ?? new FormBase(this.memory.open(id));
+    this.base = base ?? new FormBase(this.memory.open(id), context.serverChecksBase);
+    this.permits = new Permits(this, context);
     this.#context = context;
   }
 
@@ -143,6 +148,7 @@ export class Article {
     if (load) this.base.replaceText(name, load);
     const isReplaced = load !== undefined || this.base.start({ revision: name, latest: details.latest }, this.beginLoad());
     if (isReplaced && this.changes.state) this.changes.set(false);
+    if (details.confirmed && this.permits.isUnavailable) this.permits.isLockWaived = true;
     this.#demand.start(owner);
     this.#claim.forceRequest();
     const answer = this.#starts.add(this.#patience, () =>
@@ -175,7 +181,10 @@ export class Article {
   noteSave(save, edits) {
     const report = { base: this.base.revision, claim: this.claim, session: this.session, ...save };
     this.memory.markSave(this.id, this.base, report.revision);
-    this.base.noteSave(report);
+    // Under a later claim, the daemon would take it for the last save. That claim compares the revisions instead.
+    const hasClaim = this.#context.link.isLive && this.lock && this.lock.state !== "pending";
+    if (this.permits.savesWithoutLock && !hasClaim) this.base.advance(report.revision);
+    else this.base.noteSave(report);
     this.changes.noteSave(edits);
     return report;
   }
@@ -294,7 +303,7 @@ export class Article {
   }
 
   #answerWaiters() {
-    this.memory.keep(this.id, this.base, this.lock);
+    this.memory.keep(this.id, this.base, this.#claim.isInStore ? this.lock : undefined);
     const isAgreed = this.base.unrecorded.length === 0 && !this.#needsClaim;
     this.#context.onChange(this);
     if (isAgreed && this.#claim.grant) this.#starts.resolve(this.#claim.grant);
@@ -312,6 +321,7 @@ export class Article {
     } else if (!this.isWanted) {
       this.#starts.resolve(notDone("left", "you left it"));
     }
+    this.permits.reconcile();
     this.#context.onChange(this);
     const { session } = this;
     if (session && this.#needsClaim && link.isLive && link.sessions.includes(session)) {
@@ -338,6 +348,9 @@ export class Article {
     try {
       const answer = await this.ask(verb, { ...body, revision: this.base.revision, session });
       if (session !== this.session) return;
+      // Ada's other tab has had the article while this one slept.
+      const mayResume = answer.refusal === "superseded" && this.base.isServerChecked;
+      if (mayResume && this.#claim.resumeAfter(this.memory.lastClaimOf(this.id))) return;
       if (!answer.isDone) return this.#giveUp(answer, Boolean(answer.lock ?? body.resume));
       if (!answer.lock) throw new Error("the claim ended while it was answered");
       const hadHolder = wasColleagues || answer.lock.handover !== undefined;
@@ -356,7 +369,8 @@ export class Article {
       if (codeOf(error) === "noSession" && ++this.#misses > 2) [this.session, this.#misses] = [randomID(), 0];
       throw error;
     }
-    if (!this.#claim.isInStore && !this.#starts.isEmpty) await this.#shown.add(eventTimeout, () => false);
+    const isAwaited = !this.#starts.isEmpty || !this.#atRest.isEmpty;
+    if (!this.#claim.isInStore && isAwaited) await this.#shown.add(eventTimeout, () => false);
   }
 
   /**
@@ -384,6 +398,7 @@ export class Article {
     [this.session, this.#stops] = [null, new Waiters()];
     this.#claim.end(Boolean(this.loss), this.#demand.isSuspended);
     this.changes.endYield();
+    this.permits.isLockWaived = false;
     let released = [];
     for (let failures = 0; session; failures += 1) {
       try {

@@ -41,6 +41,11 @@ export class BaseMemory {
    * @type {Map<string, Load>}
    */
   #firstLoads = new Map();
+  /**
+   * This page's last claim of each article. It is shared only once, so that it does not replace a later one.
+   * @type {Map<string, string>}
+   */
+  #claims = new Map();
 
   /**
    * @param {Visit} visit
@@ -96,7 +101,7 @@ export class BaseMemory {
     }
     const posted = kind === "post" && records.get(`form ${id}`);
     // A server that is not told the base may answer with the saved text, and its new revision.
-    if (posted) return post?.sendsBase ? posted : { ...posted, revision: undefined };
+    if (posted) return post?.sendsBase ? { ...posted, isAnswer: true } : { ...posted, revision: undefined };
     if (kind === "none" || !isStarting) return null;
     const load = { ...this.load(id), moment: { at, outages: 0 } };
     const savedAt = this.markOf(id)?.at ?? 0;
@@ -118,7 +123,13 @@ export class BaseMemory {
     if (lock && lock.state !== "pending" && lock.claim !== records.get(`tenure ${id}`)?.claim) {
       records.set(`tenure ${id}`, { claim: lock.claim, term: lock.term, at: Date.now() });
     }
+    if (lock && lock.state !== "pending" && lock.claim !== this.#claims.get(id)) {
+      this.#claims.set(id, lock.claim);
+      this.#browser.set(`claim ${id}`, lock.claim);
+    }
     if (!lock || !base.isCurrent || !base.revision) return;
+    // It may be later than the recorded one, and must not pass for an old draft then.
+    if (base.isServerChecked && ![null, base.revision].includes(recordedRevision(lock))) return;
     const revisions = new Set([...this.revisionsOf(id), base.revision]);
     this.#browser.set(`revisions ${id}`, [...revisions].slice(-rememberedRevisions));
   }
@@ -128,6 +139,9 @@ export class BaseMemory {
    * @param {string} id
    */
   forgetTenure(id) { this.#visit.records.set(`tenure ${id}`, null); }
+
+  /** @type {(id: string) => string | null} of any page of this browser */
+  lastClaimOf(id) { return this.#browser.get(`claim ${id}`); }
 
   /** @type {(id: string) => string[]} */
   revisionsOf(id) { return this.#browser.get(`revisions ${id}`) ?? []; }

@@ -22,6 +22,11 @@ export class ClaimState {
   /** @type {ClaimDetails} */
   #details = {};
   #isForced = false;
+  /**
+   * The claim since which nobody else may have had the article.
+   * @type {string | undefined}
+   */
+  #resume;
   /** The store's claim id, and whether it has changed since the last request. */
   #seen = { claim: "", hasChanged: false };
 
@@ -34,6 +39,18 @@ export class ClaimState {
 
   /** Makes a request necessary, even if the claim seems to be granted. */
   forceRequest() { this.#isForced = true; }
+
+  /**
+   * Continues after another page's claim, in place of this tab's own.
+   * @param {string | null} claim
+   * @returns {boolean} whether that changes the next request
+   */
+  resumeAfter(claim) {
+    if (!claim || !this.#resume || claim === this.#resume) return false;
+    this.#resume = claim;
+    this.forceRequest();
+    return true;
+  }
 
   /** @param {number} interruptions the link's current count */
   needsRequest(interruptions) {
@@ -75,7 +92,7 @@ export class ClaimState {
     // Nobody's article is taken over after the editor has stopped waiting for that.
     const takeover = (take || undo) && isAwaited && { confirmed: true, undo };
     [this.#isForced, this.#seen.hasChanged] = [false, false];
-    const body = { ...details, ...takeover, resume: this.grant?.lock.claim };
+    const body = { ...details, ...takeover, resume: this.#resume };
     return { verb: takeover ? "take" : "claim", body, latest, given: this.#details };
   }
 
@@ -86,6 +103,7 @@ export class ClaimState {
    */
   noteGrant(answer, given, interruptions) {
     [this.grant, this.id, this.interruptions] = [answer, answer.lock.claim, interruptions];
+    this.#resume = answer.lock.claim;
     if (given === this.#details) this.#details = lastingDetails(given);
   }
 
@@ -95,6 +113,7 @@ export class ClaimState {
    */
   end(isLost, isStillShown) {
     [this.grant, this.#details] = [null, isStillShown ? lastingDetails(this.#details) : {}];
+    this.#resume = undefined;
     // A save that was made elsewhere can still be recorded under a lost claim.
     if (!isLost) this.id = null;
   }

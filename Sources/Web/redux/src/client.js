@@ -22,18 +22,22 @@ import { Visit } from "./visit.js";
  * @typedef {{locks?: LockManager | null, Channel?: typeof BroadcastChannel, page?: Document}} Platform
  */
 
+/** @type {(options?: Options & Platform) => BylineClient} */
+export const createByline = (options = {}) => createClient(options);
+
 /**
- * @param {Options & Platform} [options]
+ * @param {Options & Platform} options
+ * @param {Promise<void>} [ready] the elements claim nothing before
  * @returns {BylineClient}
  */
-export function createByline({
+export function createClient({
   url = "", token = "", key = "byline", timeout = 10_000, optimistic = false, locking: lockingOptions, onYield,
-  lateToken,
+  lateToken, serverChecksBase = false,
   // Members may emit any action, but not in the name of Redux.
   accept = (action) => !action.type.startsWith("@@"),
   fetch = globalThis.fetch.bind(globalThis), locks = globalThis.navigator?.locks,
   Channel = globalThis.BroadcastChannel, page = globalThis.document,
-} = {}) {
+}, ready) {
   const http = new HTTPClient(url, lateToken ?? token, fetch, timeout);
   const store = new StoreBridge(key);
   const visit = new Visit(page?.defaultView);
@@ -56,7 +60,7 @@ export function createByline({
     },
   });
   const connector = new Connector({ http, link, url, locks, Channel, page });
-  const editor = new Editor({ http, link, connector, store, memory, visit, onYield });
+  const editor = new Editor({ http, link, connector, store, memory, visit, onYield, serverChecksBase });
   const locking = lockingOptions && new LockingActions(lockingOptions, editor, store, http.clock);
   const emitter = new Emitter({
     // A page without the option `locking` broadcasts starts for which it has no lock.
@@ -73,7 +77,7 @@ export function createByline({
     save: (article, callback) => editor.save(article, callback),
     permit: (article) => editor.permit(article),
     saved: editor.saved.bind(editor),
-    defineElements: () => defineElements({ editor, store, http }),
+    defineElements: () => defineElements({ editor, store, http, ready }),
     setUnsaved: (article, isUnsaved = true) => editor.setUnsaved(article, isUnsaved),
     request: (method, path, body) => http.request(method, path, body),
     now: () => http.clock.now(),

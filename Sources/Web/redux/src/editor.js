@@ -50,11 +50,12 @@ export class Editor {
 
   /**
    * @param {{http: HTTPClient, link: Link, connector: Connector, store: StoreBridge, memory: BaseMemory,
-   *   visit: Visit, onYield: Options["onYield"]}} parts
+   *   visit: Visit, onYield: Options["onYield"], serverChecksBase: boolean}} parts
    */
   constructor(parts) {
     this.#parts = parts;
     this.visit = parts.visit;
+    this.serverChecksBase = parts.serverChecksBase;
     this.visit.watchSubmissions(() => this.#articles.size > 0);
     this.line = new LinePlaces({ ...parts, onChange: () => this.#keepSessions() });
   }
@@ -82,9 +83,10 @@ export class Editor {
 
   /** @param {string} id */
   #open(id) {
-    const { http, link, connector, store, memory } = this.#parts;
+    const { http, link, connector, store, memory, serverChecksBase } = this.#parts;
     const article = this.#articles.get(id) ?? new Article(id, {
-      http, link, memory, isStarted: () => connector.isStarted, onChange: (changed) => this.#publish(changed),
+      http, link, memory, store, serverChecksBase,
+      isStarted: () => connector.isStarted, onChange: (changed) => this.#publish(changed),
       onRefusal: (answer, lostClaim) => this.onRefusal(id, answer, lostClaim),
       lockOf: () => {
         const { self, pending, locks } = store.state;
@@ -131,21 +133,10 @@ export class Editor {
   }
 
   /**
-   * What this tab knows without asking the daemon. Handing it out counts as a possible save.
    * @param {unknown} name
    * @returns {Permit | null}
    */
-  permit(name) {
-    const article = this.#articles.get(articleID(name));
-    if (!article?.isOpen || !this.#parts.link.isLive) return null;
-    const { status, revision } = article.state;
-    const lock = findEntity(this.#parts.store.state.locks, article.id);
-    const isCurrent = ["held", "yielding"].includes(status) && article.checkBase();
-    if (!isCurrent || lock?.state !== "held" || lock.claim !== article.claim) return null;
-    article.memory.markSave(article.id, article.base);
-    article.changes.permittedEdits = article.changes.edits;
-    return { token: lock.token, claim: lock.claim, revision };
-  }
+  permit(name) { return this.#articles.get(articleID(name))?.permits.request() ?? null; }
 
   /**
    * Takes the result of a save that was made with a permit.

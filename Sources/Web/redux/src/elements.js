@@ -10,6 +10,7 @@ import { articleID } from "./selectors.js";
 import { SubmissionGuard } from "./submissions.js";
 
 /** @import { ElementParts } from "./lock-control.js" */
+/** @import { LockView } from "./lock-view.js" */
 
 /** @type {(element: HTMLElement) => string} */
 const shownArticle = (element) => articleID(element.isConnected && element.getAttribute("article") || "");
@@ -20,7 +21,14 @@ const lockElementClass = (parts) => class extends HTMLElement {
   /** @type {LockControl | null} */
   #control = null;
   #bar = new LockBar(this, (verb) => this.#control?.press(verb));
-  #submissions = new SubmissionGuard(this, parts.editor, () => shownArticle(this));
+  #submissions = new SubmissionGuard(this, parts.editor, {
+    article: () => shownArticle(this),
+    isEditable: () => this.#bar.guard.isEditable,
+    onSubmission: (isBlocked) => {
+      if (isBlocked) this.#bar.forgetDismissal();
+      this.#control?.noteSubmission(isBlocked);
+    },
+  });
   #removal = new AbortController();
 
   /** Whether the editor has typed into a new article, which has no id yet. */
@@ -28,7 +36,8 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   connectedCallback() {
     const { signal } = this.#removal = new AbortController();
-    listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], (event) => this.#noteInput(event), signal);
+    listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], () => this.#noteInput(), signal);
+    this.#bar.watch(signal);
     this.#submissions.watch(signal);
     languageWatchers.add(this.#render);
     this.#plan();
@@ -42,34 +51,32 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   attributeChangedCallback() { this.#plan(); }
 
-  /** @param {Event} event a rich-text editor may cancel it, and change the text itself */
-  #noteInput({ currentTarget }) {
+  /** A rich-text editor may cancel the event, and change the text itself. */
+  #noteInput() {
     this.#hasDraft = this.#control === null;
-    if (this.getAttribute("state") === "editing") this.#control?.noteInput(currentTarget !== this);
+    if (this.#bar.guard.isEditable) this.#control?.noteInput();
   }
 
   /** Waits a moment, so that moving the element releases nothing, and the page can set `load` in any order. */
-  #plan() {
-    queueMicrotask(() => {
-      const article = shownArticle(this);
-      if (article === this.#control?.article) return;
-      this.#control?.end();
-      this.#control = article ? new LockControl(article, this, parts, this.#render) : null;
-      this.#control?.begin(this.#hasDraft);
-      this.#hasDraft &&= !article;
-      this.#render();
-    });
+  async #plan() {
+    await parts.ready;
+    const article = shownArticle(this);
+    if (article === this.#control?.article) return;
+    this.#control?.end();
+    this.#control = article ? new LockControl(article, this, parts, this.#render) : null;
+    this.#control?.begin(this.#hasDraft);
+    this.#hasDraft &&= !article;
+    this.#render();
   }
 
   #render = () => {
     const control = this.#control;
     // A new article has no id yet, so nobody else can have it.
+    /** @type {LockView} */
     const view = control?.view ?? { state: "editing", text: "" };
-    const isEditable = view.state === "editing";
-    if (isEditable && control) control.wasEditable = true;
+    if (view.state === "editing" && control) control.wasEditable = true;
     const lockedMode = control?.wasEditable ? "readOnly" : "inert";
-    this.#bar.guard.set(isEditable ? "editable" : lockedMode);
-    this.#bar.show(view);
+    this.#bar.show(view, view.state === "editing" || view.allowsTyping ? "editable" : lockedMode);
     if (this.getAttribute("state") !== view.state) this.setAttribute("state", view.state);
   };
 };

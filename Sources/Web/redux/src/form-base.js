@@ -6,6 +6,9 @@
 //   2. nobody else has held the article since;
 //   3. no other tab has got a permit since; and
 //   4. the daemon has recorded no later revision.
+// A server that checks the base settles every doubt itself. Then a rule counts only if it is known to be broken.
+
+import { SaveRun } from "./save-run.js";
 
 /** @import { Lock } from "../byline-redux.js" */
 
@@ -29,6 +32,9 @@
  * @property {string | null} mark the id of the last possible save that the text includes
  * @property {string | null} [revision] of a kept text
  * @property {string | null} [recorded] the daemon's last revision, if it was known
+ * @property {string} [firstRevision] the one that a kept text was first loaded with
+ * @property {boolean} [isAnswer] whether the server has shown a kept text again, after it was told its base
+ * @property {boolean} [isOutdated] whether a kept text was known to break a rule
  */
 
 /** Milliseconds within which a claim follows a load "at once". */
@@ -99,6 +105,8 @@ export class FormBase {
    * @type {keyof doubts | null}
    */
   #doubt = null;
+  /** Whether that rule is known to be broken: by a colleague's lock, a loss, or another tab's reported save. */
+  #isCertain = false;
   /**
    * Describes the save that breaks rule 4.
    * @type {string | null}
@@ -114,15 +122,37 @@ export class FormBase {
   #hasUnreportedSave = false;
   #wasStopped = false;
   #wasTakenOver = false;
+  #serverChecksBase;
+  /** Tells the server which saves come from this text. */
+  #run = new SaveRun();
 
-  /** @param {Load} load of the text that the first start is about */
-  constructor(load) { this.#load = { ...load }; }
+  /**
+   * @param {Load} load of the text that the first start is about
+   * @param {boolean} serverChecksBase
+   */
+  constructor(load, serverChecksBase) {
+    this.#load = { ...load };
+    this.#serverChecksBase = serverChecksBase;
+  }
+
+  /**
+   * Whether the server can tell if this text is outdated. After Back, a browser may put the old text into a page
+   * that has a new revision, which the server would believe.
+   */
+  get isServerChecked() {
+    const { base } = this.#run;
+    if (!this.#serverChecksBase || base === undefined) return false;
+    return !this.isKept || base === this.#load.firstRevision;
+  }
+
+  get #blockingDoubt() { return this.isServerChecked && !this.#isCertain ? null : this.#doubt; }
 
   /** Why the text must not be saved, or null. */
   get staleness() {
     if (this.#newerSave) return `${this.#newerSave}; ${reloadAdvice}`;
     if (this.awaitsText) return "this tab has not loaded the current text; load it first";
-    return this.#doubt && `${doubts[this.#doubt]}; ${reloadAdvice}`;
+    const doubt = this.#blockingDoubt;
+    return doubt && `${doubts[doubt]}; ${reloadAdvice}`;
   }
 
   /** False until the claim and the revision have been compared with the load. */
@@ -141,10 +171,11 @@ export class FormBase {
    * @returns {Load}
    */
   get asKept() {
-    const { moment, mark, tenure } = this.#load;
-    const isProven = this.#stage === "passed" && !this.staleness;
+    const { moment, mark, tenure, firstRevision } = this.#load;
+    const isProven = this.#stage === "passed" && !this.#doubt && !this.staleness;
     const revision = this.#named.length > 0 ? this.revision : null;
-    return { kind: "kept", moment, mark, tenure: isProven ? tenure : null, revision };
+    const isOutdated = this.#isCertain || this.awaitsText;
+    return { kind: "kept", moment, mark, tenure: isProven ? tenure : null, revision, firstRevision, isOutdated };
   }
 
   // MARK: Loads
@@ -187,6 +218,8 @@ export class FormBase {
     this.#load = { ...load };
     this.#stage = "unclaimed";
     this.#doubt = this.isKept && !load.tenure ? "kept" : null;
+    this.#isCertain = Boolean(load.isOutdated);
+    if (!this.isKept || load.isAnswer) this.#load.firstRevision = revision;
     this.#wasTakenOver = false;
     this.#hasUnreportedSave = false;
     this.wasPermitted = false;
@@ -196,6 +229,7 @@ export class FormBase {
   /** @param {string | undefined} revision */
   #name(revision) {
     this.revision = revision;
+    this.#run = new SaveRun(revision);
     this.#newerSave = null;
     this.#comparison = "";
     this.#isCompared = revision === undefined;
@@ -245,12 +279,15 @@ export class FormBase {
   noteBreak(hasRival) {
     this.#stage = "late";
     this.#wasTakenOver = false;
-    if (hasRival) this.#doubt = "colleague";
+    if (!hasRival) return;
+    this.#doubt = "colleague";
+    this.#isCertain = true;
   }
 
   /** The holder could save until now. The app answers with a load, a stop and a start. */
   noteTakeover() {
     this.#doubt = "colleague";
+    this.#isCertain = true;
     this.#wasTakenOver = true;
   }
 
@@ -259,9 +296,16 @@ export class FormBase {
   /** @param {SaveMark | null} mark the browser's last one */
   observeMark(mark) {
     if (!mark || mark.id === this.#load.mark) return;
-    const isIncluded = mark.revision !== undefined && mark.revision === this.revision && !this.isKept;
-    if (isIncluded) this.#load.mark = mark.id;
+    const isReported = mark.revision !== undefined;
+    if (isReported && mark.revision === this.revision && !this.isKept) this.#load.mark = mark.id;
     else this.#doubt ??= "tab";
+    if (isReported && !this.#run.includes(mark.revision)) this.#isCertain = true;
+  }
+
+  /** The fields of a new permit that describe the text. */
+  nextSave() {
+    const position = this.#run.next();
+    return { revision: this.revision ?? null, ...(this.#serverChecksBase && position) };
   }
 
   /** @param {SaveMark} mark of this form's permit or save, which never outdates it */
@@ -271,11 +315,17 @@ export class FormBase {
     this.wasPermitted = true;
   }
 
-  /** @param {SaveReport} report */
+  /** @param {SaveReport} report for the daemon */
   noteSave(report) {
     this.unrecorded.push(report);
-    if (report.revision === undefined) return;
-    this.revision = report.revision;
+    this.advance(report.revision);
+  }
+
+  /** @param {string | undefined} revision that this text was saved as */
+  advance(revision) {
+    if (revision === undefined) return;
+    if (revision !== this.revision) this.#run.noteResult(revision);
+    this.revision = revision;
     this.#newerSave = null;
   }
 
@@ -315,10 +365,16 @@ export class FormBase {
   isAheadOf(lock, earlier) {
     const { kind, recorded } = this.#load;
     const wasSavedSinceLoad = recordedRevision(lock) !== recorded;
-    if (this.#doubt || wasSavedSinceLoad || !this.revision || !recorded) return false;
+    if (this.#blockingDoubt || wasSavedSinceLoad || !this.revision || !recorded) return false;
     if (kind === "underLock") return true;
     return !earlier.includes(this.revision) && !isLowerNumber(this.revision, recorded);
   }
+
+  /**
+   * The recorded revision does not outdate this text, which is too doubtful to be recorded in its place.
+   * @param {Lock} lock
+   */
+  passOver(lock) { this.#run.passOver(recordedRevision(lock)); }
 
   /**
    * Takes the daemon's answer to a check of this revision.
@@ -328,7 +384,8 @@ export class FormBase {
     if (outcome !== "current" && outcome !== "staleCopy") return;
     const last = lock?.lastRevision;
     const isBehind = outcome === "staleCopy" || this.revision === null;
-    this.#newerSave = last && isBehind
+    const mayBeIncluded = last && this.isServerChecked && this.#run.mayInclude(last);
+    this.#newerSave = last && isBehind && !mayBeIncluded
       ? `${last.by.self ? "you" : last.by.editor} saved revision ${last.revision} of ${lock.article}, and this `
         + `tab has ${this.revision ?? "an earlier text"}`
       : null;

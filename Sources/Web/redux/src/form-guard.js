@@ -3,6 +3,8 @@
 
 import { frameDocuments, watchFrames } from "./frames.js";
 
+/** @typedef {"editable" | "readOnly" | "inert"} FormMode */
+
 /** These change a text or press a control. */
 const changingEvents = ["beforeinput", "paste", "cut", "drop", "click"];
 
@@ -102,7 +104,9 @@ function overrideAttribute(element, name, value, signal) {
 
 /** @type {(root: ParentNode, signal: AbortSignal) => void} */
 function makeReadOnly(root, signal) {
-  for (const field of root.querySelectorAll("input, textarea")) overrideAttribute(field, "readonly", "", signal);
+  // After Back, Chromium puts her words back when the page has loaded, but not into a read-only field.
+  const fields = document.readyState === "complete" ? root.querySelectorAll("input, textarea") : [];
+  for (const field of fields) overrideAttribute(field, "readonly", "", signal);
   for (const control of root.querySelectorAll(choiceControls)) {
     if (!control.matches(revealingControls)) overrideAttribute(control, "inert", "", signal);
   }
@@ -140,7 +144,9 @@ export class FormGuard {
     wrapper.inert = true;
   }
 
-  /** @param {"editable" | "readOnly" | "inert"} mode */
+  get isEditable() { return this.#mode === "editable"; }
+
+  /** @param {FormMode} mode */
   set(mode) {
     if (mode === this.#mode) return;
     this.#mode = mode;
@@ -164,6 +170,7 @@ export class FormGuard {
       blockChanges(this.#wrapper, signal);
       blockChanges(document, signal, blockOuterToolbar);
     }
+    addEventListener("pageshow", lock, { signal });
     watchFrames(this.#host, lock, signal);
     lock();
   }

@@ -7,12 +7,20 @@ import { codeOf, notDone, timeoutError } from "./errors.js";
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
 
+/** Seconds for which a place is kept until the question that follows it extends the time. */
+const askingTime = 10;
+
 export class LinePlaces {
   /**
    * By article.
    * @type {Map<string, string>}
    */
   #sessions = new Map();
+  /**
+   * The articles for which the tab waits without a time limit.
+   * @type {Set<string>}
+   */
+  #awaited = new Set();
   /** @type {Waiters<boolean>} */
   #changed = new Waiters();
   #parts;
@@ -31,10 +39,20 @@ export class LinePlaces {
    * @returns {Promise<Answer>}
    */
   async join(article, verb) {
-    const { http, link, onChange } = this.#parts;
     const session = this.#sessions.get(article) ?? randomID();
     this.#sessions.set(article, session);
-    onChange();
+    this.#parts.onChange();
+    if (verb === "wait") this.#awaited.add(article);
+    // A question alone would lead to a lock that outlives the session.
+    const seconds = this.#awaited.has(article) ? undefined : askingTime;
+    const place = await this.#request(article, "wait", { session, seconds });
+    return verb === "ask" && place.outcome === "waiting" ? this.#request(article, verb, { session }) : place;
+  }
+
+  /** @type {(article: string, verb: string, body: {session: string, seconds?: number}) => Promise<Answer>} */
+  async #request(article, verb, body) {
+    const { http, link } = this.#parts;
+    const { session } = body;
     const end = Date.now() + http.timeout;
     while (this.#sessions.get(article) === session) {
       if (!link.sessions.includes(session)) {
@@ -42,7 +60,7 @@ export class LinePlaces {
         continue;
       }
       try {
-        return await http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, { session });
+        return await http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, body);
       } catch (error) {
         // The session is closed briefly whenever the stream is reopened.
         if (codeOf(error) !== "noSession" || Date.now() > end) throw error;
@@ -60,6 +78,7 @@ export class LinePlaces {
     const session = this.#sessions.get(article);
     if (!session) return;
     this.#sessions.delete(article);
+    this.#awaited.delete(article);
     // The daemon ends a session that no stream keeps open anyway.
     this.#parts.http.request("DELETE", `/v1/sessions/${session}`).catch(() => {});
     this.#parts.onChange();

@@ -1,9 +1,14 @@
 // The inside of <byline-lock>: a bar with a message and buttons, above the page's form.
 
+import { FormFocus } from "./form-focus.js";
 import { FormGuard } from "./form-guard.js";
 import { t } from "./language.js";
 
+/** @import { FormMode } from "./form-guard.js" */
 /** @import { LockView } from "./lock-view.js" */
+
+/** Milliseconds between two looks at whether the bar of a locked form is in sight. */
+const sightPeriod = 400;
 
 const lockStyle = `
 :host { display: block; }
@@ -22,8 +27,12 @@ const lockStyle = `
   border-inline-start-width: 0.3em; background: Canvas; color: CanvasText; box-shadow: 0 0.2em 1em rgb(0 0 0 / 0.4);
 }
 .bar[popover] p { flex-basis: 100%; }
-.bar:not([popover]) .dock { display: none; }
-.dock { margin-inline-start: auto; border-color: transparent; }
+.bar[popover][data-low] { inset: auto auto 0.5em 0.5em; }
+.bar[popover].brief { animation: appear 0.7s step-end; }
+@keyframes appear { from { visibility: hidden; } }
+.bar:not([popover]) .placing { display: none; }
+.placing { margin-inline-start: auto; }
+.placing button { padding-inline: 0.5em; border-color: transparent; }
 p { flex: 1 1 18em; margin: 0; overflow-wrap: anywhere; outline: none; }
 .choices { display: flex; flex-wrap: wrap; gap: 0.5em; }
 button {
@@ -42,6 +51,11 @@ function makeElement(tag, attributes = {}, ...children) {
   return element;
 }
 
+/** @type {(element: HTMLElement, text: string) => void} */
+function setText(element, text) {
+  if (element.textContent !== text) element.textContent = text;
+}
+
 /**
  * A Content Security Policy blocks a style element, which only Safari before 16.4 needs.
  * @param {ShadowRoot} root
@@ -55,85 +69,124 @@ function addLockStyle(root) {
 
 export class LockBar {
   guard;
-  #host;
   #root;
   #onPress;
   // It stays in the page while it is empty, or screen readers would miss its first text.
   #message = makeElement("p", { part: "message", role: "status", tabindex: "-1" });
   #choices = makeElement("div", { class: "choices" });
-  #dock = makeElement("button", { type: "button", part: "button", class: "dock" });
-  #bar = makeElement("div", {}, this.#message, this.#choices, this.#dock);
-  /** What the bar last floated for. Once dismissed, it stays in its place until there is other news. */
+  #move = makeElement("button", { type: "button", part: "button" });
+  #dismiss = makeElement("button", { type: "button", part: "button" });
+  #placing = makeElement("div", { class: "placing" }, this.#move, this.#dismiss);
+  #bar = makeElement("div", {}, this.#message, this.#choices, this.#placing);
+  #form = makeElement("div", {}, makeElement("slot"));
+  #focus;
+  /** What the bar is about. Once dismissed, it stays in its place until there is other news. */
   #news = "";
+  #isDismissed = false;
   #verbs = "";
-  /** @type {HTMLElement | null} */
-  #lastField = null;
 
   /**
    * @param {HTMLElement} host
    * @param {(verb: string) => void} onPress
    */
   constructor(host, onPress) {
-    const form = makeElement("div", {}, makeElement("slot"));
-    this.#host = host;
     this.#onPress = onPress;
+    this.#focus = new FormFocus(host);
     this.#root = host.attachShadow({ mode: "open" });
-    this.#root.append(this.#bar, form);
+    this.#root.append(this.#bar, this.#form);
     addLockStyle(this.#root);
-    this.guard = new FormGuard(host, form);
-    this.#bar.addEventListener("pointerdown", () => this.#noteField());
-    this.#dock.addEventListener("click", () => {
-      this.#float(false);
-      this.#message.focus({ preventScroll: true });
+    this.guard = new FormGuard(host, this.#form);
+    this.#bar.addEventListener("pointerdown", () => this.#focus.note());
+    // The focus stays where she is typing.
+    this.#placing.addEventListener("mousedown", (event) => event.preventDefault());
+    this.#move.addEventListener("click", () => this.#bar.toggleAttribute("data-low"));
+    this.#dismiss.addEventListener("click", () => {
+      if (this.#root.activeElement) this.#message.focus({ preventScroll: true });
+      this.#isDismissed = true;
+      this.#bar.removeAttribute("popover");
     });
   }
 
-  /** @param {LockView} view */
-  show({ state, text, choices = [], isUrgent = false }) {
-    const hadFocus = this.#root.activeElement !== null;
-    this.#noteField();
-    this.#bar.className = `bar ${text ? state : "empty"}`;
-    this.#bar.setAttribute("part", text ? "bar" : "");
-    if (this.#message.textContent !== text) this.#message.textContent = text;
-    if (this.#dock.textContent !== t("Dismiss")) this.#dock.textContent = t("Dismiss");
-    if (this.#verbs !== choices.join()) {
-      this.#verbs = choices.join();
-      this.#choices.replaceChildren(...choices.map(([verb, label]) => {
-        const button = makeElement("button", { type: "button", part: "button", "data-verb": verb }, label);
-        // The second click of a double click would hit the button that has replaced this one.
-        button.addEventListener("click", (event) => event.detail > 1 || this.#onPress(verb));
-        return button;
-      }));
-      if (hadFocus) this.#message.focus();
-    }
-    const subject = state === "editing" ? text : state;
-    const news = isUrgent ? subject : "";
-    if (news !== this.#news) this.#float(isUrgent);
-    this.#news = news;
-    if (hadFocus && state === "editing" && choices.length === 0) this.#focusForm();
+  /**
+   * No event tells when an editor comes to cover the bar.
+   * @param {AbortSignal} signal
+   */
+  watch(signal) {
+    const timer = setInterval(() => this.#floatIfHidden(), sightPeriod);
+    signal.addEventListener("abort", () => clearInterval(timer));
   }
 
+  forgetDismissal() { this.#isDismissed = false; }
+
   /**
-   * The top layer is above every header, and a manual popover leaves the focus alone. Safari 16 has only the style.
-   * @param {boolean} isFloating
+   * @param {LockView} view
+   * @param {FormMode} mode
    */
-  #float(isFloating) {
-    this.#bar.removeAttribute("popover");
-    if (!isFloating || !this.#bar.isConnected) return;
+  show({ state, text, choices = [], isUrgent = false, isBrief = false }, mode) {
+    const hadFocus = this.#root.activeElement !== null;
+    const isUnlocking = mode === "editable" && !this.guard.isEditable;
+    this.#focus.note();
+    this.guard.set(mode);
+    this.#bar.className = `bar ${text ? state : "empty"}`;
+    this.#bar.classList.toggle("brief", isBrief);
+    this.#bar.setAttribute("part", text ? "bar" : "");
+    setText(this.#message, text);
+    setText(this.#move, t("Move"));
+    setText(this.#dismiss, t("Dismiss"));
+    if (this.#verbs !== choices.join()) {
+      this.#showChoices(choices);
+      if (hadFocus) this.#message.focus();
+    }
+    const news = `${isUrgent} ${state === "editing" ? text : state}`;
+    if (news !== this.#news) {
+      this.#news = news;
+      this.#isDismissed = false;
+      this.#bar.removeAttribute("popover");
+    }
+    if (isUrgent) this.#float();
+    else if (choices.length > 0) this.#floatIfHidden();
+    if (hadFocus && state === "editing" && choices.length === 0) this.#focus.enter();
+    else if (isUnlocking) this.#focus.restore();
+  }
+
+  /** @param {[verb: string, label: string][]} choices */
+  #showChoices(choices) {
+    this.#verbs = choices.join();
+    this.#choices.replaceChildren(...choices.map(([verb, label]) => {
+      const button = makeElement("button", { type: "button", part: "button", "data-verb": verb }, label);
+      // The second click of a double click would hit the button that has replaced this one.
+      button.addEventListener("click", (event) => event.detail > 1 || this.#onPress(verb));
+      return button;
+    }));
+  }
+
+  get #mayFloat() { return this.#bar.isConnected && !this.#isDismissed && !this.#bar.hasAttribute("popover"); }
+
+  /** She must see why she cannot type. */
+  #floatIfHidden() {
+    if (!this.guard.isEditable && this.#mayFloat && this.#sight() !== "clear") this.#float();
+  }
+
+  /** The top layer is above every header, and a manual popover leaves the focus alone. Safari 16 has only the style. */
+  #float() {
+    if (!this.#mayFloat) return;
+    // She could not find it again under an editor that fills the window.
+    this.#dismiss.hidden = this.#sight() === "covered";
     this.#bar.setAttribute("popover", "manual");
     this.#bar.showPopover?.();
   }
 
-  #noteField() {
-    const focused = /** @type {HTMLElement | null} */ (this.#host.ownerDocument.activeElement);
-    if (focused !== this.#host && this.#host.contains(focused)) this.#lastField = focused;
-  }
-
-  /** She goes on where she was typing, which may be far down. */
-  #focusForm() {
-    if (this.#lastField?.isConnected) return this.#lastField.focus({ preventScroll: true });
-    /** @type {HTMLElement | null} */
-    const field = this.#host.querySelector("textarea, [contenteditable=true], input:not([type=hidden])");
-    field?.focus();
+  /** Whether the bar can be seen in its place above the form. One that is not displayed at all counts as clear. */
+  #sight() {
+    const boxes = [this.#message, ...this.#choices.children].map((part) => part.getBoundingClientRect());
+    if (boxes[0].width === 0) return "clear";
+    const { inert } = this.#form;
+    // An inert editor covers the bar too, but is never hit.
+    this.#form.inert = false;
+    const hits = boxes.flatMap(({ x, y, width, height }) =>
+      [0.1, 0.9].map((share) => this.#root.elementFromPoint(x + width * share, y + height / 2)));
+    this.#form.inert = inert;
+    if (hits.includes(null)) return "outside";
+    return hits.every((hit) => this.#bar.contains(hit)) ? "clear" : "covered";
   }
 }

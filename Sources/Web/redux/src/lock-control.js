@@ -13,7 +13,13 @@ import { findEntity } from "./reducer.js";
 /** @import { LockProgress, LockView } from "./lock-view.js" */
 /** @import { StoreBridge } from "./store.js" */
 
-/** @typedef {{editor: Editor, store: StoreBridge, http: HTTPClient}} ElementParts */
+/**
+ * @typedef {object} ElementParts
+ * @property {Editor} editor
+ * @property {StoreBridge} store
+ * @property {HTTPClient} http
+ * @property {Promise<void>} [ready] the elements claim nothing before
+ */
 
 export class LockControl {
   /** Whether the editor could change the text that the form has now. */
@@ -30,6 +36,10 @@ export class LockControl {
   #isInLine = false;
   /** Whether the text is to be loaded as soon as the claim is granted. */
   #isLoadDue = false;
+  /** Whether a submission was blocked, and none has been sent since. */
+  #hasBlockedSave = false;
+  /** Whether the lock has stayed unverified after Edit anyway. */
+  #isConfirmationRefused = false;
   #ended = new AbortController();
 
   /**
@@ -49,9 +59,37 @@ export class LockControl {
   get view() {
     const hasNewerSave = this.#open?.base.hasNewerSave;
     const needsSubmission = this.#element.hasAttribute("fields") && this.#open?.changes.state === "unsaved";
-    const progress = { step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission };
-    const view = lockView(this.#parts.store.state, this.article, progress);
-    return { ...view, text: [view.text, this.#remark].filter(Boolean).join(" ") };
+    const view = lockView(this.#parts.store.state, this.article, {
+      step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission,
+      mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
+      savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock,
+    });
+    const text = [view.text, this.#remark].filter(Boolean).join(" ");
+    // The app may have saved it in another way.
+    const isSaved = view.state === "editing" && !this.#hasOwnText;
+    if (!this.#hasBlockedSave || isSaved) return { ...view, text };
+    const notice = view.state === "editing" ? t("Your text was not sent. Save it again.") : t("Your text was not sent.");
+    return { ...view, text: `${notice} ${text}`.trim(), isUrgent: true, isBrief: false };
+  }
+
+  get #mayTypeOn() {
+    const open = this.#open;
+    if (this.#step !== null || !open?.isOpen || open.base.staleness || open.changes.isYielding) return false;
+    if (this.wasEditable) return true;
+    // Her first keys may come before the first claim.
+    const isFocused = this.#element.querySelector(":focus, [autofocus]") !== null;
+    return isFocused && !open.permits.isUnavailable;
+  }
+
+  get #mayWaiveLock() {
+    const open = this.#open;
+    if (!open?.permits.isUnavailable || this.#step === "loading") return false;
+    return open.permits.mayWaiveLock || this.#mayLoadWithoutLock;
+  }
+
+  get #mayLoadWithoutLock() {
+    const isAwaited = Boolean(this.#open?.isOpen && this.#open.base.awaitsText);
+    return isAwaited && this.#parts.editor.serverChecksBase && this.#element.load !== undefined && !this.#hasOwnText;
   }
 
   get #open() { return this.#parts.editor.find(this.article); }
@@ -72,6 +110,8 @@ export class LockControl {
     if (!this.#element.load || hasDraft) return this.#startWithText({ title, revision });
     this.#go("busy");
     const { outcome } = await this.#startWithoutText({ title });
+    // She has gone on without a lock meanwhile.
+    if (this.#step !== "busy") return;
     // A claim that is granted later may follow a colleague's save.
     const isUndecided = outcome !== "held" && outcome !== "refused";
     await this.#load(isUndecided ? "load" : null);
@@ -85,16 +125,19 @@ export class LockControl {
     if (!this.#open?.base.isKept) return;
     // After Back or a validation error, the form may have words of hers.
     this.wasEditable = true;
-    if (this.#parts.editor.visit.kind === "post") this.noteInput(false);
+    if (this.#parts.editor.visit.kind === "post") this.noteInput();
   }
 
-  /**
-   * Reports unsaved changes, where something will also report their end: a submission, or the app.
-   * @param {boolean} isInFrame where an app that reports changes may not see them
-   */
-  noteInput(isInFrame) {
-    const isMissedByApp = isInFrame && this.#open?.changes.state !== undefined;
-    if (isMissedByApp || this.#element.hasAttribute("fields")) this.#parts.editor.setUnsaved(this.article, true);
+  noteInput() {
+    this.#hasBlockedSave &&= this.#hasOwnText;
+    this.wasEditable = true;
+    this.#parts.editor.setUnsaved(this.article, true);
+  }
+
+  /** @param {boolean} isBlocked */
+  noteSubmission(isBlocked) {
+    this.#hasBlockedSave = isBlocked && this.wasEditable;
+    this.#go(this.#step);
   }
 
   end() {
@@ -113,7 +156,7 @@ export class LockControl {
       take: () => this.#go("take"),
       cancel: () => this.#go(null),
       takeNow: () => this.#acquire({ take: true }),
-      confirm: async () => this.#explain(await this.#start({ confirmed: true })),
+      confirm: () => this.#editAnyway(),
       load: () => (this.#element.load ? this.#load(null) : this.#parts.editor.visit.requestPage(isKept)),
       ask: () => this.#queue("ask"),
       wait: () => this.#queue("wait"),
@@ -156,6 +199,20 @@ export class LockControl {
     this.#explain(await this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(this.article)}/${verb}`, body));
   }
 
+  /** The daemon of an editor who is alone in the office takes her word. Anywhere else, she needs the server's check. */
+  async #editAnyway() {
+    const open = this.#open;
+    if (!open) return;
+    const mayWaiveLock = this.#mayWaiveLock;
+    const answer = open.lock?.state === "unverified" && this.#start({ confirmed: true });
+    open.permits.isLockWaived = mayWaiveLock;
+    if (mayWaiveLock) return this.#mayLoadWithoutLock && this.#load(null);
+    if (!answer) return;
+    const result = await answer;
+    this.#explain(result);
+    this.#isConfirmationRefused = result.lock?.state === "unverified";
+  }
+
   /**
    * Gets the article after somebody else had it. The form's text is older, so it stays locked until it is loaded.
    * @param {EditingDetails} details
@@ -168,6 +225,7 @@ export class LockControl {
     const answer = await this.#startWithoutText(details);
     if (this.#ended.signal.aborted) return;
     this.#parts.editor.line.leave(this.article);
+    if (this.#step !== "busy") return;
     const handover = answer.isDone && answer.lock?.handover;
     this.#remark = handover ? handoverText(handover) : "";
     if (answer.refusal !== "heldByOther") this.#explain(answer);
@@ -187,8 +245,9 @@ export class LockControl {
       const revision = await this.#element.load?.(this.article, signal) ?? undefined;
       if (signal.aborted) return;
       this.wasEditable = false;
+      this.#hasBlockedSave = false;
       const status = findEntity(this.#parts.store.state.editing, this.article)?.status;
-      if (status !== "refused" && status !== "lost") await this.#start({ revision }, load);
+      if (status !== "refused" && status !== "lost") this.#start({ revision }, load);
       this.#parts.editor.setAwaitsText(this.article, next !== null);
       this.#go(next);
     } catch (error) {
@@ -216,6 +275,7 @@ export class LockControl {
     const { locks, editing } = this.#parts.store.state;
     const status = findEntity(editing, this.article)?.status ?? "";
     const isGranted = ["held", "stale"].includes(status);
+    this.#isConfirmationRefused &&= findEntity(locks, this.article)?.state === "unverified";
     if (this.#isInLine && findEntity(locks, this.article)?.holder.self) this.#acquire({});
     else if (this.#isLoadDue && isGranted && this.#step === "load") this.#load(null);
     else this.#go(this.#step === "take" && isGranted ? null : this.#step);

@@ -15,12 +15,18 @@ import { createSelectors, isActive } from "./selectors.js";
  * @property {NewsroomEvent | null} loss the daemon's report of it
  * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
  * @property {boolean} [needsSubmission] whether it has changes that no yield can save
+ * @property {boolean} [mayTypeOn] whether she may type while the lock is not confirmed
+ * @property {boolean} [mayWaiveLock] whether she may choose to go on without a lock
+ * @property {boolean} [savesWithoutLock] whether she has chosen that
+ * @property {boolean} [isConfirmationRefused] whether the daemon has declined to verify the lock on her word
  *
  * @typedef {object} LockView
  * @property {"editing" | "waiting" | "locked" | "lost" | "outdated" | "offline"} state
  * @property {string} text
  * @property {[verb: string, label: string][]} [choices]
  * @property {boolean} [isUrgent] whether she must see it wherever she is in the page
+ * @property {boolean} [allowsTyping] in a state other than `editing`
+ * @property {boolean} [isBrief] whether it usually ends before she could read it
  */
 
 const sliceSelectors = createSelectors((state) => state);
@@ -88,15 +94,17 @@ const copyAdvice = () => t("Your text is still below: copy what you want to keep
 export function lockView(state, article, progress) {
   const { status, cause } = state.connection;
   if (status !== "live") {
-    return { state: "offline", text: cause ? asSentence(translatedCause(cause)) : t("Connecting to Byline…") };
+    const text = cause ? asSentence(translatedCause(cause)) : t("Connecting to Byline…");
+    return unconfirmedView({ state: "offline", text, isBrief: !cause }, progress);
   }
   const editing = findEntity(state.editing, article)?.status;
+  const claiming = () => unconfirmedView({ state: "waiting", text: t("Claiming the article…"), isBrief: true }, progress);
   if (progress.step === "loading") return { state: "waiting", text: t("Loading the text…") };
   if (editing === "refused" || editing === "lost") return lockedView(state, article, progress, editing === "lost");
-  if (editing === "yielding") return { state: "waiting", text: t("This article is passing to a colleague…") };
-  if (progress.step === "busy" || editing !== "held" && editing !== "stale") {
-    return { state: "waiting", text: t("Claiming the article…") };
+  if (editing === "yielding") {
+    return { state: "waiting", text: t("This article is passing to a colleague…"), isUrgent: progress.hasOwnText };
   }
+  if (progress.step === "busy" || editing !== "held" && editing !== "stale") return claiming();
   if (progress.step === "load" || editing === "stale") {
     const cause = progress.hasNewerSave ? t("A newer text has been saved.") : t("A newer text may have been saved.");
     const news = progress.step === "load" ? t("The article is yours now.") : cause;
@@ -104,11 +112,30 @@ export function lockView(state, article, progress) {
     return { state: "outdated", text, choices: [["load", t("Load the current text")]], isUrgent: progress.hasOwnText };
   }
   if (findEntity(state.locks, article)?.state === "unverified") {
-    const text = t("Byline cannot check whether a colleague has this article.");
-    return { state: "offline", text, choices: [["confirm", t("Edit anyway")]] };
+    const advice = progress.isConfirmationRefused && t("It must reach your colleagues first.");
+    const text = joinSentences(t("Byline cannot check whether a colleague has this article."), advice);
+    return unconfirmedView({ state: "offline", text, choices: [editAnyway()] }, progress);
   }
-  if (!sliceSelectors.isMine(state, article)) return { state: "waiting", text: t("Claiming the article…") };
+  if (!sliceSelectors.isMine(state, article)) return claiming();
   return editingView(openRequest(state, article), progress);
+}
+
+/** @type {() => [string, string]} */
+const editAnyway = () => ["confirm", t("Edit anyway")];
+
+/**
+ * Adds what she can do while Byline neither confirms nor refuses the lock.
+ * @type {(view: LockView, progress: LockProgress) => LockView}
+ */
+function unconfirmedView(view, { mayTypeOn, mayWaiveLock, savesWithoutLock }) {
+  if (savesWithoutLock) {
+    return { state: "editing", text: t("You are editing without a lock. A colleague may be editing this article too.") };
+  }
+  const offer = mayWaiveLock ? { ...view, choices: [editAnyway()] } : view;
+  if (!mayTypeOn) return offer;
+  const advice = mayWaiveLock
+    ? t("You can keep typing. To save without a lock, choose Edit anyway.") : t("You can keep typing, but not save yet.");
+  return { ...offer, text: joinSentences(view.text, advice), allowsTyping: true, isUrgent: true };
 }
 
 /** @type {(request: NewsroomEvent | undefined, progress: LockProgress) => LockView} */

@@ -58,7 +58,8 @@ export async function compareRevision(article, lock) {
   const known = answer.outcome === "staleCopy" && (await ask("revisions", undefined)).known;
   if (revision !== base.revision) return;
   const isAhead = known && base.isAheadOf(answer.lock, [...known, ...article.memory.revisionsOf(article.id)]);
-  if (revision && isAhead) base.noteSave({ revision, claim, session });
+  if (isAhead && base.isInDoubt) base.passOver(answer.lock);
+  else if (revision && isAhead) base.noteSave({ revision, claim, session });
   else base.applyCheck(answer);
   base.noteComparison(lock);
 }

@@ -3,6 +3,7 @@
 import { Waiters } from "./async.js";
 import { causeOf, notDone } from "./errors.js";
 import { revisionName } from "./form-base.js";
+import { noLock } from "./permits.js";
 
 /** @import { ExplainedAnswer as Answer, SaveCallback } from "../byline-redux.js" */
 /** @import { Article } from "./article.js" */
@@ -18,12 +19,14 @@ const callbackTimeout = 60_000;
  * @returns {Promise<Answer>}
  */
 export async function saveArticle(article, callback, edits) {
-  const permit = await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
-  if (!permit.isDone || !permit.lock) return permit;
-  const { token, claim } = permit.lock;
+  article.checkBase();
+  const check = article.permits.savesWithoutLock
+    ? null : await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
+  if (check && !(check.isDone && check.lock)) return check;
+  const claim = check?.lock?.claim ?? article.claim;
   const { session } = article;
   const base = article.base.revision;
-  article.memory.markSave(article.id, article.base);
+  const permit = article.permits.issue(check?.lock ?? noLock);
   const controller = new AbortController();
   /** @type {Waiters<Answer | {report: SaveReport}>} */
   const caller = new Waiters();
@@ -32,7 +35,7 @@ export async function saveArticle(article, callback, edits) {
     return notDone("failed", `saving ${article.id} takes more than a minute; check whether the CMS has your text`);
   });
   // A callback that ends after the timeout still has its revision recorded.
-  (async () => callback({ token, claim, revision: base ?? null, signal: controller.signal }))().then((value) => {
+  (async () => callback({ ...permit, signal: controller.signal }))().then((value) => {
     const report = article.noteSave({ revision: revisionName(value), base, claim, session }, edits);
     article.reconcile();
     caller.resolve({ report });
@@ -42,13 +45,22 @@ export async function saveArticle(article, callback, edits) {
   const result = await finished;
   if ("isDone" in result) return result;
   const { report } = result;
-  const isRecorded = await article.settle() || !article.base.unrecorded.includes(report);
-  const failure = isRecorded ? report.failure : article.cause;
-  const warning = failure ? `colleagues do not know of this save: ${failure}` : article.loss ?? permit.warning;
+  const warning = check ? await recordingWarning(article, report) ?? check.warning : "it was saved without a lock";
   return {
     isDone: true, outcome: "saved", text: `${article.id} is saved`, revision: report.revision ?? null,
     ...(warning ? { warning } : {}),
   };
+}
+
+/**
+ * Waits until the daemon has recorded a save.
+ * @param {Article} article
+ * @param {SaveReport} report
+ */
+async function recordingWarning(article, report) {
+  const isRecorded = await article.settle() || !article.base.unrecorded.includes(report);
+  const failure = isRecorded ? report.failure : article.cause;
+  return failure ? `colleagues do not know of this save: ${failure}` : article.loss;
 }
 
 /**
@@ -70,6 +82,8 @@ async function checkSave(article) {
     article.checkBase();
     if (article.loss) return notDone("stale", article.loss);
     if (base.staleness) return { ...answer, ...notDone("staleCopy", base.staleness) };
+    // The form may include the recorded revision, which only the server can tell.
+    if (answer.outcome === "staleCopy" && base.isServerChecked) return article.ask("check", { claim });
     // The claim may have got a new id, or have ended. The daemon knows which.
     if (verify || answer.outcome !== "stale" && answer.outcome !== "free") return answer;
   }

@@ -13,6 +13,9 @@ const visitKey = "byline-board-visited";
 /** Milliseconds after which a kept token is used unchecked, so that a page starts while its daemon is away. */
 const checkTimeout = 3000;
 
+/** With these, the page could not use a token, and a visit to the gateway would hide the cause. */
+const pageObstacles = ["localNetworkDenied", "blockedByPolicy"];
+
 /** What a board appends to the page's address: `seat` at a gateway, and else `byline`, empty if she declined. */
 const codeFragment = /#(seat|byline)=([\w-]*)$/;
 
@@ -20,7 +23,7 @@ const codeFragment = /#(seat|byline)=([\w-]*)$/;
  * @param {SignInOptions} [options]
  * @returns {Promise<Credentials>} never settles if the browser leaves for a board
  */
-export async function signIn({ gateway, code, local = "http://127.0.0.1:7948" } = {}) {
+export async function signIn({ gateway, code, local = "http://127.0.0.1:7948", serverChecksBase } = {}) {
   const seat = gateway?.replace(/\/$/, "");
   const [, board, returnedCode] = location.href.match(codeFragment) ?? [];
   if (board) history.replaceState(history.state, "", location.href.replace(codeFragment, ""));
@@ -33,7 +36,10 @@ export async function signIn({ gateway, code, local = "http://127.0.0.1:7948" } 
   // A seat's code comes last, so that a link cannot move an editor to somebody else's seat.
   if (!seat || await isListening(local)) return await mayVisitBoard(local) ? visitBoard(local) : unsigned;
   if (returnedCode) return keepCredentials(seat, returnedCode);
-  if (await isBlocked(seat)) return { url: seat, token: "" };
+  const obstacle = codeOf(await failureAt(seat, "")) ?? "";
+  // The browser's error page would keep her from working without a lock.
+  const isAway = serverChecksBase && obstacle === "gatewayUnreachable";
+  if (isAway || pageObstacles.includes(obstacle)) return { url: seat, token: "" };
   location.replace(`${seat}/#${new URLSearchParams({ return: location.href })}`);
   return new Promise(() => {});
 }
@@ -69,13 +75,6 @@ const failureAt = (url, token) => new HTTPClient(url, token, fetch, checkTimeout
 /** @type {(credentials: Credentials) => Promise<boolean>} */
 const isRevoked = ({ url, token }) =>
   failureAt(url, token).then((error) => error instanceof Refused && error.status === 401);
-
-/**
- * Whether the page could not use a token, so that a visit to the gateway would hide the cause.
- * @type {(url: string) => Promise<boolean>}
- */
-const isBlocked = (url) =>
-  failureAt(url, "").then((error) => ["localNetworkDenied", "blockedByPolicy"].includes(codeOf(error) ?? ""));
 
 /**
  * Without CORS, so that it also finds a daemon that does not allow this page.

@@ -1,0 +1,79 @@
+// Whether a tab may save an article, by what it knows without asking the daemon.
+
+import { findEntity } from "./reducer.js";
+import { isActive } from "./selectors.js";
+
+/** @import { Permit } from "../byline-redux.js" */
+/** @import { Article } from "./article.js" */
+/** @import { Link } from "./link.js" */
+/** @import { StoreBridge } from "./store.js" */
+
+/** Stands for the lock in the permit of an editor who goes on without one. */
+export const noLock = { token: 0, claim: "" };
+
+export class Permits {
+  /** Whether the editor has chosen to go on without a lock. The choice ends when a lock is confirmed or refused. */
+  isLockWaived = false;
+  #article;
+  #parts;
+
+  /**
+   * @param {Article} article
+   * @param {{link: Link, store: StoreBridge}} parts
+   */
+  constructor(article, parts) {
+    this.#article = article;
+    this.#parts = parts;
+  }
+
+  get #storedLock() { return findEntity(this.#parts.store.state.locks, this.#article.id); }
+
+  /** This tab's lock, if the daemon vouches for it now. */
+  get #confirmedLock() {
+    const lock = this.#storedLock;
+    const { status, claim } = this.#article.state;
+    const isHeld = ["held", "yielding"].includes(status) && lock?.state === "held" && lock.claim === claim;
+    return isHeld && this.#parts.link.isLive ? lock : null;
+  }
+
+  /** Whether Byline has failed to confirm the lock, and is not merely about to. */
+  get isUnavailable() {
+    const state = this.#article.lock?.state;
+    return this.#parts.link.status.cause !== null || state === "unverified" || state === "pending";
+  }
+
+  /** Whether nothing that is known forbids a save, and the server would refuse an outdated text. */
+  get mayWaiveLock() {
+    const { isOpen, base } = this.#article;
+    const lock = this.#storedLock;
+    const isColleagues = lock !== undefined && !lock.holder.self && isActive(lock);
+    return isOpen && base.isServerChecked && !base.staleness && !isColleagues;
+  }
+
+  get savesWithoutLock() { return this.isLockWaived && this.mayWaiveLock && !this.#confirmedLock; }
+
+  /** Call this when the lock or the connection may have changed. */
+  reconcile() {
+    if (this.#confirmedLock) this.isLockWaived = false;
+  }
+
+  /** @returns {Permit | null} */
+  request() {
+    const article = this.#article;
+    const lock = article.checkBase() && article.isOpen ? this.#confirmedLock : null;
+    if (!lock && !this.savesWithoutLock) return null;
+    article.changes.permittedEdits = article.changes.edits;
+    return this.issue(lock ?? noLock);
+  }
+
+  /**
+   * Handing out a permit counts as a possible save.
+   * @param {{token: number, claim: string}} lock
+   * @returns {Permit}
+   */
+  issue({ token, claim }) {
+    const { id, base, memory } = this.#article;
+    memory.markSave(id, base);
+    return { token, claim, ...base.nextSave() };
+  }
+}

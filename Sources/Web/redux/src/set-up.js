@@ -1,0 +1,21 @@
+// The one call that a page needs.
+
+import { sleep } from "./async.js";
+import { createClient } from "./client.js";
+import { signIn } from "./sign-in.js";
+
+/** @import { SetUpClient, SetUpOptions } from "../byline-redux.js" */
+
+/**
+ * @param {SetUpOptions} [options]
+ * @returns {Promise<SetUpClient>}
+ */
+export async function setUpByline(options = {}) {
+  const credentials = options.token === undefined ? await signIn(options) : {};
+  // The caller may set an element's `load` in its next statement.
+  const byline = createClient({ ...options, ...credentials }, sleep(0));
+  const store = byline.createStore(options.reducers);
+  if (globalThis.customElements) byline.defineElements();
+  byline.start();
+  return Object.assign(byline, { store, saved: byline.saved });
+}

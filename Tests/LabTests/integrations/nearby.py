@@ -287,6 +287,16 @@ def morning(ada, grace):
     # This closes her first tab.
     page = desktop.choose_in_menu()
     board.sees("dialog", "did not finish", "try 1 of 3")
+    page.sees("#to-code")
+    paste = """(text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text", text);
+      document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    }"""
+    code = ada.byline("invite")["code"]
+    page.run(paste, f"You are invited.\n{code}")
+    page.sees("[name=invitation]", code)
+    page.reload()
     page.click("#to-code")
     assert page.texts("#welcome .primary") == ["Join"] and page.texts("[name=invitation]:focus")
     page.check("nearby-unfolded")

@@ -414,7 +414,7 @@ export interface BylineClient<Root = any> extends Byline<Root> {
   save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
   /**
    * At once and without asking the daemon; null unless this tab may save. Without `serverChecksBase`, it
-   * outdates the text in other tabs.
+   * outdates the text in other tabs. It is also null right after a long `confirm()`, where `save` works.
    */
   permit(article: string | number): Permit | null;
   /**

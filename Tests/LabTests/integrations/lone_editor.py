@@ -107,16 +107,17 @@ def outages(ada, grace):
 def dialogs(ada, grace):
     page = Desk.of(ada, grace)
     ask = "(++globalThis.dialogs, confirm('Publish?'))"
+    send = """((data) => fetch("/done", { method: "POST", body: new URLSearchParams(data) })
+      .then(() => location.assign("/done")))"""
+    send_permit = f"({{ token }}) => {send}({{ title: form.title.value, byline_token: token }})"
     handlers = (
         f"form.verb.onclick = () => {ask}",
         f"form.verb.onclick = () => ({ask} && form.submit(), false)",
         f"form.onsubmit = () => {ask}",
         f"form.onsubmit = (event) => (event.stopPropagation(), {ask})",
-        f"""form.onsubmit = (event) => {{
-          event.preventDefault();
-          if ({ask}) fetch("/done", {{ method: "POST", body: new URLSearchParams(new FormData(form)) }})
-            .then(() => location.assign("/done"));
-        }}""",
+        f"form.onsubmit = () => ({ask} && {send}(new FormData(form)), false)",
+        f"form.verb.onclick = () => ({ask} && {send}(new FormData(form)), false)",
+        f"form.verb.onclick = () => ({ask} && byline.save('budget', {send_permit}), false)",
     )
 
     def prepare(handler, option):
@@ -132,7 +133,7 @@ def dialogs(ada, grace):
         assert form["title"] == "Budget" and int(form["byline_token"]) > 0, form
         assert form.get("verb") == (None if "form.submit" in handler or "fetch" in handler else "publish")
 
-    for handler, option in zip(handlers[::2], OPTIONS, strict=False):
+    for handler, option in zip((handlers[0], handlers[2]), OPTIONS, strict=True):
         prepare(handler, option)
         with page.confirming():
             grace.byline("take", ARTICLE, "--yes", "--now")
@@ -145,7 +146,7 @@ def dialogs(ada, grace):
 
 def pages(ada, grace):
     page = Desk.of(ada, grace)
-    for query in ("", "load", "slow"):
+    for query in ("", "load", "early&slow"):
         page.open(query)
         page.paste("Budget")
         assert page.texts("input") == ["Budget"], query
@@ -155,13 +156,13 @@ def pages(ada, grace):
     page.back()
     page.is_in("editing")
     page.sees("textarea", "Her words.")
-    page.go(f"{SITE}/done")
-    grace.byline("take", ARTICLE, "--yes", "--now")
-    ada.sees("Grace", article=ARTICLE)
+    page.save()
     page.back()
-    page.is_in("locked")
+    page.is_in("outdated")
     page.sees("textarea:read-only", "Her words.")
 
+    grace.byline("take", ARTICLE, "--yes", "--now")
+    ada.sees("Grace", article=ARTICLE)
     page.open("", "locked")
     page.sees(f"{BAR} .bar:not([popover])", "Grace is editing")
     page.open("layout=full", "locked")

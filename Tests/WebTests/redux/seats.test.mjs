@@ -146,3 +146,11 @@ test("a guest whose browser refuses the local network stays on the page, which n
   assert.deepEqual(await signIn({ gateway }), { url: gateway, token: "" });
   assert.equal(location.href, site);
 });
+
+test("with serverChecksBase, a guest whose gateway is out of reach stays on the page", async () => {
+  const browser = enterBrowser();
+  Object.defineProperty(globalThis, "navigator", { value: {}, configurable: true });
+  assert.deepEqual(await signIn({ gateway, serverChecksBase: true }), { url: gateway, token: "" });
+  assert.equal(browser.location.href, site);
+  await leavesForGateway(browser);
+});

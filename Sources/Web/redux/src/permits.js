@@ -28,13 +28,16 @@ export class Permits {
 
   get #storedLock() { return findEntity(this.#parts.store.state.locks, this.#article.id); }
 
-  /** This tab's lock, if the daemon vouches for it now. */
-  get #confirmedLock() {
+  /** This tab's lock, as the daemon has last reported it. */
+  get #heldLock() {
     const lock = this.#storedLock;
     const { status, claim } = this.#article.state;
     const isHeld = ["held", "yielding"].includes(status) && lock?.state === "held" && lock.claim === claim;
-    return isHeld && this.#parts.link.isLive ? lock : null;
+    return isHeld && this.#parts.link.status.status === "live" ? lock : null;
   }
+
+  /** Null also after a pause, in which the page may have missed a loss. */
+  get #confirmedLock() { return this.#parts.link.isLive ? this.#heldLock : null; }
 
   /** Whether Byline has failed to confirm the lock, and is not merely about to. */
   get isUnavailable() {
@@ -57,13 +60,17 @@ export class Permits {
     if (this.#confirmedLock) this.isLockWaived = false;
   }
 
-  /** @returns {Permit | null} */
-  request() {
+  /**
+   * @param {{ignoresPause?: boolean}} [options]
+   * @returns {Permit | null}
+   */
+  request({ ignoresPause = false } = {}) {
     const article = this.#article;
-    const lock = article.checkBase() && article.isOpen ? this.#confirmedLock : null;
+    const isCurrent = article.checkBase() && article.isOpen;
+    const lock = isCurrent && (ignoresPause ? this.#heldLock : this.#confirmedLock);
     if (!lock && !this.savesWithoutLock) return null;
     article.changes.permittedEdits = article.changes.edits;
-    return this.issue(lock ?? noLock);
+    return this.issue(lock || noLock);
   }
 
   /**

@@ -5,7 +5,6 @@
 
 import { sleep } from "./async.js";
 
-/** @import { Permit } from "../byline-redux.js" */
 /** @import { Editor } from "./editor.js" */
 
 /**
@@ -43,11 +42,8 @@ export class SubmissionGuard {
   #element;
   /** @type {WeakSet<HTMLFormElement>} */
   #wrapped = new WeakSet();
-  /**
-   * The permit of the submission that the page is handling.
-   * @type {Permit | null}
-   */
-  #admitted = null;
+  /** Whether the page is handling a click, a key or a submission. */
+  #isInCommand = false;
   /**
    * Repeats the last submission that was held back.
    * @type {(() => void) | null}
@@ -71,6 +67,7 @@ export class SubmissionGuard {
   watch(signal) {
     const root = this.#host.getRootNode();
     const capture = { capture: true, signal };
+    for (const type of ["click", "keydown", "submit"]) root.addEventListener(type, () => this.#noteCommand(), capture);
     root.addEventListener("submit", (event) => this.#beforeHandlers(/** @type {SubmitEvent} */ (event)), capture);
     root.addEventListener("formdata", (event) => this.#addFields(/** @type {FormDataEvent} */ (event)), capture);
     const observer = new MutationObserver(() => this.#wrapForms());
@@ -83,6 +80,11 @@ export class SubmissionGuard {
   #guards(form) {
     const isRelated = this.#host.contains(form) || this.#host.closest("form") === form;
     return isRelated && this.#element.article() !== "";
+  }
+
+  #noteCommand() {
+    this.#isInCommand = true;
+    setTimeout(() => { this.#isInCommand = false; });
   }
 
   /** @param {SubmitEvent} event */
@@ -115,10 +117,8 @@ export class SubmissionGuard {
 
   #admit() {
     const isEditing = this.#host.getAttribute("state") === "editing";
-    this.#admitted = isEditing ? this.#editor.permit(this.#element.article()) : null;
-    if (!this.#admitted) return false;
+    if (!isEditing || !this.#editor.permit(this.#element.article())) return false;
     this.#held = null;
-    setTimeout(() => { this.#admitted = null; });
     this.#element.onSubmission(false);
     return true;
   }
@@ -164,8 +164,8 @@ export class SubmissionGuard {
   /** @param {FormDataEvent} event */
   #addFields({ target, formData }) {
     if (!this.#host.hasAttribute("fields") || !this.#guards(/** @type {HTMLFormElement} */ (target))) return;
-    // A handler that sends the data itself after a dialog cannot be held back.
-    const permit = this.#editor.permit(this.#element.article()) ?? this.#admitted;
+    // A handler that sends the data itself after a dialog cannot be held back, so the server decides.
+    const permit = this.#editor.find(this.#element.article())?.permits.request({ ignoresPause: this.#isInCommand });
     if (!permit) return;
     const { revision, ...fields } = permit;
     for (const [name, value] of Object.entries({ ...fields, base: revision ?? "" })) {

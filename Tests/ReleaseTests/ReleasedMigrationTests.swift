@@ -27,8 +27,10 @@ import Testing
         let released = try DatabaseQueue(path: "\(homes.path)/home1/\(database)")
         let rebuilt = try DatabaseQueue(configuration: SQLiteLibrary.configuration)
         try DatabaseMigrator(frozen(release, database)).migrate(rebuilt)
+        // The index of tenures is a cache, which no migration creates.
+        let cache = "type = 'trigger' OR tbl_name IN ('tenures', 'stale_articles')"
         for query in [
-            "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY name",
+            "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND NOT (\(cache)) ORDER BY name",
             "SELECT identifier FROM grdb_migrations ORDER BY rowid",
         ] {
             let expected = try released.read { try String.fetchAll($0, sql: query) }

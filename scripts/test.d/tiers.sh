@@ -26,9 +26,6 @@ release_suites=(
 # The suites that --all runs in scripts/debian13.
 debian13_suites() { echo OfficeHandover OfficeSafety OfficeVariants OfficeDesktops DesktopPrograms Package; }
 
-# The suites that --all runs in scripts/debian-sid, beside Tests/PackagingTests/machine.
-sid_suites() { echo OfficeHandover OfficeSafety OfficeVariants SystemService; }
-
 # is_among WORD OTHER...
 is_among() { [[ " ${*:2} " == *" $1 "* ]]; }
 

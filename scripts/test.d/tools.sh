@@ -84,6 +84,4 @@ install_tier_tools() {
     [[ $1 == all ]] || return 0
     install_tools 'systems for a release' install_release_systems
     install_tools 'oldest libraries' need_conda_packages .build/oldest sqlite=3.37.0 python=3.10
-    # Sid changes daily, and is at times not installable.
-    CI='' install_tools 'Debian sid system' scripts/debian-sid --install
 }

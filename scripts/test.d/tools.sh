@@ -15,9 +15,10 @@ packages_of() {
                 ;;
 
             Desktop) packages_of browser windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 ;;
-            Doctor) echo e2fsprogs faketime iptables wireguard-go wireguard-tools ;;
+            Doctor) echo e2fsprogs faketime iptables libreoffice-common wireguard-go wireguard-tools ;;
             Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
+            Members) packages_of browser && echo python3-venv python3-gi xdg-utils ;;
             Network | Security) packages_of browser ;;
             Web)
                 packages_of browser windows
@@ -68,7 +69,7 @@ are_installed() { [[ $(last_line_of "$1") == installed ]]; }
 # install_tier_tools TIER [SUBJECT...]
 install_tier_tools() {
     install_tools 'Debian tools' need_packages_of "$@"
-    if is_among Desktop "$@" || is_among Interfaces "$@" || is_among Web "$@"; then
+    if is_among Desktop "$@" || is_among Interfaces "$@" || is_among Members "$@" || is_among Web "$@"; then
         install_tools 'Python tools' \
             need_python_packages .build/python schemathesis==4.32.5 axe-core-python==0.1.0 mcp==2.4.1
     fi

@@ -1,4 +1,4 @@
-"""`scripts/test --resume`, with small parts in a repository of their own."""
+"""The counts of `scripts/test` and its `--resume`, with small parts in a repository of their own."""
 
 import shutil
 import subprocess
@@ -50,6 +50,21 @@ class Resume(Scratch):
         self.assertEqual(self.parts_run(), ["build", "second"])
         self.assertEqual((self.result.returncode, self.result.stdout), (0, "3 passed, 0 failed\n"))
         self.assertIn("skipped (no node): tsc; tsc; tsc", self.result.stderr)
+
+    def test_a_part_counts_as_skipped_only_if_none_of_its_tests_ran(self):
+        skipped = '➜ Test alone() skipped: "needs root"'
+        end = "✔ Suite Upgrades passed after 0.1 seconds.\n✔ Test run with 1 test passed after 0.1 seconds."
+        outputs = {
+            f"{skipped}\n{end}": "3 passed, 0 failed, 1 skipped\n",
+            f"{skipped}\n✔ Test folders() passed after 0.1 seconds.\n{end}": "4 passed, 0 failed\n",
+            "test_vim (Files) ... skipped 'needs vim'\nOK": "3 passed, 0 failed, 1 skipped\n",
+            "test_vim (Files) ... skipped 'needs vim'\ntest_sed (Files) ... ok\nOK": "4 passed, 0 failed\n",
+        }
+        for output, counts in outputs.items():
+            (self.scratch / ".build/output").write_text(output + "\n", encoding="utf-8")
+            for resumes in ("", "1"):
+                self.parts_run(resumes=resumes, meanwhile="part third cat .build/output")
+                self.assertEqual((self.result.returncode, self.result.stdout), (0, counts), output)
 
     def test_a_failure_cancels_an_earlier_pass(self):
         self.parts_run()

@@ -19,7 +19,7 @@ begin_parts() {
     logs=$(mktemp -d)
     failures=$root/.build/failures/$(date +%Y%m%d-%H%M%S)
     started_jobs=()
-    touch "$logs"/{passed,failed,skipped,causes}
+    touch "$logs"/{passed,failed,unrun,skipped,causes}
     trap clean_up EXIT
     trap 'exit 130' INT TERM
 }
@@ -49,6 +49,25 @@ record_skips() {
         -e 's/^lint: skipped ([^:]*): (.*)/\2\t\1/p' "$1" >>"$logs/skipped"
 }
 
+# has_only_skips LOG: whether Swift Testing or unittest has skipped every test of a part.
+has_only_skips() {
+    awk '
+        /^➜ +Test .* skipped/ || / \.\.\. skipped / { skipped = 1 }
+        /^(✔|━) +Test / && !/ Test run / || / \.\.\. ok$/ || /^ok$/ { ran = 1 }
+        END { exit !(skipped && !ran) }' "$1"
+}
+
+# count_success NAME LOG RESULT: counts and reports a part that has not failed.
+count_success() {
+    if has_only_skips "$2"; then
+        echo "$1" >>"$logs/unrun"
+        say "$1: skipped, because none of its tests ran"
+    else
+        echo "$1" >>"$logs/passed"
+        say "$1: $3: $(tail -n 1 "$2")"
+    fi
+}
+
 # record_pass LOG: keeps a part's output for --resume, unless the checkout has changed during the run.
 record_pass() {
     [[ $commit && $(clean_commit) == "$commit" ]] || return 0
@@ -59,8 +78,7 @@ record_pass() {
 part() {
     local earlier=$passes/${1//\//.}
     if [[ $resumes && -f $earlier ]]; then
-        echo "$1" >>"$logs/passed"
-        say "$1: passed earlier: $(tail -n 1 "$earlier")"
+        count_success "$1" "$earlier" 'passed earlier'
         record_skips "$earlier"
     else
         run_part "$@"
@@ -72,10 +90,9 @@ run_part() {
     local name=$1 log=$logs/${1//\//.} kept=$failures/${1//[^[:alnum:]]/-} start=$SECONDS
     shift
     if (BYLINE_FAILURES=$kept "$@") >"$log" 2>&1 </dev/null; then
-        echo "$name" >>"$logs/passed"
         record_pass "$log"
         rm -rf "$kept"
-        say "$name: $((SECONDS - start)) s: $(last_line_of "$name")"
+        count_success "$name" "$log" "$((SECONDS - start)) s"
     else
         echo "$name" >>"$logs/failed"
         rm -f "$passes/${log##*/}"
@@ -116,6 +133,9 @@ summarize() {
     say "finished after $SECONDS s"
     [[ ! -s $logs/failed ]] \
         || say "failed: $(paste -sd ';' "$logs/failed" | sed 's/;/; /g'); their output and screenshots are in $failures"
-    echo "$(wc -l <"$logs/passed") passed, $(wc -l <"$logs/failed") failed"
+    local counts
+    counts="$(wc -l <"$logs/passed") passed, $(wc -l <"$logs/failed") failed"
+    [[ ! -s $logs/unrun ]] || counts+=", $(wc -l <"$logs/unrun") skipped"
+    echo "$counts"
     [[ ! -s $logs/failed ]]
 }

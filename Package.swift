@@ -313,7 +313,7 @@ let testTargets: [Target] = [
         ], exclude: ["Regressions"]),
 ]
 
-/// The lab takes hours in a debug build. `scripts/test` asks for it.
+/// The lab takes hours in a debug build. The test build asks for it.
 let slowTests: [Target] = [
     tests(
         "LabTests", on: ["TestSupport"],

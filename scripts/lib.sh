@@ -89,19 +89,25 @@ release=(-c release -Xcc -DNDEBUG)
 # For GLIBC_TUNABLES: compilers spend a tenth of their time in malloc.
 quick_malloc=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.top_pad=16777216
 
-# build_tested OPTION...: builds as tests need it: optimised where that pays (see scripts/swiftc and
-# scripts/clang), and without what debuggers need. Always checks that each target declares what it imports:
-# to SwiftPM a build without the check is another one, for which it compiles some modules again.
-build_tested() {
-    local libraries toolchain=$root/.build/toolchain
+# build_wrapped DIRECTORY OPTION...: builds in that scratch directory with scripts/swiftc and scripts/clang,
+# and without what debuggers need. Always checks that each target declares what it imports: to SwiftPM a
+# build without the check is another one, for which it compiles some modules again.
+build_wrapped() {
+    local libraries toolchain=$1/toolchain
     libraries=$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/swift".*|\1|p') || return
     # SwiftPM looks for them beside the compiler.
     mkdir -p "$toolchain/bin" && cp -u "$root/scripts/"{swiftc,clang} "$toolchain/bin" || return
     ln -sfn "$libraries" "$toolchain/lib" || return
-    BYLINE_SLOW_TESTS=1 GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
-        swiftpm build "${release[@]}" -debug-info-format none \
-        --explicit-target-dependency-import-check error "$@"
+    GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
+        swiftpm build "${release[@]}" --scratch-path "$1" -debug-info-format none \
+        --explicit-target-dependency-import-check error "${@:2}"
 }
+
+# build_tested OPTION...: makes the test build, which has LabTests and optimises what simulations need.
+build_tested() { BYLINE_SLOW_TESTS=1 build_wrapped "$root/.build" "$@"; }
+
+# build_plain OPTION...: makes the plain build, which takes the least time: no Swift module is optimised.
+build_plain() { build_wrapped "$root/.build/plain" "$@"; }
 
 # built_simulate: builds the simulator, whose speed is that of every long run, and prints where it is.
 # Optimised across modules, at link time and for one thread, and apart from other release builds, so that

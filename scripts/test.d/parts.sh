@@ -113,14 +113,14 @@ start_part() {
     started_jobs+=($!)
 }
 
-# Prints a line for each reason. Timed tests are only counted.
+# Prints a line for each reason. The tests of other tiers are only counted.
 list_skips() {
     awk -F '\t' '
-        $1 == "runs in scripts/test --lab" { timed += $2 !~ /^Suite /; next }
+        $1 ~ /^runs in scripts.test --/ { elsewhere[substr($1, 9)] += $2 !~ /^Suite /; next }
         { names[$1] = names[$1] (count[$1]++ ? "; " : "") $2 }
         END {
             for (reason in names) print "test: skipped (" reason "): " names[reason]
-            if (timed) print "test: timed tests, which run in scripts/test --lab: " timed
+            for (tier in elsewhere) print "test: skipped tests that run in " tier ": " elsewhere[tier]
         }' "$logs/skipped" | sort
 }
 

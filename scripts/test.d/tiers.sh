@@ -2,7 +2,8 @@
 # Assigns each suite to a tier of scripts/test. A suite is a Swift test target, or one suite of LabTests.
 # A suite that no table names runs in --lab.
 
-# The default tier. Add a suite only if load cannot fail it, apart from its tests with the trait `.timed`.
+# The tier --long; the default tier is its quick tests outside LabTests.
+# Add a suite only if load cannot fail it, apart from its tests with the trait `.timed`.
 allow_list=(
     BylinedTests ClientTests CommandTests DiscoveryTests DoctorTests DocumentsTests FoldersTests HooksTests LanguageServerTests
     LocalAPITests LogindTests ManualTests NewsroomTests NotificationsTests DaemonTests ReduxTests ReleaseTests
@@ -76,8 +77,8 @@ is_in_tier() {
     # It needs programs that only Debian 13 has.
     [[ $suite != */OfficeDesktops ]] || return 1
     case $2 in
-        quick) [[ $suite != LabTests.* ]] && is_among "$suite" "${allow_list[@]}" ;;
-        default) is_among "$suite" "${allow_list[@]}" ;;
+        default | quick) [[ $suite != LabTests.* ]] && is_among "$suite" "${allow_list[@]}" ;;
+        long) is_among "$suite" "${allow_list[@]}" ;;
         lab)
             if is_among "${suite#*/}" "${release_suites[@]}"; then return 1; fi
             if is_among "$suite" "${allow_list[@]}" && ! has_timed_tests "$suite"; then return 1; fi
@@ -91,8 +92,9 @@ is_in_tier() {
 left_out_by() {
     case $1 in
         quick) echo 'the released homes, the demo, the canaries, and the tiers --lab and --all' ;;
-        default) echo "the tiers --lab ($(all_subjects | xargs)) and --all" ;;
-        lab) echo 'the default tier, and the suites that need --all' ;;
+        default) echo 'the slow and long tests, most seeds and the released homes (all in --long), --lab and --all' ;;
+        long) echo "the tiers --lab ($(all_subjects | xargs)) and --all" ;;
+        lab) echo 'the tier --long, and the suites that need --all' ;;
     esac
 }
 
@@ -102,7 +104,7 @@ suites_of() {
         | sort | uniq -c | sort -rn | awk '{ print $2 }'
 }
 
-# check_allow_list SUITES: fails if a renamed suite has left the default tier.
+# check_allow_list SUITES: fails if a renamed suite has left the tier --long.
 check_allow_list() {
     local suite
     for suite in "${allow_list[@]}"; do

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Current daemons on homes written by released versions. This suite is in the default tier,
+    /// Current daemons on homes written by released versions. This suite is in the tier `--long`,
     /// so it must pass on a busy machine.
     @Suite struct Upgrades {
         private static let policies = ["advisory", "quorum"]

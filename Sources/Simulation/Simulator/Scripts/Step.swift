@@ -62,6 +62,7 @@ struct Step: Hashable {
     enum Key: String {
         case timing, faults, members, invited, random, days, by
         case loss, duplication, flips, truncation, jitter, stragglers, retransmission, drift
+        case dtim, fading
         case diskDelay, diskRefusals, writeCrashes
         case session, lease, within, revision, claim, bytes
     }

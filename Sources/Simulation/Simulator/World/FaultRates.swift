@@ -28,6 +28,8 @@ struct FaultRates {
     var drift: Int64 = 0
     /// Whether multicast and mDNS are delivered at all.
     var isMulticastOn = true
+    /// The access point through which all machines talk; nil on a cable.
+    var accessPoint: AccessPoint?
 
     /// The rates of a healthy LAN.
     static let calm = FaultRates()
@@ -49,6 +51,8 @@ struct FaultRates {
             pick(.stragglers, [0, 0, 2, 20])
             pick(.retransmission, [0, 0, 10, 100])
             if Int.random(in: 0..<5, using: &random) == 0 { words.append(.flag(.off)) }
+            pick(.dtim, [0, 0, 0, 0, 102, 307])
+            if case .value(.dtim, _)? = words.last { pick(.fading, [0, 50, 200]) }
         }
         if faults.contains(.process) { pick(.drift, [0, 50, 1_000]) }
         if faults.contains(.disk) {
@@ -73,6 +77,11 @@ struct FaultRates {
         jitter = step[.jitter].map { .milliseconds($0) } ?? jitter
         diskDelay = step[.diskDelay].map { .milliseconds($0) } ?? diskDelay
         drift = step[.drift].map(abs) ?? drift
+        if let period = step[.dtim] {
+            let fading = Int(step[.fading] ?? 0)
+            accessPoint =
+                period > 0 ? AccessPoint(period: .milliseconds(period), fading: fading) : nil
+        }
         if step.has(.off) { isMulticastOn = false }
     }
 }

@@ -51,6 +51,9 @@ extension Simulation {
             guard connectivity.carriesDatagrams(from: host, to: other), !happens(rates.loss) else {
                 continue
             }
+            if rates.accessPoint?.loses(for: other, at: now, seed: options.seed) == true {
+                continue
+            }
             deliver(packet, from: host.endpoint, to: other)
             if happens(rates.duplication) { deliver(packet, from: host.endpoint, to: other) }
         }
@@ -67,7 +70,8 @@ extension Simulation {
             packet.removeLast(Int.random(in: 1...packet.count, using: &random))
         }
         let most = happens(rates.stragglers) ? 60_000_000 : rates.jitter.microseconds
-        let delay = Int64.random(in: 100...max(most, 200), using: &random)
+        let wait = rates.accessPoint?.wait(at: now).microseconds ?? 0
+        let delay = wait + Int64.random(in: 100...max(most, 200), using: &random)
         schedule(.datagram(packet, from: endpoint, to: host), in: .microseconds(delay))
     }
 
@@ -159,6 +163,7 @@ extension Simulation {
     ) {
         // TLS and TCP take longer than a datagram.
         var delay = Int64.random(in: 250...900, using: &random)
+        if rates.accessPoint != nil { delay = AccessPoint.unicastDelay.microseconds }
         var pause: Int64 = 200_000
         while happens(rates.retransmission), pause < 4_000_000 {
             delay += pause

@@ -23,13 +23,13 @@ import Testing
 
     /// With so few members, each has a link to the claimant. With more, some acks are relayed.
     @Test(arguments: [3, 8])
-    func `under quorum, a claim sends at most one frame per colleague over links`(members: Int)
+    func `under quorum, a claim sends each colleague two entries and gets one ack over links`(members: Int)
         throws
     {
         let cost = try ScaleRun(nodes: members, policy: .quorum).measureClaim()
         #expect(cost.signatures == members + 1, "the claim, the others' acks, the certified claim")
         #expect(cost.verifications == 2 + members / 2 + 1, "\(cost)")
-        #expect(cost.frames < members, "\(cost)")
-        #expect(cost.bytes <= members * 500, "\(cost)")
+        #expect(cost.frames <= 3 * (members - 1), "\(cost)")
+        #expect(cost.bytes <= members * 1_500, "\(cost)")
     }
 }

@@ -16,6 +16,8 @@ final class ClusterLog: Checker {
     private var announcements: [Int: [Announcement]] = [:]
     private var records: [Int: RunRecord] = [:]
     private(set) var messages: [String: Int] = [:]
+    /// The messages on links by kind, counted once for each link.
+    private(set) var linkCopies: [String: Int] = [:]
     private(set) var dials = 0
     private(set) var surveys = 0
 
@@ -38,6 +40,7 @@ final class ClusterLog: Checker {
 
     func forgetTraffic() {
         messages = [:]
+        linkCopies = [:]
         dials = 0
     }
 
@@ -50,8 +53,11 @@ final class ClusterLog: Checker {
         case .answer(let request, let reply):
             answers[index, default: []].append(Answer(to: request, reply: reply))
         case .notify(let announcement): announcements[index, default: []].append(announcement)
-        case .multicast(let message), .send(let message, _):
-            messages[ClusterLog.kind(of: message), default: 0] += 1
+        case .multicast(let message): messages[ClusterLog.kind(of: message), default: 0] += 1
+        case .send(let message, let links):
+            let kind = ClusterLog.kind(of: message)
+            messages[kind, default: 0] += 1
+            linkCopies[kind, default: 0] += links.count
         case .dial: dials += 1
         case .surveyNetwork: surveys += 1
         case .write, .gather, .close, .rotateKey, .journal, .identifyNetwork, .probePath,

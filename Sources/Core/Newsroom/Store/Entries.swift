@@ -28,7 +28,7 @@ extension NewsroomState {
         }
         log.countUnknown(fresh)
         locking.settle(out.touched, &out)
-        log.push(fresh, except: source, &out)
+        log.relay(fresh, from: source, &out)
         peers.probeGoneAuthors(fresh, on: source, &out)
     }
 
@@ -53,7 +53,7 @@ extension NewsroomState {
         // Application actions that arrive in a delta can fill whole windows, so they are not
         // relayed.
         let pushed = fresh.filter { if case .action = $0.key { false } else { true } }
-        log.push(pushed, except: source, &out)
+        log.relay(pushed, from: source, &out)
         peers.probeGoneAuthors(fresh, on: source, &out)
     }
 }

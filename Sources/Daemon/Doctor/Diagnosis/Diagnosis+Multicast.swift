@@ -18,7 +18,8 @@ extension Diagnosis {
     var takenBeaconPort: Finding? {
         seen.takenBeaconPort.map {
             finding(
-                about: $0, effect: "Byline's multicast does not work here, so locks arrive later.")
+                about: $0,
+                effect: "Byline's multicast does not work here, so all its traffic takes TCP.")
         }
     }
 
@@ -48,7 +49,8 @@ extension Diagnosis {
             cause: "TCP works, but multicast is lost: "
                 + (incoming + outgoing).joined(separator: ", and ") + ". "
                 + (blocksMDNS ? "mDNS is lost too, so newcomers find nobody. " : "")
-                + "Locks still work over TCP, but arrive later.", fix: fix, commands: commands)
+                + "Locks still arrive promptly over TCP, but with more traffic.",
+            fix: fix, commands: commands)
         finding.lossPercent = worst
         return [finding]
     }

@@ -1,6 +1,6 @@
 internal import Newsroom
 
-/// Checks that no answer delays the datagram with an action's new entries.
+/// Checks that no answer delays an action's new entries, by multicast or on a link.
 final class EffectOrder: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard case .reduced(let host, _, let effects) = observation else { return }
@@ -8,8 +8,8 @@ final class EffectOrder: Checker {
         for effect in effects {
             switch effect {
             case .answer: hasAnswered = true
-            case .multicast(.entries) where hasAnswered:
-                simulation.fail(.effectOrder, "node \(host.index) answers before it multicasts")
+            case .multicast(.entries) where hasAnswered, .send(.entries, _) where hasAnswered:
+                simulation.fail(.effectOrder, "node \(host.index) answers before it sends")
             default: continue
             }
         }

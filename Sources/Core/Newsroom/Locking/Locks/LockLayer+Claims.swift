@@ -98,8 +98,10 @@ extension LockLayer {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
         }
         if isAnswered { out.answer(.released(released.claim)) }
+        out.releaseCount += 1
         log.publish(
-            [released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
+            [released.entry], recording: [.ownClaim(released.claim, written: now.wall)],
+            isUrgent: out.releaseCount <= NewsroomLimits.urgentReleases, &out)
     }
 
     /// Creates a claim, for a request or because it is this member's turn. Desk and title belong

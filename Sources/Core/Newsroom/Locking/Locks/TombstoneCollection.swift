@@ -37,7 +37,7 @@ extension LockLayer {
                 &out)
         }
         if plan.live.isEmpty { batch += raiseFloor(to: plan.floor, &out) }
-        log.publish(batch, recording: records, &out)
+        log.publish(batch, recording: records, isUrgent: false, &out)
     }
 
     private func ownClaim(of article: ArticleID, upTo floor: Version) -> Claim? {

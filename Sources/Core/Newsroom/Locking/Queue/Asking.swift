@@ -112,7 +112,7 @@ extension LockLayer {
         let answer = Answer(
             article: wish.article, asker: wish.member, ask: ask.lamport, word: word,
             message: message)
-        log.push([write(answer, &out)], except: nil, &out)
+        log.publish([write(answer, &out)], &out)
         waitQueue.recordAnswer(answer)
         out.write([.ownAnswer(answer)])
     }

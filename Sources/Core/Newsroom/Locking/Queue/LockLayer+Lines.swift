@@ -63,7 +63,7 @@ extension LockLayer {
         guard before != wait else { return }
         if before?.wish != wait.wish {
             let entry = write(.wish(wait.wish), .wish(article), stamp: stamp, &out)
-            log.push([entry], except: nil, &out)
+            log.publish([entry], &out)
         }
         if let heard { recordReceivedAnswer(heard, &out) }
         out.write([.ownWish(wait)])
@@ -90,7 +90,7 @@ extension LockLayer {
         _ article: ArticleID, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
     ) {
         guard waitQueue.waits[article] != nil else { return }
-        log.push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
+        log.publish([write(.withdrawnWish, .wish(article), &out)], &out)
         forgetWait(for: article, having: heard, &out)
     }
 
@@ -110,7 +110,7 @@ extension LockLayer {
         guard needsMajority, waitQueue.waits[article] == nil,
             case .wish = log.replica.entry(member, .wish(article))?.payload.body
         else { return }
-        log.push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
+        log.publish([write(.withdrawnWish, .wish(article), &out)], &out)
     }
 
     /// Hands an article over with a release that names the recipient. Unsaved changes get a yield

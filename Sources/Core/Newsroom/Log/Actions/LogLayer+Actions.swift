@@ -29,7 +29,7 @@ extension LogLayer {
         guard !node.isStopping else { return }
         let slot = actionWindow.append(action, at: moment)
         let written = write(.action(action), .action(slot), &out).entry
-        push([written] + overwrite(actionWindow.makeRoom(), &out), except: nil, &out)
+        publish([written] + overwrite(actionWindow.makeRoom(), &out), &out)
     }
 
     /// Rewrites the whole window with the original stamps, for a new instance or above a new floor.
@@ -44,7 +44,7 @@ extension LogLayer {
     /// Overwrites this member's expired actions. Raising the floor would cost more, because all
     /// remaining entries would have to be rewritten.
     package mutating func expireActions(_ out: inout Outbox) {
-        push(overwrite(actionWindow.expire(at: moment), &out), except: nil, &out)
+        publish(overwrite(actionWindow.expire(at: moment), &out), isUrgent: false, &out)
     }
 
     private mutating func overwrite(_ old: [OwnAction], _ out: inout Outbox) -> [NewsroomEntry] {

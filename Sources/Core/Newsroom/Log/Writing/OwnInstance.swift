@@ -43,38 +43,37 @@ extension LogLayer {
         return (entry, noting(replica.append(entry), of: member, &out))
     }
 
-    /// Multicasts this member's new entries, and relays those of other members.
+    /// Sends this member's new entries by multicast and then on its links, and persists `records`.
     ///
-    /// This member's entries also go over links if they are too large for a datagram, or if
-    /// multicast does not reach the peer. A peer that misses a datagram finds out from the next
-    /// beacon.
-    package mutating func push(
-        _ entries: [NewsroomEntry], except source: LinkID?, _ out: inout Outbox
+    /// An access point holds multicast for up to a third of a second, while links are prompt. A
+    /// peer that misses both copies finds out from the next beacon.
+    ///
+    /// - Parameter isUrgent: false if nobody waits for the entries. They then take only the links
+    ///   of subscribers, unless they are too large for a datagram.
+    package mutating func publish(
+        _ entries: [NewsroomEntry], recording records: [Record] = [], isUrgent: Bool = true,
+        _ out: inout Outbox
     ) {
+        out.write(records)
         guard !entries.isEmpty else { return }
-        guard entries.contains(where: { $0.member != member }) else {
-            out.add(.multicast(.entries(entries)))
-            peers.hastenBeacon()
-            let isLarge = entries.contains { !$0.payload.statement.fitsDatagram }
-            return out.send(
-                .entries(entries),
-                to: isLarge ? peers.linkTable.greeted() : peers.relayLinks(of: member, from: nil))
-        }
+        out.add(.multicast(.entries(entries)))
+        peers.hastenBeacon()
+        let takesAllLinks = isUrgent || entries.contains { !$0.payload.statement.fitsDatagram }
+        out.send(
+            .entries(entries),
+            to: takesAllLinks ? peers.linkTable.greeted() : peers.relayLinks(of: member, from: nil))
+    }
+
+    /// Passes on other members' new entries.
+    package func relay(_ entries: [NewsroomEntry], from source: LinkID?, _ out: inout Outbox) {
         // order-free: sorted
         for author in Set(entries.map(\.member)).sorted() {
             let news = entries.filter { $0.member == author }
-            let path =
-                source == nil || news.allSatisfy(peers.detector.hasOvertakenDatagram) ? nil : source
-            out.send(
-                .entries(news), to: peers.relayLinks(of: author, from: path).filter { $0 != source }
-            )
+            if let source, news.allSatisfy(peers.detector.hasOvertakenDatagram) {
+                out.send(.entries(news), to: peers.linksAwaitingDatagram(of: author, from: source))
+            } else {
+                out.send(.entries(news), to: peers.relayLinks(of: author, from: source))
+            }
         }
-    }
-
-    package mutating func publish(
-        _ entries: [NewsroomEntry], recording records: [Record] = [], _ out: inout Outbox
-    ) {
-        push(entries, except: nil, &out)
-        out.write(records)
     }
 }

@@ -144,14 +144,14 @@ extension LogLayer {
         return Self.sendingFirst(effects)
     }
 
-    /// Moves the answers behind the last datagram with entries. Wording an answer takes longer than
+    /// Moves the answers behind the last message with entries. Wording an answer takes longer than
     /// sending a claim, and colleagues should not wait for it. All of these effects have passed
     /// their barriers.
     private static func sendingFirst(_ effects: [Effect]) -> [Effect] {
-        guard let datagram = effects.lastIndex(where: \.isEntryDatagram) else { return effects }
-        let early = effects[...datagram]
+        guard let last = effects.lastIndex(where: \.sendsEntries) else { return effects }
+        let early = effects[...last]
         guard early.contains(where: \.isAnswer) else { return effects }
-        return early.filter { !$0.isAnswer } + early.filter(\.isAnswer) + effects[(datagram + 1)...]
+        return early.filter { !$0.isAnswer } + early.filter(\.isAnswer) + effects[(last + 1)...]
     }
 
     private func requiredBarrier(
@@ -189,8 +189,11 @@ extension Message {
 }
 
 extension Effect {
-    fileprivate var isEntryDatagram: Bool {
-        if case .multicast(.entries) = self { true } else { false }
+    fileprivate var sendsEntries: Bool {
+        switch self {
+        case .multicast(.entries), .send(.entries, _): true
+        default: false
+        }
     }
 
     fileprivate var isAnswer: Bool {

@@ -65,7 +65,7 @@ extension FailureDetector {
 extension FailureDetector {
     /// Returns whether an entry that arrived over a link is probably just ahead of its multicast
     /// copy, or of the beacon that announces it. Such an entry does not show that any node is
-    /// behind, and relaying it would only add load to a busy newsroom.
+    /// behind, and relaying it on every link would only add load to a busy newsroom.
     package func hasOvertakenDatagram(_ entry: NewsroomEntry) -> Bool {
         guard peers[entry.member]?.feed.isHeardByMulticast == true,
             let beacon = currentBeacon(of: entry.member)

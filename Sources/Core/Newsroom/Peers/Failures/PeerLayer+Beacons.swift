@@ -46,6 +46,19 @@ extension PeerLayer {
         source == nil ? feedLinks(of: author, except: nil) : linkTable.greeted(except: source)
     }
 
+    /// Returns the links over which to pass on an entry that has beaten its datagram: those of
+    /// subscribers, and of peers that may have no link to the author.
+    ///
+    /// Ada has links to Grace and Linus, and Noor only to Grace. Grace passes Ada's claim on to
+    /// Noor, but not to Linus, who has it from Ada.
+    package func linksAwaitingDatagram(of author: MemberID, from source: LinkID) -> [LinkID] {
+        let subscribed = feedLinks(of: author, except: source)
+        return linkTable.greeted(except: source).filter { id in
+            guard let peer = linkTable.links[id]?.member, peer != author else { return false }
+            return subscribed.contains(id) || path(from: author, to: peer)?.isLinked != true
+        }
+    }
+
     private func feedLinks(of author: MemberID, except source: LinkID?) -> [LinkID] {
         guard let asked = detector.feeds[author] else { return [] }
         return linkTable.greeted(except: source).filter { asked[$0].map { $0 > moment } ?? false }

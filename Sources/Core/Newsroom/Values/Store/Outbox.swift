@@ -27,6 +27,8 @@ package struct Outbox {
     /// Pending claims that were written or rewritten in this action, and so request acks.
     package var asking: Set<StampID> = []
     package var acks: [Ack] = []
+    /// The number of claims that this member has released in this action.
+    package var releaseCount = 0
     /// Members that have application actions to deliver.
     package var authors: Set<MemberID> = []
     package var journal: [JournalEntry] = []

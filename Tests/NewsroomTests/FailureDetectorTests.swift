@@ -129,7 +129,7 @@ import Wire
                 statement: SignedStatement(content: [], signature: []))
         }
         func take(_ run: UInt64, _ host: Text?, over link: LinkID?) -> Bool {
-            detector.take(beacon(run), lead: nil, host: host, over: link)
+            detector.take(beacon(run), lead: nil, host: host, over: link, at: start)
         }
         _ = detector.proveAlive(members[1], beacon(1).instance)
         #expect(take(1, nil, over: LinkID(1)) == true)

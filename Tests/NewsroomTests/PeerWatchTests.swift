@@ -48,7 +48,7 @@ import Testing
         watch.update(member) { peer in
             peer.heard = Moment(milliseconds: 1)
             peer.counter += 1
-            peer.feed.isHeardByMulticast = true
+            peer.feed.heardByMulticast = Moment(milliseconds: 1)
         }
         for walk in PeerWatch.Scan.allCases { #expect(!watch.isDue(walk, at: at(0))) }
     }

@@ -92,10 +92,45 @@ import Testing
         for article in articles { cluster[0].claim(article) }
         cluster.run(.seconds(2))
         cluster.log.forgetTraffic()
-        cluster[0].ask(RELEASEALL)
+        cluster[0].ask(.releaseAll(articles, note: nil))
         cluster.run(.seconds(1))
         #expect(articles.allSatisfy { cluster[1].lock($0) == nil })
         #expect(cluster.log.linkCopies["entries"] == NewsroomLimits.urgentReleases)
+    }
+
+    @Test(.slow) func `links are idle again 20 s after multicast has returned`() {
+        let cluster = newsroom(5, loss: 0)
+        cluster.rates.isMulticastOn = false
+        cluster.run(.seconds(10))
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 5 })
+        cluster.rates.isMulticastOn = true
+        cluster.run(.seconds(20))
+        cluster.log.forgetTraffic()
+        cluster.run(.seconds(60))
+        #expect(cluster.log.linkCopies == [:])
+    }
+
+    @Test(.slow, arguments: [5, 32])
+    func `a lost beacon costs fewer than three messages`(members: Int) {
+        let cluster = newsroom(members, loss: 5)
+        let seconds = 3_000 / members
+        cluster.run(.seconds(Int64(seconds)))
+        let lost = seconds * members * (members - 1) * 5 / 100
+        let messages = cluster.log.linkCopies.values.reduce(0, +)
+        print("WIFI", members, lost, messages, cluster.log.linkCopies)
+        #expect((lost..<3 * lost).contains(messages), "\(cluster.log.linkCopies)")
+    }
+
+    @Test(.slow, arguments: [(5, 3_600), (12, 600)])
+    func `nobody is shown as quiet at 20 % loss`(members: Int, seconds: Int) {
+        let cluster = newsroom(members, loss: 20)
+        for step in 0..<seconds * 10 {
+            cluster.run(.milliseconds(100))
+            guard cluster.nodes.allSatisfy({ $0.state.peers.peersHere == members - 1 }) else {
+                Issue.record("a member is quiet after \(step * 100) ms")
+                return
+            }
+        }
     }
 }
 

@@ -12,7 +12,8 @@ extension FailureDetector {
         let period = roster.beaconPeriod
         let isRoundDue = beginRound(every: period * 2, over: links, at: now)
         var absent: [MemberID] = []
-        var wanted: [LinkID: [MemberID]] = [:]
+        var late: [LinkID: [MemberID]] = [:]
+        var unheard: [LinkID: [MemberID]] = [:]
         for other in roster.orderedIDs where other != member {
             guard let peer = peers[other], peer.status == .here else {
                 absent.append(other)
@@ -25,10 +26,15 @@ extension FailureDetector {
             let isFirst = peer.feed.asked.map { now - $0 > period.beforeMissing } ?? true
             let asked = isFirst ? known.flatMap { greeted.contains($0) ? $0 : nil } : nil
             guard let link = asked ?? greeted.randomElement(using: &random) else { continue }
-            wanted[link, default: []].append(other)
-            recordRequest(for: other, at: now)
+            let subscribes = peer.feed.needsSubscription(roster, at: now)
+            if subscribes {
+                unheard[link, default: []].append(other)
+            } else {
+                late[link, default: []].append(other)
+            }
+            recordRequest(for: other, subscribes: subscribes, at: now)
         }
-        var requests = following(wanted)
+        var requests = asking(for: late, follows: false) + asking(for: unheard, follows: true)
         if isRoundDue { requests += absenceRequests(about: absent, greeted, links, using: &random) }
         requests += probes(greeted, links, roster, at: now, using: &random)
         let next = roster.orderedIDs.compactMap { other in
@@ -38,9 +44,9 @@ extension FailureDetector {
         return requests
     }
 
-    private func following(_ wanted: [LinkID: [MemberID]]) -> [Effect] {
+    private func asking(for wanted: [LinkID: [MemberID]], follows: Bool) -> [Effect] {
         wanted.keys.sorted().map {
-            .send(.beaconRequest(wanted[$0] ?? [], follows: true), to: [$0])
+            .send(.beaconRequest(wanted[$0] ?? [], follows: follows), to: [$0])
         }
     }
 
@@ -90,9 +96,9 @@ extension FailureDetector {
             for link in direct + others.prefix(NewsroomLimits.probedThrough) {
                 wanted[link, default: []].append(other)
             }
-            recordRequest(for: other, isProbe: true, at: now)
+            recordRequest(for: other, subscribes: true, isProbe: true, at: now)
         }
-        return following(wanted)
+        return asking(for: wanted, follows: true)
     }
 }
 

@@ -88,8 +88,12 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// Accepts a beacon of a member's newest instance. Returns false unless its counter is new.
-    mutating func take(_ beacon: Beacon, lead: Span?, host: Text?, over link: LinkID?) -> Bool {
+    mutating func take(
+        _ beacon: Beacon, lead: Span?, host: Text?, over link: LinkID?, at now: Moment
+    ) -> Bool {
         guard beacon.counter > peers[beacon.member]?.counter ?? 0 else {
+            // On Wi-Fi, a subscriber gets the link's copy first, although multicast works.
+            if link == nil { watch.update(beacon.member) { $0.feed.heardByMulticast = now } }
             // The first copy came over a link, or from an address that no other machine can use.
             if let host, beacon == newestBeacons[beacon.member] {
                 watch.update(beacon.member) { $0.host = $0.host ?? host.description }
@@ -104,7 +108,7 @@ public struct FailureDetector: Hashable, Sendable {
             if let link {
                 peer.feed.link = link
             } else {
-                peer.feed.isHeardByMulticast = true
+                peer.feed.heardByMulticast = now
             }
         }
         return true
@@ -334,11 +338,13 @@ public struct FailureDetector: Hashable, Sendable {
 
     // MARK: Beacon requests
 
-    mutating func recordRequest(for other: MemberID, isProbe: Bool = false, at now: Moment) {
+    mutating func recordRequest(
+        for other: MemberID, subscribes: Bool, isProbe: Bool = false, at now: Moment
+    ) {
         watch.update(other) { peer in
             if isProbe { peer.feed.probed = now }
             peer.feed.asked = now
-            peer.feed.isHeardByMulticast = false
+            if subscribes { peer.feed.heardByMulticast = nil }
         }
     }
 

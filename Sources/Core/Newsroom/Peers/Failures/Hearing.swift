@@ -55,7 +55,7 @@ extension PeerLayer {
     ) -> Bool {
         let host = beacon.twin == nil ? nil : endpoint?.reportedHost
         let lead = beacon.clockLead(over: now.wall, ago: ago)
-        guard detector.take(beacon, lead: lead, host: host, over: source) else {
+        guard detector.take(beacon, lead: lead, host: host, over: source, at: moment) else {
             node.drop(.staleBeacon)
             return false
         }

@@ -99,7 +99,9 @@ extension PeerLayer {
         // Even without `follows`, a beacon that arrives before the next request is relayed.
         let until = moment + period * (follows ? NewsroomLimits.feedBeacons : 2)
         for other in wanted.prefix(NewsroomLimits.members) where roster.includes(other) {
-            detector.feed(link, with: other, until: until)
+            if follows || !hasOnlyMissedBeacon(of: other, on: link) {
+                detector.feed(link, with: other, until: until)
+            }
             if other == member {
                 out.send(.beacons([makeBeacon(content, out.signing)]), to: [link])
             } else if let beacon = detector.currentBeacon(of: other) {
@@ -115,6 +117,16 @@ extension PeerLayer {
                 out.send(.beaconRequest([other], follows: false), to: [direct])
             }
         }
+    }
+
+    /// Returns whether a link's peer hears a member by multicast, and this node has the beacon that
+    /// the peer has missed. The answer is then all that it needs.
+    private func hasOnlyMissedBeacon(of other: MemberID, on link: LinkID) -> Bool {
+        let heard = other == member ? moment : detector.peers[other]?.heard
+        guard let heard, moment - heard < roster.beaconPeriod,
+            let peer = linkTable.links[link]?.member
+        else { return false }
+        return path(from: other, to: peer)?.kind == .multicast
     }
 
     /// Requests beacons of gone members that have written new entries. They may be back, and the

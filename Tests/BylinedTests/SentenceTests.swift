@@ -276,6 +276,7 @@ import Testing
             (.unwritten, "you lost budget: your claim is missing from this machine's database"),
             (.undone, "budget is released, as you"),
             (.removed, "you lost budget: this machine is no longer a member"),
+            (.ended, "you lost budget to a machine that Editor 1 on host-1 then took out"),
         ] as [(Newsroom.LossReason, String)])
     func `the message for a loss gives its reason`(reason: Newsroom.LossReason, text: String) throws
     {

@@ -18,7 +18,7 @@ import Testing
                 Newsroom.LossReason.self,
                 [
                     BylineClient.LossReason.tie, .takenOver, .away, .unanswered, .outvoted,
-                    .expired, .continued, .unwritten, .undone, .removed,
+                    .expired, .continued, .unwritten, .undone, .removed, .ended,
                 ]))
         #expect(
             says(

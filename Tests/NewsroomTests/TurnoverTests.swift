@@ -200,6 +200,38 @@ private struct Model {
         #expect(staff.facts.lapses == [.admission(of: stranger, withdrawnBy: bo)])
     }
 
+    @Test func `the lists of all valid removals count, and signing again keeps them`() throws {
+        var staff = try Staff()
+        let dee = try staff.hire(promotedBy: ada)
+        let (cy, bo) = (try staff.hire(promotedBy: dee), try staff.hire(promotedBy: ada))
+        let editor = try staff.hire()
+        let claims = (1...2).map { StampID(lamport: LamportStamp(clamping: $0), member: editor) }
+        for claim in claims {
+            staff.sign([.removal(Removal(member: cy, remains: [], ended: [claim]))], by: bo)
+        }
+        #expect(Set(staff.roster.ended.keys) == Set(claims))
+        var voided = staff
+        staff.recover(dee)
+        #expect(Set(staff.roster.ended.keys) == Set(claims))
+        voided.recover(dee, on: editor)
+        #expect(voided.roster.ended.isEmpty)
+    }
+
+    @Test func `only the claims in every leave count, until an admin removes the leaver`() throws {
+        var staff = try Staff()
+        let (bo, cy) = (try staff.hire(), try staff.hire())
+        let claims = (1...3).map { StampID(lamport: LamportStamp(clamping: $0), member: cy) }
+        func removal(_ ended: ArraySlice<StampID>) -> [FactBody] {
+            [.removal(Removal(member: bo, remains: [], ended: Array(ended)))]
+        }
+        staff.sign(removal(claims[0...1]), by: bo)
+        #expect(Set(staff.roster.ended.keys) == Set(claims[0...1]))
+        staff.sign(removal(claims[1...2]), by: bo)
+        #expect(Array(staff.roster.ended.keys) == [claims[1]])
+        staff.sign(removal(claims[2...2]), by: ada)
+        #expect(Array(staff.roster.ended.keys) == [claims[2]])
+    }
+
     @Test func `a recovery repeats the removal that it voids, or names it if it cannot`() throws {
         var staff = try Staff()
         let dee = try staff.hire(promotedBy: ada)

@@ -127,7 +127,7 @@ final class RecordDraw {
             winner: number(5) == 0 ? nil : claim(by: 1),
             reason: [
                 .tie, .takenOver, .away, .outvoted, .expired, .unanswered, .continued, .unwritten,
-                .undone, .removed,
+                .undone, .removed, .ended,
             ][number(10)],
             at: WallTime(millisecondsSinceEpoch: milliseconds))
     }

@@ -29,6 +29,31 @@ struct SuccessionTests {
         return rotation
     }
 
+    @Test func `the largest removal with the longest list of ended claims is accepted`() throws {
+        let member = house.members[2].member
+        let remains = (0..<NewsroomLimits.remainingFacts).map {
+            FactID(Bytes32(sha256: Array("\($0)".utf8)))
+        }
+        let limit = NewsroomLimits.reasonBytes
+        let removal = Removal(
+            member: member, remains: remains,
+            reason: try Text(String(repeating: "x", count: limit), limit: limit),
+            ended: (1...200).map { StampID(lamport: LamportStamp(clamping: $0), member: member) })
+        #expect(removal.ended.map(\.lamport.value) == Array(1...128))
+        let fact = house.signer(0).sign(.removal(removal), lamport: LamportStamp(clamping: 9))
+        #expect(try FactCodec.decode(fact.statement, newsroom: house.newsroom) == fact)
+    }
+
+    @Test(arguments: [(39, 0), (129 * 40, 0), (40, 255)] as [(Int, UInt8)])
+    func `a removal with a bad list of ended claims still removes`(bytes: Int, value: UInt8) throws {
+        let member = house.members[2].member
+        var field = Byline_V1_Fact()
+        field.removal.member = member.field
+        field.removal.ended = .init(repeating: value, count: bytes)
+        let fact = try FactCodec.decode(house.forged(.fact(field)), newsroom: house.newsroom)
+        #expect(fact.body == .removal(Removal(member: member, remains: [])))
+    }
+
     @Test("Grants, removals and key rotations survive a round trip")
     func roundTrip() throws {
         let ids = (0..<40).map { FactID(Bytes32(sha256: [$0])) }

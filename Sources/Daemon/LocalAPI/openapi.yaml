@@ -1768,7 +1768,7 @@ components:
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }
-        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost: how the lock was lost. Since 0.11.0 also given: `unanswered` if the holder did not answer, and since 0.13.0 `takenOver` if this member ended its wait with a take-over' }
+        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed, ended], description: 'lost: how the lock was lost. With `ended` (since 0.14.0), it had lost to a member who has since left or been removed, and `by` signed that removal. Since 0.11.0 also given: `unanswered` if the holder did not answer, and since 0.13.0 `takenOver` if this member ended its wait with a take-over' }
         why: { type: [string, 'null'], description: 'lost, removed, rekeyed: the reason given by the member who took the article over or removed the member; unverified: the cause and what to do' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the new holder got the article' }
         answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: the holder''s answer, or `expired` if the request timed out. In that case `by` is the current holder, or this member if there is none' }

@@ -128,7 +128,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
-            EffectOrder(),
+            EffectOrder(), Revivals(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
         ]
     }

@@ -23,4 +23,7 @@ extension LossReason {
     public static var undone: Self { named() }
     /// This machine is no longer a member of the newsroom.
     public static var removed: Self { named() }
+    /// The claim had lost to a member who has since been removed or has left. The event's `by` is
+    /// the author of that removal, and the article may be free.
+    public static var ended: Self { named() }
 }

@@ -154,6 +154,8 @@ extension Wording {
                 "You lost {article}: your claim is missing from this machine's database, after a "
                     + "crash or because the database was replaced; claim it again.")
         case .removed: t("You lost {article}: this machine is no longer a member of the newsroom.")
+        case .ended:
+            t("You lost {article} to a machine that {name} then took out of the newsroom.", winner)
         case .undone: t("{article} is released, as you requested before Byline stopped.")
         default: nil
         }

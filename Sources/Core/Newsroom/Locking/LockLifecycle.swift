@@ -79,7 +79,8 @@ extension LockLayer {
         markClaimsUnverified()
         // No sync will deliver the last known claims again, so they are acknowledged now.
         let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }
-        settle(others.union(needsMajority ? kept.map(\.article) : []), &out)
+        let unsettled = needsMajority ? kept : kept.filter(isEndedByDeparture)
+        settle(others.union(unsettled.map(\.article)), &out)
         if !needsMajority {
             for claim in kept where lockTable.promises[claim.article]?[claim.term] == claim.id {
                 countOwnAck(of: claim.id, claim.article, &out)

@@ -87,9 +87,12 @@ extension NewsroomState {
         case .withdraw(let invite): propose(membership.withdraw(invite, out.signing), &out)
         case .grant(let other): propose(membership.grant(other, out.signing), &out)
         case .remove(let other, let reason):
-            propose(membership.remove(other, reason, out.signing), &out)
+            let ending = locking.claims(beatenBy: roster.keys(departingWith: other))
+            propose(membership.remove(other, reason, ending: ending, out.signing), &out)
         case .rekey(let other, let invite, let reason): rekey(other, invite, reason, &out)
-        case .leave: propose(membership.leave(out.signing), &out)
+        case .leave:
+            let ending = locking.claims(beatenBy: [member])
+            propose(membership.leave(ending: ending, out.signing), &out)
         case .rename(let names): propose(membership.rename(to: names, out.signing), &out)
         case .setNetwork(let network, let isKnown):
             peers.setNetwork(network, isKnown: isKnown, &out)

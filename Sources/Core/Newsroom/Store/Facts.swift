@@ -54,6 +54,8 @@ extension NewsroomState {
         }
         if roster.orderedIDs != knew.orderedIDs || roster.removed != knew.removed {
             rosterChanged(wasOutsider: wasOutsider, &out)
+        } else if roster.ended != knew.ended {
+            locking.followRoster(&out)
         }
         membership.announceOverusedInvites(since: knew, &out)
         peers.installRotatedKey(&out)
@@ -111,9 +113,10 @@ extension NewsroomState {
             locking.lockTable.lock(of: $0)?.member == other
         }
         let devices = roster.orderedIDs.filter { $0 != other && locking.isSameEditor($0, other) }
-        propose(
-            membership.rekey(other, terms, reason, articles: held, devices: devices, out.signing),
-            &out)
+        let ending = locking.claims(beatenBy: roster.keys(departingWith: other))
+        let proposal = membership.rekey(
+            other, terms, reason, articles: held, devices: devices, ending: ending, out.signing)
+        propose(proposal, &out)
     }
 
     /// Whether a newcomer would accept this admin's invite. A long chain of appointments does not
@@ -136,7 +139,8 @@ extension NewsroomState {
         guard !roster.seats.isEmpty, !peers.cloneWatch.isYielding, !log.isDiskRefusing else {
             return
         }
-        stage(membership.dueSeatRemovals(out.signing), &out)
+        let ending = locking.claims(beatenBy: roster.strandedSeats)
+        stage(membership.dueSeatRemovals(ending: ending, out.signing), &out)
     }
 
     // MARK: Voting

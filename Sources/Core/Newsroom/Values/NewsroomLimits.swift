@@ -68,6 +68,9 @@ public enum NewsroomLimits {
     /// Facts that a removal may list as still valid: an invite, a redemption and a grant for each
     /// member, and as many removals.
     public static let remainingFacts = 4_096
+    /// Claims that a removal lists as ended. With `remainingFacts`, they fit into the largest
+    /// removal that older daemons accept.
+    public static let endedClaims = 128
     /// Removals and withdrawals that one roster change signs again. Each takes one of the stamps
     /// that are reserved for a command.
     package static let upheldDecisions = 48

@@ -298,7 +298,7 @@ extension Views {
 
     private func loss(_ notice: Notice) -> Event {
         let winner = notice.winner
-        let who = winner.map(holder(of:)) ?? recipient(of: notice)
+        let who = winner.map(holder(of:)) ?? recipient(of: notice) ?? remover(of: notice)
         let since = winner.map { timestamp(state.peers.localTime($0.began, of: $0.member)) }
         var words = TimedText(text(of: notice, to: who))
         if notice.reason == .takenOver, let since {
@@ -339,6 +339,14 @@ extension Views {
     private func recipient(of notice: Notice) -> Holder? {
         let last = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
+    }
+
+    /// Returns the author of the removal that has ended the claim.
+    private func remover(of notice: Notice) -> Holder? {
+        guard notice.reason == .ended, let removal = state.roster.ended[notice.claim] else {
+            return nil
+        }
+        return state.facts.facts[removal].map { holder($0.author) }
     }
 
     private func clone(_ notice: CloneNotice) -> Event {

@@ -262,6 +262,7 @@ extension Removal {
             $0.member = member.field
             $0.remains = remains.map(\.digest.field)
             $0.reason = reason?.description ?? ""
+            $0.ended = ended.packedField
         }
     }
 
@@ -269,7 +270,9 @@ extension Removal {
         self.init(
             member: try MemberID(field: field.member),
             remains: try [FactID](rising: field.remains, atMost: NewsroomLimits.remainingFacts),
-            reason: try .optional(field: field.reason, limit: NewsroomLimits.reasonBytes))
+            reason: try .optional(field: field.reason, limit: NewsroomLimits.reasonBytes),
+            // Older daemons do not read the list, so a bad one must not void the removal.
+            ended: (try? [StampID](packed: field.ended, atMost: NewsroomLimits.endedClaims)) ?? [])
     }
 }
 

@@ -112,6 +112,35 @@ extension StampID {
     }
 }
 
+extension [StampID] {
+    private static var stampBytes: Int { MemoryLayout<UInt64>.size }
+
+    /// Each id as its stamp in big-endian bytes, and then its member.
+    var packedField: Data {
+        Data(
+            flatMap { id in
+                Swift.withUnsafeBytes(of: id.lamport.value.bigEndian) { [UInt8]($0) }
+                    + id.member.key.bytes
+            })
+    }
+
+    init(packed field: Data, atMost limit: Int) throws(WireError) {
+        let size = Self.stampBytes + Bytes32.count
+        guard field.count.isMultiple(of: size), field.count <= limit * size else {
+            throw .malformed
+        }
+        self = []
+        for start in stride(from: 0, to: field.count, by: size) {
+            let id = field.dropFirst(start).prefix(size)
+            let stamp = id.prefix(Self.stampBytes).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+            append(
+                StampID(
+                    lamport: try LamportStamp(field: stamp),
+                    member: try MemberID(field: Data(id.suffix(Bytes32.count)))))
+        }
+    }
+}
+
 extension Text {
     init(field: String, limit: Int) throws(WireError) {
         do throws(TextError) {

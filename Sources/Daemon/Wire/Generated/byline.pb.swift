@@ -1508,6 +1508,10 @@ nonisolated struct Byline_V1_Removal: Sendable {
   /// Shown to all members. Optional.
   var reason: String = String()
 
+  /// Other members' claims that the member's claims had beaten, which stay ended. At most 128, of 40
+  /// bytes each: the stamp in 8 big-endian bytes, then the member. Any other value counts as empty.
+  var ended: Data = Data()
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -4567,7 +4571,7 @@ nonisolated extension Byline_V1_Withdrawal: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension Byline_V1_Removal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Removal"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}remains\0\u{1}reason\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}remains\0\u{1}reason\0\u{1}ended\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4578,6 +4582,7 @@ nonisolated extension Byline_V1_Removal: SwiftProtobuf.Message, SwiftProtobuf._M
       case 1: try { try decoder.decodeSingularBytesField(value: &self.member) }()
       case 2: try { try decoder.decodeRepeatedBytesField(value: &self.remains) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.ended) }()
       default: break
       }
     }
@@ -4593,6 +4598,9 @@ nonisolated extension Byline_V1_Removal: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.reason.isEmpty {
       try visitor.visitSingularStringField(value: self.reason, fieldNumber: 3)
     }
+    if !self.ended.isEmpty {
+      try visitor.visitSingularBytesField(value: self.ended, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4600,6 +4608,7 @@ nonisolated extension Byline_V1_Removal: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.member != rhs.member {return false}
     if lhs.remains != rhs.remains {return false}
     if lhs.reason != rhs.reason {return false}
+    if lhs.ended != rhs.ended {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -51,6 +51,7 @@ final class SameState: Checker {
         }
         var mixer = Mixer(seed: sum)
         mixer.mix(process.state.facts.rosterDigest)
+        mixer.mix(process.state.roster.ended.count)
         if let voters = process.state.facts.voters.current { mixer.mix(voters.id.digest) }
         return mixer.value
     }
@@ -78,6 +79,9 @@ final class SameState: Checker {
             if let signature = log?.entries[.claim(article)]?.payload.statement.signature {
                 source.mix(signature)
             }
+            if case .claim(let claim)? = log?.entries[.claim(article)]?.payload.body {
+                source.mix(isEnded(claim, in: process.state) ? 1 : 0)
+            }
         }
         let derived = derived(process.state.locking.lockTable.contests[article])
         if let before = known[source.value] {
@@ -92,6 +96,12 @@ final class SameState: Checker {
         process.ask { compareWithOracle(article, $0, host, simulation) }
     }
 
+    /// Returns whether a removal lists a claim whose owner's daemon obeys such lists.
+    private func isEnded(_ claim: Claim, in state: NewsroomState) -> Bool {
+        guard state.roster.ended[claim.id] != nil else { return false }
+        return state.log.software(of: claim.member) == Host.currentSoftware
+    }
+
     /// Compares the state derived from new inputs with the oracle's result.
     private func compareWithOracle(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
@@ -103,7 +113,8 @@ final class SameState: Checker {
         let oracle = Oracle(
             policy: state.roster.genesis?.policy ?? .advisory, members: state.roster.orderedIDs,
             voters: state.facts.voters.decided)
-        let expected = oracle.deciding(claims)
+        var expected = oracle.deciding(claims)
+        if let claim = expected, isEnded(claim, in: state) { expected?.status = .released }
         let deciding = state.locking.lockTable.contests[article]?.deciding
         guard
             deciding?.claim.id != expected?.id || deciding?.claim.isHeld != expected?.isHeld

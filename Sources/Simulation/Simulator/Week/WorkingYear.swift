@@ -9,8 +9,6 @@ final class WorkingYear {
     private let office: SimulatedOffice
     private var random: SplitMix64
     private var backup: (host: Host, disk: Disk)?
-    /// Who has last taken each vanished freelancer's article over.
-    private var freedBy: [ArticleID: MemberID] = [:]
 
     /// The days between two meetings. With the working days and the last pause, they make a year.
     private static let pauses = [1, 1, 2, 3, 5, 5, 9, 14, 21, 35, 60, 97]
@@ -22,7 +20,6 @@ final class WorkingYear {
     }
 
     func play() {
-        simulation.watch(with: [Revivals()])
         // A year's articles are too few for the real limit.
         simulation.retention.promises = 0
         office.open(members: max(4, simulation.options.nodes ?? 4))
@@ -111,7 +108,6 @@ final class WorkingYear {
             .randomElement(using: &random)
         order(.take(article, ClaimDetails(), offline: false, .confirmed), by: colleague)
         order(.release(article), by: colleague)
-        freedBy[article] = colleague?.member
     }
 
     private func removeVanished() {
@@ -129,10 +125,6 @@ final class WorkingYear {
             guard senior != nil else { continue }
             order(.remove(target.member), by: senior)
             office.lose(target)
-            // Her releases go with her, which I16 exempts. The manual says to take over again.
-            for article in freedBy.keys.sorted() where freedBy[article] == target.member {
-                free(article)
-            }
             return
         }
     }

@@ -13,6 +13,7 @@ extension Simulation {
         host.runs += 1
         var boot = host.disk.boot(member: host.member, newsroom: host.newsroom)
         boot.port = Host.port
+        boot.software = TestNewsroom.text(host.software)
         boot.entropy = random.next()
         boot.trustsKnownNetworks = host.trustsKnownNetworks
         boot.hasJournal = host.journal != nil

@@ -102,7 +102,7 @@ public enum Invariant: String, Sendable, CaseIterable {
     case unsavedLocks = "I14"
     /// A removal changes only its target.
     case removals = "I15"
-    /// Time alone revives no claim.
+    /// Neither time nor a departure revives a claim.
     case revivals = "I16"
     /// "Saved" is reported only for a save that happened.
     case reportedSaves = "saves"

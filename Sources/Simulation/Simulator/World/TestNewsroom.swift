@@ -118,7 +118,7 @@ final class TestNewsroom: Sendable {
         Names(editor: text("Editor \(index)"), device: text("host-\(index)"))
     }
 
-    private static func text(_ string: String) -> Text {
+    static func text(_ string: String) -> Text {
         guard let text = try? Text(string, limit: VocabularyLimits.nameBytes) else {
             preconditionFailure("a name must be short and have no control characters")
         }

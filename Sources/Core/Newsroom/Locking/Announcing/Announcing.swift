@@ -80,7 +80,8 @@ extension LockLayer {
     private func giver(of mine: Claim) -> MemberID? {
         guard let predecessor = mine.supersedes.first,
             let release = lockTable.claim(of: mine.article, by: predecessor.member),
-            release.id == predecessor, release.offer?.member == member
+            release.id == predecessor, release.offer?.member == member,
+            !isEndedByDeparture(release)
         else { return nil }
         return release.member
     }

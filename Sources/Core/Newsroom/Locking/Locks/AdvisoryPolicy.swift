@@ -12,16 +12,31 @@ public final class Contender: Hashable, Sendable {
     public let isEstablished: Bool
     /// Whether a majority acknowledged `claim.past` (`quorum` policy).
     public let isPastEstablished: Bool
+    /// Whether a departure has ended the claim. See `Removal.ended`.
+    let isEnded: Bool
 
-    init(claim: Claim, isEstablished: Bool, isPastEstablished: Bool = false) {
+    init(
+        claim: Claim, isEstablished: Bool, isPastEstablished: Bool = false, isEnded: Bool = false
+    ) {
+        self.isEnded = isEnded
         self.claim = claim
         self.isEstablished = isEstablished
         self.isPastEstablished = isPastEstablished
     }
 
+    /// The claim as it counts for the lock. An ended claim keeps its rank and its revision, but is
+    /// released, and has nothing for the next holder. Voters judge it as its owner wrote it.
+    var effective: Contender {
+        guard isEnded else { return self }
+        let released = claim.isHeld ? claim.released(at: .unknown) : claim
+        return Contender(
+            claim: released.withoutHandover, isEstablished: isEstablished,
+            isPastEstablished: isPastEstablished, isEnded: true)
+    }
+
     /// Compares the values, not the objects.
     public static func == (left: Contender, right: Contender) -> Bool {
-        left.isEstablished == right.isEstablished
+        left.isEstablished == right.isEstablished && left.isEnded == right.isEnded
             && left.isPastEstablished == right.isPastEstablished && left.claim == right.claim
     }
 
@@ -30,6 +45,7 @@ public final class Contender: Hashable, Sendable {
         hasher.combine(claim)
         hasher.combine(isEstablished)
         hasher.combine(isPastEstablished)
+        hasher.combine(isEnded)
     }
 }
 

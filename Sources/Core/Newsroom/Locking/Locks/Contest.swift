@@ -22,7 +22,7 @@ public struct Contest: Hashable, Sendable {
     public mutating func set(_ member: MemberID, to contender: Contender?, under rules: LockRules) {
         contenders[member] = contender
         let all = Array(contenders.values)  // order-free: a minimum, and sorted claims
-        deciding = rules.deciding(all)
+        deciding = rules.deciding(all)?.effective
         pending = rules.pending(all)
     }
 }

@@ -63,14 +63,15 @@ extension LockLayer {
         }
     }
 
-    private func judged(_ claim: Claim) -> Contender {
+    func judged(_ claim: Claim) -> Contender {
+        let isEnded = isEndedByDeparture(claim)
         guard needsMajority else {
-            return Contender(claim: claim, isEstablished: claim.isEstablished)
+            return Contender(claim: claim, isEstablished: claim.isEstablished, isEnded: isEnded)
         }
         let isCertified =
             claim.certificate.map { facts.certifies($0, claim.certified) } ?? false
         return Contender(
             claim: claim, isEstablished: isCertified && claim.past == nil,
-            isPastEstablished: isCertified && claim.past != nil)
+            isPastEstablished: isCertified && claim.past != nil, isEnded: isEnded)
     }
 }

@@ -165,8 +165,9 @@ extension LockLayer {
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
         let past = pastToKeep(article)
         if past != nil { node.mark(.pastCertificateCarried) }
+        let id = unlistedClaimID()
         var claim = Claim(
-            article: article, id: StampID(lamport: node.clock.tick(), member: member),
+            article: article, id: id,
             term: max(
                 known, promised, lockTable.attempts[article]?.term ?? .zero, forgottenTerm, handedOn
             ).next,
@@ -216,6 +217,7 @@ extension LockLayer {
         guard let contest = lockTable.contests[article],
             let mine = contest.contenders[member]?.claim, mine.isHeld
         else { return }
+        if isEndedByDeparture(mine) { return lose(mine, to: nil, .ended, &out) }
         // A pending claim's target may turn out to be an orphan with unsaved changes.
         if !mine.isTakeover, let lock = contest.lock?.claim, lock.member != member,
             lock.isUnsaved, contest.pending.contains(mine)
@@ -227,7 +229,7 @@ extension LockLayer {
             return lose(mine, to: holder, .tie, &out)
         }
         // order-free: only minima and `contains` tests
-        switch rules.settle(mine, Array(contest.contenders.values)) {
+        switch rules.settle(mine, contest.contenders.values.map(\.effective)) {
         case .keep:
             guard mayHaveMissedRival(of: mine) else { return }
             node.mark(.forgottenRivalOutranked)
@@ -235,6 +237,8 @@ extension LockLayer {
         case .withdraw(let winner, _)
         where isUnaware(winner, of: mine, contest) || isMissedTenure(winner, before: mine, contest):
             node.mark(winner.isHeld ? .uninformedWinnerSuperseded : .missedTenureSuperseded)
+            claimAgain(mine, naming: [mine.id, winner.id], &out)
+        case .withdraw(let winner, _) where isRevived(winner, against: mine, contest):
             claimAgain(mine, naming: [mine.id, winner.id], &out)
         case .withdraw(let winner, let reason): lose(mine, to: winner, reason, &out)
         case .claimAgain(let names):

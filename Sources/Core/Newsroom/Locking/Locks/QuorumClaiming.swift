@@ -39,14 +39,11 @@ extension LockLayer {
         return names.filter { seen.insert($0).inserted }
     }
 
-    /// Returns this member's last certified claim if a new claim must carry it, because it
-    /// superseded a holder who may not know yet.
+    /// Returns this member's last certified claim, which a new claim carries until it is certified
+    /// itself. Otherwise an older lock or note would decide in between.
     func pastToKeep(_ article: ArticleID) -> (claim: PastClaim, certificate: Certificate?)? {
-        guard needsMajority, let contest = lockTable.contests[article],
-            let last = contest.contenders[member], last.isEstablished || last.isPastEstablished,
-            last.claim.supersedes.contains(where: {
-                !QuorumPolicy.isEnded($0, contest.contenders, log.syncedStamp)
-            })
+        guard needsMajority, let last = lockTable.contests[article]?.contenders[member],
+            last.isEstablished || last.isPastEstablished
         else { return nil }
         let certified = last.claim.certified
         return (

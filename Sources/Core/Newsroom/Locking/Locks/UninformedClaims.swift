@@ -40,7 +40,7 @@ extension LockLayer {
         guard mine.wasCutOff == true, !mine.isTakeover, !mine.isEstablished else { return nil }
         let first = mine.earliestOwnClaim
         // order-free: a minimum
-        return contest.contenders.values.map(\.claim).filter { rival in
+        return contest.contenders.values.map(\.effective.claim).filter { rival in
             let named = rival.supersedes.filter { $0.member == member && $0 >= first }
             return rival.member != member && rival.isHeld && rival.wasCutOff != true
                 && named.contains(where: rival.answers)

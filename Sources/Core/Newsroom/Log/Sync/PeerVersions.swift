@@ -9,6 +9,13 @@ extension LogLayer {
         return presence.software?.description ?? Self.unannouncedVersion
     }
 
+    /// Returns whether a member's daemon releases its claims that a removal lists as ended.
+    package func obeysEndedLists(_ other: MemberID) -> Bool {
+        guard other != member else { return true }
+        let numbers = (software(of: other) ?? "").split(separator: ".").compactMap { Int($0) }
+        return !numbers.lexicographicallyPrecedes([0, 14])
+    }
+
     /// The only version whose daemons do not announce it.
     private static let unannouncedVersion = "0.1.0"
 

@@ -139,6 +139,9 @@ extension LogLayer {
         }
     }
 
+    /// The articles that may have dormant claims.
+    package var dormantArticles: some Collection<ArticleID> { peerCache.dormant.keys }
+
     package mutating func savePeerCacheIfDue(_ out: inout Outbox) {
         guard peerCache.isDue(every: roster.beaconPeriod, at: moment) else { return }
         savePeerCache(refreshing: false, &out)

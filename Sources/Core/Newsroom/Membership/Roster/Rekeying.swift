@@ -4,11 +4,11 @@ extension MembershipLayer {
     /// Removes a member's key and invites its editor to rejoin with a new key.
     package mutating func rekey(
         _ other: MemberID, _ terms: Invite, _ reason: Text?, articles: [ArticleID],
-        devices: [MemberID], _ signing: any FactSigning
+        devices: [MemberID], ending: BeatenClaims = [:], _ signing: any FactSigning
     ) -> RosterProposal {
         guard refusal(of: .rekeying, of: other) == nil, let role = roster.members[other]?.role
         else { return .answer(.forbidden) }
-        let removal = removal(of: other, reason, signing)
+        let removal = removal(of: other, reason, ending: ending, signing)
         var known = facts
         _ = known.merge(removal, hash: signing.hash)
         let invite = Invite(

@@ -1,5 +1,8 @@
 package import Replication
 
+/// For each member who is about to depart, the claims that its own have beaten, most important first.
+package typealias BeatenClaims = [MemberID: [StampID]]
+
 /// Invites, promotions and removals by admins.
 extension MembershipLayer {
     package mutating func grant(_ other: MemberID, _ signing: any FactSigning) -> RosterProposal {
@@ -21,34 +24,40 @@ extension MembershipLayer {
 
     /// Removes a member, unless it is a senior admin. The members that it admitted stay, and its
     /// decisions about others remain in effect.
-    package mutating func remove(_ other: MemberID, _ reason: Text?, _ signing: any FactSigning)
-        -> RosterProposal
-    {
+    package mutating func remove(
+        _ other: MemberID, _ reason: Text?, ending: BeatenClaims = [:], _ signing: any FactSigning
+    ) -> RosterProposal {
         guard refusal(of: .removal, of: other) == nil else { return .answer(.forbidden) }
-        return .facts(removal(of: other, reason, signing))
+        return .facts(removal(of: other, reason, ending: ending, signing))
     }
 
     /// Returns the facts that remove a member, and its seats, whose keys it has.
-    mutating func removal(of other: MemberID, _ reason: Text?, _ signing: any FactSigning) -> [Fact]
-    {
-        removals(of: [other] + roster.seats(of: other).filter { $0 != other }, reason, signing)
+    mutating func removal(
+        of other: MemberID, _ reason: Text?, ending: BeatenClaims, _ signing: any FactSigning
+    ) -> [Fact] {
+        removals(of: roster.keys(departingWith: other), reason, ending: ending, signing)
     }
 
     /// A provisional member is admitted before its removal, so that its invite's use stays taken.
-    mutating func removals(of others: [MemberID], _ reason: Text?, _ signing: any FactSigning)
-        -> [Fact]
-    {
+    mutating func removals(
+        of others: [MemberID], _ reason: Text?, ending: BeatenClaims, _ signing: any FactSigning
+    ) -> [Fact] {
         let removals = others.map {
-            Removal(member: $0, remains: facts.retainedFacts(of: $0), reason: reason)
+            Removal(
+                member: $0, remains: facts.retainedFacts(of: $0), reason: reason,
+                ended: ending[$0] ?? [])
         }
         let change = admissions(of: others, signing) + removals.map { sign(.removal($0), signing) }
         return change.isEmpty ? [] : upholdingDecisions(after: change, signing)
     }
 
     /// Removes this member from the newsroom permanently.
-    package mutating func leave(_ signing: any FactSigning) -> RosterProposal {
+    package mutating func leave(ending: BeatenClaims = [:], _ signing: any FactSigning)
+        -> RosterProposal
+    {
         guard refusal(of: .departure, of: member) == nil else { return .answer(.forbidden) }
-        let removal = Removal(member: member, remains: facts.retainedFacts(of: member))
+        let removal = Removal(
+            member: member, remains: facts.retainedFacts(of: member), ended: ending[member] ?? [])
         return .facts([sign(.removal(removal), signing)])
     }
 

@@ -58,6 +58,10 @@ public struct Roster: Hashable, Sendable {
     let withdrawn: Set<FactID>
     /// The facts of each removed key that stay valid.
     let remains: [MemberID: Set<FactID>]
+    /// The claims that each removed key's departure ends.
+    let endedByKey: [MemberID: Set<StampID>]
+    /// The claims that departures have ended, each with a removal that lists it.
+    public let ended: [StampID: FactID]
 
     /// A roster without members.
     public static let empty = Roster(nil, nil, newsroomKey: nil)
@@ -71,6 +75,10 @@ public struct Roster: Hashable, Sendable {
         usesLeft = judgement?.usesLeft ?? [:]
         withdrawn = judgement?.withdrawn ?? []
         remains = judgement?.remains ?? [:]
+        let lists = judgement?.ended ?? [:]
+        endedByKey = lists.mapValues { Set($0.keys) }
+        // order-free: a minimum for each claim
+        ended = lists.values.reduce(into: [:]) { $0.merge($1) { min($0, $1) } }
         refused = (judgement?.refused ?? [:]).filter { judgement?.members[$0.key] == nil }
         orderedIDs = members.keys.sorted()
         provisional = orderedIDs.filter { [members] in members[$0]?.isProvisional == true }

@@ -105,7 +105,13 @@ extension FactSet {
     public func firstRemoval(of id: MemberID) -> Fact? {
         guard let removal = removal(of: id) else { return nil }
         let isRepeatable = { (fact: Fact) in self.roster.everMember(fact.author)?.role == .admin }
-        return ordered.first { $0.body == removal.body && isRepeatable($0) } ?? removal
+        // A repeated removal may list more ended claims than the first.
+        func unlisted(_ fact: Fact) -> Removal? {
+            guard case .removal(let body) = fact.body else { return nil }
+            return Removal(member: body.member, remains: body.remains, reason: body.reason)
+        }
+        let wanted = unlisted(removal)
+        return ordered.first { unlisted($0) == wanted && isRepeatable($0) } ?? removal
     }
 
     /// Returns the grant that made a member an admin, or nil for the founder or a member invited as

@@ -37,6 +37,8 @@ struct RosterEvaluation {
     private let redemptions: [FactID: [Redeemed]]
     /// The facts of each removed key that stay valid: those listed in every removal of the key.
     private(set) var remains: [MemberID: Set<FactID>] = [:]
+    /// The claims that each removed key's departure ends, with the removal that lists each.
+    private(set) var ended: [MemberID: [StampID: FactID]] = [:]
     /// All admitted keys, including those removed since.
     private var joined: Set<MemberID> = []
     private var candidates: Set<Seniority> = []
@@ -102,12 +104,31 @@ struct RosterEvaluation {
         for (id, member) in members where member.role == .editor {  // order-free: independent
             for fact in factsByAuthor[id] ?? [] {
                 guard case .removal(let removal) = fact.body, removal.member == id else { continue }
+                guard removed[id] == nil else {
+                    shortenList(of: id, to: removal.ended, by: fact)
+                    continue
+                }
                 counted.insert(fact.id)
+                list(removal, by: fact)
                 remains[id] = Set(removal.remains)
                 removed[id] = Removed(removal: fact.id, member: member)
                 members[id] = nil
-                break
             }
+        }
+    }
+
+    /// Applies a further leave. It can be backdated, so only the claims in every leave count: a key
+    /// that has left can end nothing more.
+    private mutating func shortenList(of leaver: MemberID, to listed: [StampID], by fact: Fact) {
+        guard let before = ended[leaver] else { return }
+        let after = before.filter { listed.contains($0.key) }
+        if after.count < before.count { counted.insert(fact.id) }
+        ended[leaver] = after
+    }
+
+    private mutating func list(_ removal: Removal, by fact: Fact) {
+        for claim in removal.ended where ended[removal.member]?[claim] == nil {
+            ended[removal.member, default: [:]][claim] = fact.id
         }
     }
 
@@ -190,6 +211,7 @@ struct RosterEvaluation {
         let target = removal.member
         guard !evaluatedAdmins.contains(target) else { return }
         counted.insert(fact.id)
+        list(removal, by: fact)
         let listed = Set(removal.remains)
         remains[target] = remains[target]?.intersection(listed) ?? listed
         if removed[target] == nil {

@@ -16,6 +16,16 @@ extension Roster {
         seats.filter { members[$0]?.host == host }
     }
 
+    /// Returns a member and its seats, which are removed with it.
+    package func keys(departingWith member: MemberID) -> [MemberID] {
+        [member] + seats(of: member).filter { $0 != member }
+    }
+
+    /// The seats whose host is no longer a member, sorted.
+    package var strandedSeats: [MemberID] {
+        seats.filter { seat in members[seat]?.host.map { removed[$0] != nil } == true }
+    }
+
     /// Returns whether there is a member besides this one and its own seats.
     public func hasPeers(of member: MemberID) -> Bool {
         members.count > 1 + seats.count { members[$0]?.host == member }
@@ -30,11 +40,8 @@ extension Roster {
 extension MembershipLayer {
     /// Signs the removals of the seats whose host is no longer a member. That remains to be done if
     /// the host has left by itself, or was removed by a daemon that does not know of seats.
-    package mutating func dueSeatRemovals(_ signing: any Signing) -> [Fact] {
+    package mutating func dueSeatRemovals(ending: BeatenClaims, _ signing: any Signing) -> [Fact] {
         guard isAdmin, isActive, staged == nil else { return [] }
-        let stranded = roster.seats.filter { seat in
-            roster.members[seat]?.host.map { roster.removed[$0] != nil } == true
-        }
-        return removals(of: stranded, nil, signing)
+        return removals(of: roster.strandedSeats, nil, ending: ending, signing)
     }
 }

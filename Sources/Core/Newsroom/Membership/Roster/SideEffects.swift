@@ -46,10 +46,15 @@ extension MembershipLayer {
     private func voidedDecisions(in after: Roster) -> [FactBody] {
         let removals = roster.removed.keys.sorted().compactMap { id -> FactBody? in
             guard let remains = roster.remains[id], after.everMember(id) != nil,
-                after.remains[id]?.isSubset(of: remains) != true,
                 case .removal(let earlier)? = facts.removal(of: id)?.body
             else { return nil }
-            return .removal(Removal(member: id, remains: remains, reason: earlier.reason))
+            let ended = roster.endedByKey[id] ?? []
+            let stillApplies = after.remains[id]?.isSubset(of: remains) == true
+            let stillEnds = ended.isSubset(of: after.endedByKey[id] ?? [])
+            guard !stillApplies || !stillEnds else { return nil }
+            return .removal(
+                Removal(member: id, remains: remains, reason: earlier.reason, ended: ended.sorted())
+            )
         }
         // These removals also end their targets' invites.
         guard removals.isEmpty else { return removals }

@@ -164,8 +164,14 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// What remains of a release after the horizon: its rank and revision, but nothing for the next
     /// holder.
     package var expired: Claim {
-        var bare = self
+        var bare = withoutHandover
         bare.metadata = ClaimMetadata(agent: metadata.agent)
+        return bare
+    }
+
+    /// The claim without anything for the next holder.
+    package var withoutHandover: Claim {
+        var bare = self
         (bare.offer, bare.changes, bare.handover, bare.handoverNote) = (nil, nil, nil, nil)
         return bare
     }

@@ -22,6 +22,8 @@ public enum LossReason: String, Hashable, Sendable, Codable, CaseIterable {
     case undone
     /// This machine is no longer a member of the newsroom.
     case removed
+    /// The claim had lost to a member who has since been removed or has left. See `Removal.ended`.
+    case ended
 }
 
 /// A notice that a lock was lost. It is issued once and kept until the editor has seen it.

@@ -1,0 +1,63 @@
+package import Replication
+
+/// A departure revives nothing (I16). A member's claims fall when it is removed or leaves, so its
+/// removal lists the claims that they had beaten.
+///
+/// Fred goes on holiday with a lock. Bo takes it over, and leaves. Bo's leave lists Fred's claim:
+/// colleagues read it as released, and Fred's daemon releases it when he returns.
+extension LockLayer {
+    /// Returns what the removals of these members must list. Held claims come first.
+    package func claims(beatenBy leavers: [MemberID]) -> BeatenClaims {
+        guard !leavers.isEmpty else { return [:] }
+        var beaten: [MemberID: [Claim]] = [:]
+        for article in Set(lockTable.contests.keys).union(log.dormantArticles).sorted() {
+            let known = lockTable.contests[article]?.contenders ?? [:]
+            // order-free: sorted below
+            let contenders = known.values + log.dormantClaims(of: article).map(judged)
+            for leaver in contenders where leavers.contains(leaver.claim.member) {
+                guard let counted = rules.counting(leaver) else { continue }
+                let losers = contenders.filter {
+                    $0 !== leaver && AdvisoryPolicy.deciding([counted, $0]) === counted
+                }
+                beaten[leaver.claim.member, default: []] += losers.map(\.claim).filter(couldRevive)
+            }
+        }
+        return beaten.mapValues { claims in
+            let newestFirst = claims.sorted { $0.id > $1.id }
+            return (newestFirst.filter(\.isHeld) + newestFirst.filter { !$0.isHeld }).map(\.id)
+        }
+    }
+
+    /// Returns whether a claim would be a lock, or tell the next holder something, if it decided.
+    private func couldRevive(_ claim: Claim) -> Bool {
+        claim.isHeld || claim != claim.withoutHandover && !hasExpired(claim)
+    }
+
+    /// Returns whether a departure has ended a claim. An older daemon does not know the lists, and
+    /// would go on editing, so its held claim still counts.
+    func isEndedByDeparture(_ claim: Claim) -> Bool {
+        guard roster.ended[claim.id] != nil else { return false }
+        return !claim.isHeld || log.obeysEndedLists(claim.member)
+    }
+
+    /// Returns whether `winner` had ended before anybody knew of `mine`, which then claims again
+    /// instead of losing to a claim that nobody holds.
+    func isRevived(_ winner: Claim, against mine: Claim, _ contest: Contest) -> Bool {
+        guard !needsMajority, contest.contenders[winner.member]?.isEnded == true,
+            winner.term.next > winner.term
+        else { return false }
+        // order-free: any of them
+        return !contest.contenders.values.contains {
+            $0.claim.member != member && $0.claim.supersedes.contains(mine.id)
+        }
+    }
+
+    /// Returns the id of a new claim. A false list could name ids that do not exist yet.
+    mutating func unlistedClaimID() -> StampID {
+        var id = StampID(lamport: node.clock.tick(), member: member)
+        while roster.ended[id] != nil, id.lamport < .max {
+            id = StampID(lamport: node.clock.tick(), member: member)
+        }
+        return id
+    }
+}

@@ -254,7 +254,7 @@ import Testing
         let daemon = DaemonSummary(
             name: "Gazette", policy: "advisory", cutOff: false, version: "1", instance: "2",
             warnings: [])
-        let first = views.initialEvents(EventFilter(), of: daemon, isGap: false)
+        let first = views.initialEvents([EventFilter()], of: daemon, isGap: false)
         #expect(first.map(\.name) == [.snapshot, .caughtUp])
         #expect(first[0].text.contains("Editor 0 (you)"))
         #expect(first[0].text.hasSuffix("; held: budget (Editor 1 on host-1)"))

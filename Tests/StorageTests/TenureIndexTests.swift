@@ -89,18 +89,18 @@ import Wire
         let limit = maybe { _ in 5 }
         var filter = TenureFilter(limit.map { .newest($0) } ?? .page(afterArticle: []))
         filter.wantsChanges = true
-        filter.article = maybe { $0.claim.article }
+        filter.articles = [maybe { $0.claim.article }].compactMap(\.self)
         filter.members = maybe { [$0.claim.member, editors[0].member] }
-        filter.desk = maybe { $0.claim.desk?.description }
+        filter.desks = [maybe { $0.claim.desk?.description }].compactMap(\.self)
         filter.at = maybe { $0.end?.at }
         filter.since = maybe { $0.end?.at }
         filter.until = maybe { $0.since }
         var expected = all
-        if let article = filter.article { expected.removeAll { $0.claim.article != article } }
+        if let article = filter.articles.first { expected.removeAll { $0.claim.article != article } }
         if let members = filter.members {
             expected.removeAll { !members.contains($0.claim.member) }
         }
-        if let desk = filter.desk { expected.removeAll { $0.claim.desk?.description != desk } }
+        if let desk = filter.desks.first { expected.removeAll { $0.claim.desk?.description != desk } }
         if let at = filter.at { expected.removeAll { !$0.covers(at) } }
         if let since = filter.since { expected.removeAll { $0.end?.at ?? since < since } }
         if let until = filter.until { expected.removeAll { $0.since >= until } }

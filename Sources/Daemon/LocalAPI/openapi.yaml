@@ -1036,7 +1036,7 @@ components:
   securitySchemes:
     token: { type: http, scheme: bearer, description: Required on loopback; see POST /v1/board/token }
   parameters:
-    desk: { name: desk, in: query, description: 'Only this desk; percent-encoded', schema: { type: string, minLength: 1 } }
+    desk: { name: desk, in: query, description: 'Only this desk; percent-encoded. In every filter, a bare + matches both a blank and a plus.', schema: { type: string, minLength: 1 } }
     type: { name: type, in: query, description: 'Only actions whose type has this prefix. The newsroom''s own events count as `byline/`', schema: { type: string, minLength: 1 } }
     article: { name: article, in: path, required: true, description: 'Percent-encoded, 1 to 256 bytes when decoded', schema: { $ref: '#/components/schemas/ArticleID' } }
   requestBodies:

@@ -57,7 +57,7 @@ import Testing
             #expect(all.tenures.map(\.holder.isSelf) == [true, false, true])
             #expect(!all.isCut && all.begins == all.tenures.first?.learned)
         }
-        #expect(try calls.map { try $0.historyQuery() } == [query, HistoryQuery()])
+        #expect(try calls.flatMap { try $0.historyQueries() } == [query, HistoryQuery()])
     }
 
     @Test(arguments: [
@@ -138,7 +138,7 @@ import Testing
             }
         }
         let query = HistoryQuery(article: "budget", at: Timestamp("2025-11-23T12:30:00Z"))
-        #expect(try calls.map { try $0.historyQuery() } == [query, query])
+        #expect(try calls.flatMap { try $0.historyQueries() } == [query, query])
     }
 
     @Test func `--json and --csv print every tenure`() async throws {
@@ -198,7 +198,7 @@ import Testing
                     ["history", "--since", since], home: server.home)
                 #expect(result.status == 0, "\(result.errors)")
             }
-        }.compactMap { try $0.historyQuery().since }
+        }.compactMap { try $0.historyQueries()[0].since }
         try #require(asked.count == 3)
         let (fortnight, yesterday) = (asked[0], asked[1])
         let length = before.milliseconds - fortnight.milliseconds

@@ -3,11 +3,14 @@ public import BylineClient
 /// Parsing of the URL's query (RFC 3986, section 3.4): `name=value` pairs that are percent-encoded
 /// like paths. Unknown names are rejected, because a misspelled filter would otherwise return more
 /// than was requested.
+///
+/// Libraries write a blank as `+`, but released programs may send a bare `+` for a plus. A query
+/// with one therefore has two readings, and its filters match either. Times and cursors have one.
 extension Call {
     /// The parameters of an event stream.
     public struct EventQuery: Sendable {
-        /// The filter that selects the events.
-        public let filter: EventFilter
+        /// The readings of the filter that selects the events.
+        public let filters: [EventFilter]
         /// The id of the event to resume after, from the query or else from the `Last-Event-ID`
         /// header that a browser's `EventSource` sends; nil for a new stream.
         public let after: String?
@@ -18,11 +21,18 @@ extension Call {
         public let wantsHeartbeat: Bool
     }
 
-    /// Parses the query of `GET /v1/history`.
-    public func historyQuery() throws(APIError) -> HistoryQuery {
-        let fields = try fields([
-            "article", "editor", "desk", "at", "since", "until", "limit", "evidence", "page",
-        ])
+    private typealias Fields = [String: String]
+
+    private static let filterNames: Set = ["article", "editor", "desk", "type"]
+
+    /// Returns the readings of the query of `GET /v1/history`.
+    public func historyQueries() throws(APIError) -> [HistoryQuery] {
+        try readings(
+            of: ["article", "editor", "desk", "at", "since", "until", "limit", "evidence", "page"],
+            historyQuery)
+    }
+
+    private func historyQuery(_ fields: Fields) throws(APIError) -> HistoryQuery {
         var query = HistoryQuery()
         query.page = fields["page"]
         query.article = try fields["article"].map(ArticleName.read)
@@ -48,29 +58,45 @@ extension Call {
 
     /// Parses the query of `GET /v1/events`.
     public func eventQuery() throws(APIError) -> EventQuery {
-        let fields = try fields(["article", "desk", "type", "after", "sessions"])
-        let filter = EventFilter(
-            article: try fields["article"].map(ArticleName.read),
-            desk: try name("desk", in: fields), type: try name("type", in: fields))
+        let known: Set = ["article", "desk", "type", "after", "sessions"]
+        let fields = try fields(known)
         return EventQuery(
-            filter: filter, after: fields["after"] ?? request.field("last-event-id"),
+            filters: try readings(of: known, eventFilter),
+            after: fields["after"] ?? request.field("last-event-id"),
             sessions: (fields["sessions"] ?? "").split(separator: ",").map(String.init),
             wantsHeartbeat: (request.field("accept") ?? "").split(whereSeparator: ";, ".contains)
                 .contains("heartbeat=1"))
     }
 
-    /// Returns the requested prefix of action types; nil for all types.
-    public func actionType() throws(APIError) -> String? {
-        try name("type", in: try fields(["type"]))
+    /// Returns the readings of a query that may name a prefix of action types.
+    public func actionFilters() throws(APIError) -> [EventFilter] {
+        try readings(of: ["type"], eventFilter)
     }
 
-    /// Returns the requested desk; nil for all desks.
-    public func desk() throws(APIError) -> String? {
-        try name("desk", in: try fields(["desk"]))
+    /// Returns the readings of the requested desk; none for all desks.
+    public func desks() throws(APIError) -> [String] {
+        try readings(of: ["desk"], eventFilter).compactMap(\.desk)
+    }
+
+    private func eventFilter(_ fields: Fields) throws(APIError) -> EventFilter {
+        EventFilter(
+            article: try fields["article"].map(ArticleName.read),
+            desk: try name("desk", in: fields), type: try name("type", in: fields))
+    }
+
+    /// Returns the query as written, and with each bare `+` in a filter as a blank if that is
+    /// another valid query.
+    private func readings<Value>(
+        of known: Set<String>, _ parse: (Fields) throws(APIError) -> Value
+    ) throws(APIError) -> [Value] {
+        let (literal, spaced) = (try fields(known), try fields(known, plusIsBlank: true))
+        let first = try parse(literal)
+        guard spaced != literal, let second = try? parse(spaced) else { return [first] }
+        return [first, second]
     }
 
     private func name(
-        _ name: String, in fields: [String: String]
+        _ name: String, in fields: Fields
     ) throws(APIError) -> String? {
         guard let text = fields[name] else { return nil }
         guard !text.isEmpty else {
@@ -80,7 +106,7 @@ extension Call {
     }
 
     private func time(
-        _ name: String, in fields: [String: String]
+        _ name: String, in fields: Fields
     ) throws(APIError) -> Timestamp? {
         guard let text = fields[name] else { return nil }
         guard let time = Timestamp(text) else {
@@ -91,11 +117,15 @@ extension Call {
         return time
     }
 
-    private func fields(_ known: Set<String>) throws(APIError) -> [String: String] {
-        var fields: [String: String] = [:]
+    private func fields(_ known: Set<String>, plusIsBlank: Bool = false) throws(APIError) -> Fields
+    {
+        var fields: Fields = [:]
         let names = known.sorted().joined(separator: ", ")
         for pair in request.query.split(separator: "&") {
-            let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            var parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            if plusIsBlank, parts.count == 2, Self.filterNames.contains(String(parts[0])) {
+                parts[1] = parts[1].replacing("+", with: "%20")
+            }
             let decoded = parts.compactMap { PathSegment.decode($0) }
             guard parts.count == 2, decoded.count == 2 else {
                 throw .badRequest(

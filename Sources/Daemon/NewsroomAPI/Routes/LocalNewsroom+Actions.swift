@@ -9,8 +9,8 @@ extension LocalNewsroom {
     var actionRoutes: [Route] {
         [
             Route(.get, "/v1/actions", openTo: .writers) { call in
-                let filter = EventFilter(type: try call.actionType())
-                return await read { $0.emitted(filter) }
+                let filters = try call.actionFilters()
+                return await read { $0.emitted(filters) }
             },
             Route(.post, "/v1/actions", openTo: .writers) {
                 try await emit($0.decode(OpaqueActionRequest.self))
@@ -47,8 +47,10 @@ extension LocalNewsroom {
 
 extension Views {
     /// Returns the application actions already delivered to subscribers, ordered by stamp.
-    func emitted(_ filter: EventFilter) -> [EmittedAction] {
-        state.log.deliveredActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
+    func emitted(_ filters: [EventFilter]) -> [EmittedAction] {
+        state.log.deliveredActions.filter { action in
+            filters.contains { $0.admits(type: "\(action.type)") }
+        }.compactMap {
             emitted($0, isPast: true)
         }
     }

@@ -8,12 +8,13 @@ internal import Storage
 internal import TimeLimits
 
 extension LocalNewsroom {
+    /// - Parameter queries: the readings of one query, which differ only in their names.
     func history(
-        _ query: HistoryQuery
+        _ queries: [HistoryQuery]
     ) async throws(APIError) -> BylineClient.History {
         // Work on a copy, so that the query does not block the node's loop.
         let state = await node.read { $0 }
-        let filter = try filter(for: query, people: Views(state: state).people)
+        let filter = try filter(for: queries, people: Views(state: state).people)
         guard let index = tenureIndex(under: state.policy) else {
             throw .unavailable(
                 "this daemon keeps no history: its journal could not be opened; run "
@@ -33,7 +34,7 @@ extension LocalNewsroom {
                     + "is still being indexed after an upgrade; the daemon itself runs; try again, "
                     + "and check the disk with `byline doctor`")
         }
-        return try HistoryAnswer(state: state, page: page).answer(query)
+        return try HistoryAnswer(state: state, page: page).answer(queries)
     }
 
     /// Indexes the journal's new changes, so that no query has to. A query reports what fails.
@@ -47,25 +48,37 @@ extension LocalNewsroom {
         }
     }
 
-    private func filter(for query: HistoryQuery, people: People) throws(APIError) -> TenureFilter {
+    private func filter(for queries: [HistoryQuery], people: People) throws(APIError)
+        -> TenureFilter
+    {
+        let query = queries[0]
         func wall(_ time: Timestamp?) -> WallTime? {
             time.map { WallTime(millisecondsSinceEpoch: $0.milliseconds) }
         }
         let limit = min(query.limit ?? .max, NewsroomAPILimits.tenures)
         let start = try query.page.map(HistoryCursor.article)
         var filter = TenureFilter(start.map { .page(afterArticle: $0) } ?? .newest(limit))
-        filter.article = try query.article.map(id)
-        do throws(NameError) {
-            filter.members = try query.editor.map(people.everybody)
-        } catch {
-            throw .noMember(error)
-        }
-        filter.desk = query.desk
+        filter.articles = try queries.compactMap(\.article).map(id)
+        filter.members = try members(called: queries.compactMap(\.editor), among: people)
+        filter.desks = queries.compactMap(\.desk)
         (filter.at, filter.since, filter.until) = (
             wall(query.at), wall(query.since), wall(query.until)
         )
         filter.wantsChanges = query.evidence
         return filter
+    }
+
+    /// Returns everybody who has one of these names; nil without a name.
+    private func members(called names: [String], among people: People) throws(APIError)
+        -> [MemberID]?
+    {
+        guard let last = names.last else { return nil }
+        let found = names.flatMap { (try? people.everybody(called: $0)) ?? [] }
+        do throws(NameError) {
+            return found.isEmpty ? try people.everybody(called: last) : found
+        } catch {
+            throw .noMember(error)
+        }
     }
 }
 
@@ -100,9 +113,10 @@ struct HistoryAnswer {
     let state: NewsroomState
     let page: TenurePage
 
-    func answer(_ query: HistoryQuery) throws(APIError) -> BylineClient.History {
-        if let desk = query.desk, let known = page.desks, query.article == nil, query.page == nil {
-            try require(desk, among: known)
+    func answer(_ queries: [HistoryQuery]) throws(APIError) -> BylineClient.History {
+        let query = queries[0]
+        if let known = page.desks, query.article == nil, query.page == nil {
+            try require(anyOf: queries.compactMap(\.desk), among: known)
         }
         let views = Views(state: state)
         var history = BylineClient.History(
@@ -122,9 +136,9 @@ struct HistoryAnswer {
     }
 
     private func require(
-        _ desk: String, among known: [String]
+        anyOf desks: [String], among known: [String]
     ) throws(APIError) {
-        guard !known.contains(desk) else { return }
+        guard let desk = desks.last, !desks.contains(where: known.contains) else { return }
         let remedy =
             known.isEmpty
             ? "no claim has a desk yet" : "use one of \(known.joined(separator: ", "))"

@@ -64,12 +64,12 @@ public struct LocalNewsroom: Sendable {
         [
             Route(.get, "/v1/status") { _ in try await runOffLoop(status) },
             Route(.get, "/v1/presence", openTo: .writers) { call in
-                let desk = try call.desk()
-                return await read { $0.presence(desk: desk) }
+                let desks = try call.desks()
+                return await read { $0.presence(desks: desks) }
             },
             Route(.get, "/v1/locks", openTo: .writers) { call in
-                let desk = try call.desk()
-                return await read { $0.locks(desk: desk) }
+                let desks = try call.desks()
+                return await read { $0.locks(desks: desks) }
             },
             Route(.get, "/v1/locks/{article}", openTo: .writers) { call in
                 let article = try id(call.article)
@@ -79,8 +79,8 @@ public struct LocalNewsroom: Sendable {
             },
             Route(.get, "/v1/devtools") { _ in events.recent.steps },
             Route(.get, "/v1/history", openTo: [.editor, .guest]) { call in
-                let query = try call.historyQuery()
-                return try await runOffLoop { () async throws(APIError) in try await history(query)
+                let queries = try call.historyQueries()
+                return try await runOffLoop { () async throws(APIError) in try await history(queries)
                 }
             },
             Route(streaming: .get, "/v1/events", openTo: .writers) { call in
@@ -102,14 +102,15 @@ public struct LocalNewsroom: Sendable {
     /// Subscribes to a snapshot followed by live events. A reconnecting client instead resumes
     /// after its last event, if possible.
     private func subscribe(_ query: Call.EventQuery) async -> EventHub.Cursor {
-        let (filter, id) = (query.filter, query.after)
-        if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
+        let (filters, id) = (query.filters, query.after)
+        let admits: @Sendable (Event) -> Bool = { event in filters.contains { $0.admits(event) } }
+        if let id, let cursor = hub.subscribe(after: id, where: admits) { return cursor }
         let (cursor, state) = await node.read {
-            (hub.subscribe(startingWith: [], where: filter.admits), $0)
+            (hub.subscribe(startingWith: [], where: admits), $0)
         }
         await runOffLoop {
             let daemon = await summary(of: state)
-            cursor.prepend(Views(state: state).initialEvents(filter, of: daemon, isGap: id != nil))
+            cursor.prepend(Views(state: state).initialEvents(filters, of: daemon, isGap: id != nil))
         }
         return cursor
     }

@@ -78,9 +78,9 @@ extension Views {
     /// - Parameters:
     ///   - daemon: The daemon's status.
     ///   - isGap: Whether the subscriber asked to resume and has missed events.
-    func initialEvents(_ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool) -> [Event] {
-        let snapshot = snapshot(filter, of: daemon, isGap: isGap)
-        guard filter.hasNews else { return [snapshot] }
+    func initialEvents(_ filters: [EventFilter], of daemon: DaemonSummary, isGap: Bool) -> [Event] {
+        let snapshot = snapshot(filters, of: daemon, isGap: isGap)
+        guard filters.contains(where: \.hasNews) else { return [snapshot] }
         return [snapshot] + unseen + state.locking.allOpenAsks.map(question).map(addingEditorText)
             + (state.peers.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
     }
@@ -89,20 +89,19 @@ extension Views {
     var unseen: [Event] { state.locking.unseen.compactMap(event) }
 
     private func snapshot(
-        _ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool
+        _ filters: [EventFilter], of daemon: DaemonSummary, isGap: Bool
     ) -> Event {
-        let actions = emitted(filter)
-        guard filter.hasNews else {
+        let actions = emitted(filters)
+        guard filters.contains(where: \.hasNews) else {
             return Event(.snapshot, "\(actions.count) actions are in the window") {
                 $0.actions = actions
                 $0.gap = isGap ? true : nil
             }
         }
         let presence = presence()
-        let article = filter.article.flatMap { try? ArticleID($0) }
-        let locks = (article.map(locks(of:)) ?? locks()).filter {
-            (filter.desk ?? $0.desk) == $0.desk && (filter.article ?? $0.article) == $0.article
-        }
+        let desks = filters.compactMap(\.desk)
+        let articles = Set(filters.compactMap(\.article).compactMap { try? ArticleID($0) }).sorted()
+        let locks = locks(desks: desks, among: articles.isEmpty ? nil : articles)
         let here = presence.filter { $0.state == .here }
             .map { $0.editor + ($0.isSelf ? " (you)" : "") }
         let held = locks.map { lock in

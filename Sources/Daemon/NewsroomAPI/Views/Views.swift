@@ -142,9 +142,10 @@ struct Views {
     }
 
     /// Returns the locks and pending claims of a desk, or of all articles if `desk` is nil.
-    func locks(desk: String? = nil) -> [Lock] {
-        let all = state.locking.lockTable.contests.keys.sorted().flatMap { locks(of: $0) }
-        return desk.map { desk in all.filter { $0.desk == desk } } ?? all
+    func locks(desks: [String] = [], among articles: [ArticleID]? = nil) -> [Lock] {
+        let wanted = articles ?? state.locking.lockTable.contests.keys.sorted()
+        let all = wanted.flatMap { locks(of: $0) }
+        return desks.isEmpty ? all : all.filter { $0.desk.map(desks.contains) == true }
     }
 
     /// Returns the article's lock and its pending claims.
@@ -203,11 +204,12 @@ struct Views {
 
     /// Returns the members editing a desk's articles, with those articles, or all members if `desk`
     /// is nil.
-    func presence(desk: String? = nil) -> [BylineClient.Presence] {
+    func presence(desks: [String] = []) -> [BylineClient.Presence] {
         state.locking.presence.compactMap { view in
-            guard let desk else { return presence(view) }
-            let editing = view.editing.filter {
-                state.locking.lockTable.contests[$0]?.lock?.claim.desk?.description == desk
+            guard !desks.isEmpty else { return presence(view) }
+            let editing = view.editing.filter { article in
+                let desk = state.locking.lockTable.lock(of: article)?.desk
+                return desk.map { desks.contains($0.description) } == true
             }
             return editing.isEmpty ? nil : presence(view, editing: editing)
         }

@@ -14,12 +14,12 @@ public struct TenureFilter: Sendable {
     }
 
     let extent: Extent
-    /// The article.
-    public var article: ArticleID?
+    /// The articles, of which any may match; empty for all.
+    public var articles: [ArticleID] = []
     /// The holders, of whom any may match.
     public var members: [MemberID]?
-    /// The desk.
-    public var desk: String?
+    /// The desks, of which any may match; empty for all.
+    public var desks: [String] = []
     /// A time at which the tenure was in progress.
     public var at: WallTime?
     /// A time before which it had not ended.
@@ -34,9 +34,9 @@ public struct TenureFilter: Sendable {
 
     fileprivate var condition: SQL {
         var terms: [SQL] = ["1"]
-        if let article { terms.append("article = \(article.data)") }
+        if !articles.isEmpty { terms.append("article IN \(Set(articles).map(\.data))") }
         if let members { terms.append("member IN \(members.map(\.key.data))") }
-        if let desk { terms.append("desk = \(desk)") }
+        if !desks.isEmpty { terms.append("desk IN \(Array(Set(desks)))") }
         if let time = at?.millisecondsSinceEpoch {
             terms.append("since <= \(time) AND ends > \(time)")
         }
@@ -67,7 +67,7 @@ extension TenureIndex {
         var limit = Int(Int32.max)
         switch filter.extent {
         case .newest(let count): limit = count
-        case .page where filter.article != nil: break
+        case .page where !filter.articles.isEmpty: break
         case .page(let start):
             source = """
                 tenures INDEXED BY tenures_by_article
@@ -96,7 +96,7 @@ extension TenureIndex {
         page.tenures.reverse()
         page.begins = try Int64.fetchOne(db, sql: "SELECT min(learned) FROM changes")
             .map { WallTime(millisecondsSinceEpoch: $0) }
-        if filter.desk != nil, page.tenures.isEmpty {
+        if !filter.desks.isEmpty, page.tenures.isEmpty {
             page.desks = try String.fetchAll(
                 db, sql: "SELECT DISTINCT desk FROM tenures WHERE desk IS NOT NULL ORDER BY 1")
         }

@@ -65,11 +65,12 @@ public struct TenureIndex: Sendable {
     /// Returns the tenures that match a filter.
     public func select(_ filter: TenureFilter) async throws(StorageError) -> TenurePage {
         // On a full disk, the index is completed only for this query.
-        try? await update(filter.article)
+        let articles: [ArticleID?] = filter.articles.isEmpty ? [nil] : filter.articles
+        for article in articles { try? await update(article) }
         return try await journal.access { db in
             var page = TenurePage()
             try db.inTransaction(.deferred) {
-                _ = try refresh(filter.article, upTo: .max, in: db)
+                for article in articles { _ = try refresh(article, upTo: .max, in: db) }
                 page = try self.page(filter, in: db)
                 return .rollback
             }

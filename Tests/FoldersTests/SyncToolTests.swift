@@ -85,4 +85,15 @@ import Testing
         #expect(SyncTool.carrying(scratch.root).map(\.ignoresMarkers) == [true])
         #expect(SyncTool.carrying(scratch.root + "/a").map(\.ignoresMarkers) == [false])
     }
+
+    @Test(.timed)
+    func `an existing ignore file keeps its inode, and so its owner, mode and links`() throws {
+        let scratch = try Scratch()
+        try scratch.sh("mkdir .stfolder; echo old > .stignore; chmod 666 .stignore")
+        try scratch.sh("ln .stignore twin")
+        let tool = try #require(SyncTool.carrying(scratch.root).first)
+        try tool.writeRules()
+        #expect(tool.ignoresMarkers)
+        try scratch.sh("test .stignore -ef twin; test $(stat -c %a .stignore) = 666")
+    }
 }

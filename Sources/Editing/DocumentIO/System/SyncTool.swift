@@ -116,18 +116,29 @@ public struct SyncTool: Hashable, Sendable {
         return "repaired the rules in \(file), which let Syncthing delete recovery files"
     }
 
-    /// Rewrites ``rulesFile`` in one step. Lines that stay keep their bytes.
+    /// Rewrites ``rulesFile``. Lines that stay keep their bytes.
+    ///
+    /// An existing file is written in place, so that its owner, group, mode and links stay. A tool
+    /// that runs under its own account could not read a replacement.
     private func editRules(_ edit: (inout [ArraySlice<UInt8>]) -> Void) throws(FolderError) {
         guard let file = rulesFile.map(Path.resolved) else { return }
         let (stamp, lineBreak) = (FileStamp(file), UInt8(ascii: "\n"))
-        var lines = (stamp == nil ? [] : try Files.read(file, limit: .max))
-            .split(separator: lineBreak, omittingEmptySubsequences: false)
+        let old: [UInt8] = stamp == nil ? [] : try Files.read(file, limit: .max)
+        var lines = old.split(separator: lineBreak, omittingEmptySubsequences: false)
         if lines.last?.isEmpty == true { lines.removeLast() }
         edit(&lines)
-        try Files.makeDirectory(Path.split(file).directory)
-        try Files.replace(
-            file, with: lines.flatMap { $0 + [lineBreak] },
-            mode: stamp.map { $0.mode & 0o777 } ?? 0o666)
+        let new: [UInt8] = lines.flatMap { $0 + [lineBreak] }
+        guard stamp != nil else {
+            try Files.makeDirectory(Path.split(file).directory)
+            return try Files.replace(file, with: new, mode: 0o666)
+        }
+        do throws(FolderError) {
+            try Files.overwrite(file, with: new)
+        } catch {
+            // A full disk must not leave half of the rules.
+            try? Files.overwrite(file, with: old)
+            throw error
+        }
     }
 
     private static func bytes(_ lines: [String]) -> [ArraySlice<UInt8>] {

@@ -110,4 +110,12 @@ import Testing
         }
         #expect(String(describing: error).contains("half of a surrogate pair"))
     }
+
+    @Test func `a Latin-1 byte is named as the cause`() {
+        let data = Data(Array(#"{"a":"caf"#.utf8) + [0xE9] + Array(#""}"#.utf8))
+        let error = #expect(throws: DecodingError.self) {
+            try APICoding.decode([String: JSONText].self, from: data)
+        }
+        #expect(String(describing: error).contains("not UTF-8"))
+    }
 }

@@ -18,8 +18,11 @@ public enum APICoding {
         if let key = JSONSource.key { decoder.userInfo[key] = JSONSource(data) }
         do {
             return try decoder.decode(type, from: data)
+        } catch  where String(validating: data, as: UTF8.self) == nil {
+            // Foundation blames a type for this, and for the next.
+            throw DecodingError.dataCorrupted(
+                .init(codingPath: [], debugDescription: "it is not UTF-8"))
         } catch  where hasLoneSurrogate(data) {
-            // Foundation blames a type for it.
             throw DecodingError.dataCorrupted(
                 .init(
                     codingPath: [], debugDescription: "it \(JSONText.Problem.loneSurrogate.cause)"))

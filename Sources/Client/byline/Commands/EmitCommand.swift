@@ -43,8 +43,9 @@ struct EmitCommand: AsyncParsableCommand {
     }
 
     private func value(of text: String) throws(Failure) -> JSONText {
+        var data = Data(text.utf8)
         do {
-            let data = text == "-" ? try Data(contentsOf: STDIN_FILENO) : Data(text.utf8)
+            if text == "-" { data = try Data(contentsOf: STDIN_FILENO) }
             return try JSONText(checking: data)
         } catch JSONText.Problem.tooDeep {
             let cause = JSONText.Problem.tooDeep(limit: VocabularyLimits.actionDepth).cause
@@ -52,6 +53,9 @@ struct EmitCommand: AsyncParsableCommand {
         } catch JSONText.Problem.loneSurrogate {
             throw Failure(.usage, "the payload \(JSONText.Problem.loneSurrogate.cause); remove it")
         } catch {
+            guard String(validating: data, as: UTF8.self) != nil else {
+                throw Failure(.usage, "the payload is not UTF-8; convert it, as with `iconv`")
+            }
             throw Failure(
                 .usage,
                 "the payload is not JSON; quote it for the shell, as in "

@@ -90,6 +90,10 @@ def commands(ada, grace):
     assert ("Noor", "editor") in [(one["editor"], one["role"]) for one in ada.byline("members")]
     assert ada.byline("invites") == []
 
+    door = open_door(ada)
+    knock(noor, "bylined", "pair", "--seconds", "30")
+    door.says("Noor on laptop-7 is already a member.*byline remove")
+
 
 def leave_invite(ada, noor):
     """Returns the code of a newcomer who is interrupted just before her join."""

@@ -52,6 +52,7 @@ struct NearbyInvite {
                 guard status != shown else { continue }
                 if isReading, shown.stage == .asking { Output.error("") }
                 Self.report(status, after: shown)
+                if status.stage == .asking { await Self.reportNamesakes(in: status, from: client) }
                 shown = status
             case .line(nil):
                 throw Failure(.other, "no digits were given; pass them on standard input")
@@ -94,6 +95,19 @@ struct NearbyInvite {
         if status.stage == .asking { Output.error("\(name(in: status)) wants to join.") }
         if status.stage == .accepted {
             Output.error("The digits match. Your colleague must now confirm.")
+        }
+    }
+
+    /// After a reinstall, the old machine stays a member, with its key and its locks.
+    private static func reportNamesakes(in status: DoorStatus, from client: DaemonClient) async {
+        func letters(_ name: String) -> String { name.lowercased().filter { !$0.isWhitespace } }
+        let members: [BylineClient.Member] = (try? await client.members()) ?? []
+        for member in members where letters(member.editor) == letters(status.editor ?? "") {
+            let name = "\(member.editor) on \(member.device)".withoutControls
+            Output.error(
+                "\(name) is already a member. If the new machine replaces that one, run "
+                    + "`byline remove \(member.member.prefix(12))` afterwards. If this is somebody "
+                    + "else, ask for another name.")
         }
     }
 

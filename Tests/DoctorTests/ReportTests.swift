@@ -87,4 +87,15 @@ import TimeLimits
         let report = try diagnose(view: .daemon(warnings: many))
         #expect(try APICoding.encode(report).count < 64 * 1_024 && !report.healthy)
     }
+
+    @Test func `a warning's cause is English although the daemon speaks German`() throws {
+        var warning = DaemonWarning(.hookProblem, "any words")
+        warning.editorText = "Ein Programm kann nicht laufen."
+        var view = DaemonView.daemon(warning: .hookProblem)
+        view.status.warningDetails = [warning]
+        view.status.language = "de"
+        let finding = try #require(try diagnose(view: view).findings.first)
+        #expect(finding.cause == "A program that Byline should run for you cannot run.")
+        #expect(finding.editorText == warning.editorText)
+    }
 }

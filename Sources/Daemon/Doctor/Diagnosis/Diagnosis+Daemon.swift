@@ -66,7 +66,7 @@ extension Diagnosis {
         }.map {
             relayed(
                 .daemonWarning, Self.harmless.contains($0.code) ? .note : .problem,
-                cause: $0.editorText, quoting: $0.text)
+                cause: englishCause(of: $0), editorText: $0.editorText, quoting: $0.text)
         }
     }
 
@@ -75,20 +75,40 @@ extension Diagnosis {
         guard let protection = seen.view?.status.protection, protection.state == .unprotected else {
             return []
         }
+        var cause: String?
+        if let warning = seen.warnings.first(where: { $0.code == protection.code }),
+            protection.folder == nil
+        {
+            cause = englishCause(of: warning)
+        } else if let code = protection.code {
+            cause = english(about: protection.folder ?? "").text(of: code, about: nil)
+        }
         return [
-            relayed(.unprotected, .note, cause: protection.editorText, quoting: protection.text)
+            relayed(
+                .unprotected, .note, cause: cause, editorText: protection.editorText,
+                quoting: protection.text)
         ]
     }
 
-    /// A finding with a cause in the editor's words. A terminal gets that only if it is English.
+    private func english(about folder: String) -> Wording {
+        let holders = (seen.view?.links ?? []).map(\.holder)
+        let members: [Wording.Member] = holders.map { ($0.editor, $0.device) }
+        return Wording(about: folder, members: members, language: Language.english.code)
+    }
+
+    private func englishCause(of warning: DaemonWarning) -> String? {
+        let member = warning.member.flatMap { seen.view?.links(of: $0)?.holder }
+        return english(about: "").text(of: warning.code, about: member)
+    }
+
+    /// A finding whose cause is worded here, so that programs get English in every language.
     private func relayed(
-        _ code: Code, _ severity: DoctorReport.Level, cause: String?, quoting message: String
+        _ code: Code, _ severity: DoctorReport.Level, cause: String?, editorText: String?,
+        quoting message: String
     ) -> Finding {
-        let isEnglish = (seen.view?.status.language ?? "en") == "en"
-        let english =
-            isEnglish ? cause?.withoutIsolates : Code.daemonWarning.editorText(in: .english)
+        let english = cause?.withoutIsolates ?? Code.daemonWarning.editorText(in: .english)
         var finding = Finding(code, severity, cause: english, quoting: message)
-        finding.editorText = cause ?? finding.editorText
+        finding.editorText = editorText ?? finding.editorText
         return finding
     }
 

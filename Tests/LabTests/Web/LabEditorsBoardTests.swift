@@ -34,7 +34,7 @@ extension LabSuite {
             try await Lab.play(scenario, of: "presses")
         }
 
-        @Test(arguments: ["board", "documents", "guest", "setup", "choice"])
+        @Test(arguments: ["board", "documents", "guest", "setup", "desktop", "choice"])
         func `the pages follow her language, and longer texts fit a phone`(scenario: String)
             async throws
         {

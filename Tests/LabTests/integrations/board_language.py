@@ -2,12 +2,13 @@
 
 import json
 import re
+import subprocess
 
 from board import PLAN, ask, fork, on_document, revision
 from board_folders import use_own_home
 from first_run import Desktop
 from guests import enable_seats, let_go, link_for
-from harness import STORY, main
+from harness import STORY, eventually, main, start
 from page import Page, row
 from pseudo_language import Walk, words_in
 
@@ -200,6 +201,27 @@ def setup(ada, _grace):
     walk.check("recovery", "#sheet")
 
 
+def desktop(ada, _grace):
+    """Her daemon starts without her session's locale."""
+    session = Desktop(ada, {"LC_MESSAGES": "de_DE.UTF-8"})
+
+    def start_in_english():
+        start(session.command("env", "-u", "LC_MESSAGES", "bylined"), stderr=subprocess.DEVNULL)
+        return eventually("the daemon answers", session.status)["language"]
+
+    assert session.run("byline", "init", "Gazette", "--name", "Ada", "--json").returncode == 0
+    assert start_in_english() == "en"
+    page = session.choose_in_menu()
+    assert session.status()["language"] == "de"
+    session.stop_daemon()
+    assert start_in_english() == "de"
+    (session.home / ".local/state/byline/language").write_text("es\n")
+    session.stop_daemon()
+    assert start_in_english() == "es"
+    session.choose_in_menu()
+    page.until("her own choice stays", lambda: page.run("() => document.documentElement?.lang") == "es")
+
+
 def choice(ada, grace):
     grace.byline("claim", "lead", "--wait")
     page = Page.on(ada)
@@ -219,4 +241,4 @@ def choice(ada, grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (board, documents, guest, setup, choice)})
+    main({scenario.__name__: scenario for scenario in (board, documents, guest, setup, desktop, choice)})

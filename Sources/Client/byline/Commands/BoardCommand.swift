@@ -23,10 +23,16 @@ struct BoardCommand: AsyncParsableCommand {
     @Flag(name: .long, help: "Print the link instead of opening it.")
     var print = false
 
+    /// The menu entry passes this, because only it is sure to have the desktop's locale.
+    @Flag(name: .long, help: .hidden)
+    var rememberLocale = false
+
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
         let home = try daemon.home.location()
+        // The board must open also if the disk is full, or no daemon runs yet.
+        if rememberLocale, !home.isAlwaysOn { try? await Startup(home: home).rememberLocale() }
         let page =
             daemon.json || print || home.isAlwaysOn ? nil : try await Startup(home: home).page()
         let link =

@@ -2,6 +2,7 @@ internal import BylineClient
 internal import DocumentIO
 internal import EditorActions
 internal import FoundationEssentials
+internal import Languages
 
 /// Starts Byline's programs for an editor who has no terminal.
 struct Startup {
@@ -23,6 +24,16 @@ struct Startup {
         } catch {
             return try await setup()
         }
+    }
+
+    /// Stores the language of this process's locale, and has a running daemon apply it.
+    func rememberLocale() async throws {
+        let line = Language.ofLocale(ProcessInfo.processInfo.environment).code + "\n"
+        guard Files.text(of: home.desktopLanguageFile) != line else { return }
+        try Files.makeDirectory(home.state)
+        try Files.replace(home.desktopLanguageFile, with: Array(line.utf8), mode: 0o600)
+        guard home.chosenLanguage?.code == nil else { return }
+        try await DaemonClient(socketPath: home.socket).choose(language: nil)
     }
 
     /// Starts the daemon and the watcher if necessary, and returns a link to the board.

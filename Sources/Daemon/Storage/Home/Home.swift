@@ -11,6 +11,7 @@ public import Wire
 /// - `backup-before-format-N/`: copies of the databases that an upgrade has changed.
 /// - `declined-folders.json`: the colleagues' folders that the editor does not use.
 /// - `language`: the language that the editor has chosen.
+/// - `desktop-language`: the language in which the menu entry last ran.
 /// - `daemon.lock`: prevents a second daemon from using the home.
 /// - `setup.sock`: the socket of the set-up page's server, while that runs.
 /// - In `versions/`, besides the copies: saves that are not reported yet, open conflicts, what the

@@ -10,6 +10,8 @@ enum DaemonLimits {
     static let withdrawalPause = Duration.seconds(10)
     /// The doors that one search calls. Anyone on the network can announce thousands.
     static let doorsAtOnce = 16
+    /// The addresses of one door that one search calls.
+    static let doorAddresses = 4
     /// The shutdown deadline, shorter than a service manager's kill timeout. A goodbye takes at
     /// most a second.
     static let shutdownTimeout = Duration.seconds(15)

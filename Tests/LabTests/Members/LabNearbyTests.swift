@@ -9,6 +9,10 @@ extension LabSuite {
             try await Lab.play("commands", of: "nearby")
         }
 
+        @Test func `a door is found although it answers from another subnet`() async throws {
+            try await Lab.play("second_subnet", of: "nearby")
+        }
+
         @Test func `a closed door says nothing, and callers at an open one delay nobody`()
             async throws
         {

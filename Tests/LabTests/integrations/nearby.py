@@ -123,6 +123,20 @@ def unused(ada, grace):
     eventually("five minutes withdraw it", lambda: ada.byline("invites") == [])
 
 
+def second_subnet(ada, grace):
+    """Only the answers from the first address of Ada's card arrive, and Noor cannot reach that one."""
+    ada.stop_daemon()
+    for change in ("del 10.77.0.1/24", "add 192.168.77.1/24", "add 10.77.0.1/24"):
+        subprocess.run([*ada.launcher(), "ip", "address", *change.split(), "dev", "eth0"], check=True)
+    drop = "ip saddr 10.77.0.1 udp sport 5353 drop"
+    rules = f"table inet t {{ chain c {{ type filter hook input priority 0; {drop}; }}; }}"
+    subprocess.run([*grace.launcher(), "nft", rules], check=True)
+    ada.start_daemon()
+    door, visitor = open_door(ada), knock(Desktop(grace))
+    visitor.says(r"opened by Ada on host-1 \(10\.77\.0\.1:")
+    compare(door, visitor)
+
+
 def fields(*values):
     return b"".join(bytes([len(value)]) + value for value in values)
 
@@ -328,7 +342,9 @@ def with_avahi(ada, grace):
     browsers(ada, grace)
 
 
+SCENARIOS = [commands, restart, unused, second_subnet, callers, browsers, morning, with_avahi]
+
 if sys.argv[1] == "call":
     call(*sys.argv[2:])
 else:
-    main({one.__name__: one for one in (commands, restart, unused, callers, browsers, morning, with_avahi)})
+    main({one.__name__: one for one in SCENARIOS})

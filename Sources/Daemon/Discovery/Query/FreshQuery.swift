@@ -80,16 +80,25 @@ public enum FreshQuery {
         return (answers, senders)
     }
 
-    /// Returns the open doors. It blocks for `DiscoveryLimits.queryTime`.
+    /// Returns the open doors, each with the address that it answered from, and those on this link
+    /// that it announces. It blocks for `DiscoveryLimits.queryTime`.
     package static func doors(on interfaces: [String]) -> Set<QueryAnswer> {
         var answers: Set<QueryAnswer> = []
         ask(on: interfaces, againIf: nil) { datagram, socket in
-            for (instance, port) in DNSMessage.response(datagram.message).ports
-            where Advertisement.isDoor(instance) && answers.count < DiscoveryLimits.services {
-                answers.insert(
-                    QueryAnswer(
-                        prefix: InstanceNames.prefix(ofInstance: instance), host: datagram.host,
-                        port: port, isUnicast: !socket.joinsGroup))
+            let response = DNSMessage.response(datagram.message)
+            for (instance, port) in response.ports where Advertisement.isDoor(instance) {
+                // It may answer from an address that is in no subnet of ours.
+                let others = response.addresses
+                    .filter { $0.count == datagram.address.count && $0 != datagram.address }
+                    .prefix(DiscoveryLimits.localAddresses)
+                    .map { LocalAddress(interface: socket.interface, bytes: $0) }
+                let hosts: [String] = [datagram.host] + others.filter(\.isOnLink).map(\.host)
+                for host in hosts where answers.count < DiscoveryLimits.services {
+                    answers.insert(
+                        QueryAnswer(
+                            prefix: InstanceNames.prefix(ofInstance: instance), host: host,
+                            port: port, isUnicast: !socket.joinsGroup))
+                }
             }
         }
         return answers

@@ -18,6 +18,8 @@ final class QuerySocket {
     }
 
     let descriptor: CInt
+    /// The index of its interface.
+    let interface: Int32
     /// Whether answers arrive by multicast.
     let joinsGroup: Bool
     /// A `struct sockaddr_in` or `sockaddr_in6`.
@@ -38,6 +40,7 @@ final class QuerySocket {
             ? bytes(of: UInt32(0)) + Self.ipv6Group + index : Self.ipv4Group + bytes(of: UInt64(0))
         group = start + rest
         self.joinsGroup = joinsGroup
+        interface = source.interface
         descriptor = socket(family, type, 0)
         guard descriptor >= 0 else { return nil }
         var options: [(level: CInt, name: CInt, value: [UInt8])]

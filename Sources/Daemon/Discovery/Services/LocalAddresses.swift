@@ -12,6 +12,16 @@ struct LocalAddress: Hashable, Comparable, Sendable {
         isIPv6 ? bytes[0] == 0xfe && bytes[1] & 0xc0 == 0x80 : bytes[0] == 169 && bytes[1] == 254
     }
 
+    /// The address in numeric form. A link-local IPv6 address ends in its interface's index.
+    var host: String {
+        guard isIPv6 else { return bytes.map { String($0) }.joined(separator: ".") }
+        let groups = stride(from: 0, to: bytes.count, by: 2).map { index -> String in
+            let value = UInt16(bytes[index]) << 8 | UInt16(bytes[index + 1])
+            return String(value, radix: 16)
+        }
+        return groups.joined(separator: ":") + (isLinkLocal ? "%\(interface)" : "")
+    }
+
     static func < (left: LocalAddress, right: LocalAddress) -> Bool {
         left.interface == right.interface
             ? left.bytes.lexicographicallyPrecedes(right.bytes) : left.interface < right.interface

@@ -42,10 +42,15 @@ actor DoorFinder {
         let new = Dictionary(grouping: answers.filter { known[$0.prefix] == nil }, by: \.prefix)
         await withTaskGroup(of: (String, NearbyDoor?).self) { group in
             for (id, answers) in new.shuffled().prefix(DaemonLimits.doorsAtOnce) {
-                guard let answer = answers.randomElement(), let port = answer.port else { continue }
-                group.addTask { (id, await Self.look(at: Endpoint(host: answer.host, port: port))) }
+                let endpoints = answers.compactMap { answer in
+                    answer.port.map { Endpoint(host: answer.host, port: $0) }
+                }
+                for endpoint in Set(endpoints).shuffled().prefix(DaemonLimits.doorAddresses) {
+                    group.addTask { (id, await Self.look(at: endpoint)) }
+                }
             }
             for await case (let id, let door?) in group {
+                guard known[id] == nil else { continue }
                 // A door that is opened again has a new id.
                 known = known.filter { $0.value.address != door.address }
                 known[id] = door

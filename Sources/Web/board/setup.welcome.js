@@ -27,10 +27,21 @@ function arrange() {
   form.classList.toggle("folded", isFolded);
   invitation.required = !isFolded;
   element("to-code").hidden = !isFolded;
-  element("no-doors").hidden = doors.length > 0;
+  element("no-doors").hidden = doors.length > 0 || !element("unreached").hidden;
   // Of several newsrooms, none is suggested, because any machine can claim a name.
   for (const door of doors) door.classList.toggle("primary", isFolded && doors.length === 1);
   if (losesFocus) form.querySelector("input")?.focus();
+}
+
+/** @param {string[]} hosts where a newsroom is announced, but does not answer a call */
+function showUnreached(hosts) {
+  const text = t(
+    "A newsroom is open at {address}, but this machine cannot reach it. A firewall there probably blocks Byline. " +
+      "Ask your administrator to allow Byline on that machine.",
+    { address: hosts.join(", ") },
+  );
+  setText(element("unreached"), text);
+  element("unreached").hidden = hosts.length === 0;
 }
 
 function unfold() {
@@ -76,7 +87,9 @@ export async function listDoors(choose) {
     if (!form.hidden && !document.hidden) {
       /** @type {Door[]} */
       const doors = await request("/v1/setup/doors").catch(() => []);
+      const hosts = await request("/v1/setup/unreached").catch(() => []);
       unlessPressed(() => {
+        showUnreached(hosts);
         reconcile(element("doors"), views, doors, JSON.stringify, create);
         arrange();
       });

@@ -25,6 +25,11 @@ extension LabSuite {
         func `a newcomer joins by six digits with two browsers`(scenario: String) async throws {
             try await Lab.play(scenario, of: "nearby")
         }
+
+        @Test(.enabled(if: Browser.problem == nil, "needs a browser"))
+        func `a door behind a firewall is reported with its address`() async throws {
+            try await Lab.play("firewall", of: "nearby")
+        }
     }
 
     @Suite struct NearbyInvites {

@@ -137,6 +137,20 @@ def second_subnet(ada, grace):
     compare(door, visitor)
 
 
+def firewall(ada, grace):
+    """Ada's machine admits mDNS, but no connection."""
+    rules = "table inet t { chain c { type filter hook input priority 0; tcp dport 7947 drop; }; }"
+    subprocess.run([*ada.launcher(), "nft", rules], check=True)
+    noor = Desktop(grace)
+    open_door(ada)
+    result = noor.run("byline", "join", "--nearby", "--name", "Noor", "--timeout", "15s")
+    assert result.returncode == 1 and "heard at 10.77.0.1" in result.stderr, result
+    page = noor.choose_in_menu()
+    page.sees("#unreached", "10.77.0.1", "firewall")
+    assert not page.texts("#no-doors")
+    page.check("nearby-unreached")
+
+
 def fields(*values):
     return b"".join(bytes([len(value)]) + value for value in values)
 
@@ -342,7 +356,7 @@ def with_avahi(ada, grace):
     browsers(ada, grace)
 
 
-SCENARIOS = [commands, restart, unused, second_subnet, callers, browsers, morning, with_avahi]
+SCENARIOS = [commands, restart, unused, second_subnet, firewall, callers, browsers, morning, with_avahi]
 
 if sys.argv[1] == "call":
     call(*sys.argv[2:])

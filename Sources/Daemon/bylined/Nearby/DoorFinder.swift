@@ -26,6 +26,11 @@ actor DoorFinder {
     private var known: [String: NearbyDoor] = [:]
     /// The doors of the previous search. Wi-Fi loses answers, so one silence does not end a door.
     private var lastHeard: Set<String> = []
+    /// The doors that the previous search heard, but could not call.
+    private var lastMissed: Set<String> = []
+    /// The hosts of the doors that two searches in a row have missed, as behind a firewall that
+    /// admits only mDNS. A single miss may be a door that has just closed.
+    private(set) var unreachedHosts: [String] = []
 
     init(_ settings: NetworkSettings) { self.settings = settings }
 
@@ -56,6 +61,10 @@ actor DoorFinder {
                 known[id] = door
             }
         }
+        let missed = answers.filter { known[$0.prefix] == nil }
+        let hosts = Set(missed.filter { lastMissed.contains($0.prefix) }.map(\.host))
+        unreachedHosts = Array(hosts.sorted().prefix(DaemonLimits.doorAddresses))
+        lastMissed = Set(missed.map(\.prefix))
         return known.values.sorted { ($0.newsroom, $0.address) < ($1.newsroom, $1.address) }
     }
 

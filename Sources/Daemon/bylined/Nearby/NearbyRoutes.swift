@@ -22,6 +22,7 @@ actor NearbyRoutes {
     nonisolated func all(of setup: Setup) -> [Route] {
         [
             Route(.get, "/v1/setup/doors") { _ in await self.finder.search() },
+            Route(.get, "/v1/setup/unreached") { _ in await self.finder.unreachedHosts },
             step("begin") { try await self.begin($0.decode(Request.self)) },
             step("wait") { _ in
                 try await self.ongoing().visit.awaitAcceptance()

@@ -45,11 +45,17 @@ struct PairCommand: AsyncParsableCommand {
         let end = ContinuousClock.now + .seconds(seconds)
         var doors = await finder.search()
         if doors.isEmpty { try say("Looking for an open newsroom: \(Self.howToOpen).") }
+        var unreached: [String] = []
         while doors.isEmpty, .now < end {
             try await Task.sleep(for: DaemonLimits.doorTick)
             doors = await finder.search()
+            let hosts = await finder.unreachedHosts
+            guard unreached.isEmpty, !hosts.isEmpty else { continue }
+            unreached = hosts
+            try say(Self.text(forUnreached: hosts).asSentence)
         }
         guard doors.isEmpty else { return doors }
+        guard unreached.isEmpty else { throw Obstacle(Self.text(forUnreached: unreached)) }
         throw Obstacle(
             "no open newsroom was found on this network; \(Self.howToOpen). Where mDNS does not "
                 + "pass, as over a VPN, a code from `byline invite` works")
@@ -85,6 +91,12 @@ struct PairCommand: AsyncParsableCommand {
     private func ask(_ question: String) async throws -> String {
         try StandardStream.error.write(question + (isatty(STDIN_FILENO) == 1 ? " " : "\n"))
         return await onThread { readLine() ?? "" }.lowercased().filter { !$0.isWhitespace }
+    }
+
+    private static func text(forUnreached hosts: [String]) -> String {
+        "an open newsroom was heard at \(hosts.joined(separator: ", ")), but could not be reached; "
+            + "a firewall there probably blocks Byline, so ask the admin to run `byline doctor`, "
+            + "or to allow it, as with `sudo ufw allow Byline`"
     }
 
     private static func text(for failure: PairingFailure) -> String {

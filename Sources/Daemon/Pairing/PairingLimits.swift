@@ -6,6 +6,10 @@ package enum PairingLimits {
     package static let link = Duration.seconds(120)
     /// How long either side waits for a frame that needs no person.
     package static let silence = Duration.seconds(5)
+    /// How long a newcomer waits for her turn at a busy door.
+    package static let turn = Duration.seconds(300)
+    /// The milliseconds between her tries. They vary, so that newcomers do not displace each other.
+    package static let turnPause = 1_000...3_000
     /// How long a delivered invite may stay unused.
     package static let unusedInvite = Duration.seconds(300)
     /// The failed tries that close the door. Each is one guess in a million.

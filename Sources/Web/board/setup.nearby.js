@@ -1,4 +1,4 @@
-// The newcomer's side of joining by six digits: one try at an open newsroom.
+// The newcomer's side of joining by six digits: her turn at an open newsroom, and the comparison.
 
 import { request } from "./api.js";
 import { element } from "./controls.js";
@@ -28,14 +28,24 @@ export async function visit(chosen, name, showStep) {
 
 /** @type {typeof visit} */
 async function compare(chosen, name, showStep) {
-  const { digits, door } = await step("begin", { name, address: chosen.address });
+  element("matched").hidden = true;
+  const cancelled = pressed("unmatched", false);
+  let answer = await step("begin", { name, address: chosen.address });
+  while (answer.pause) {
+    setText(element("pairing-title"), words.clean(chosen.newsroom));
+    setText(element("digits"), "");
+    setText(element("pairing-step"), t("Somebody else is joining there. Your digits appear when it is your turn."));
+    showStep();
+    const paused = new Promise((resolve) => setTimeout(resolve, answer.pause, true));
+    if (!(await Promise.race([cancelled, paused]))) return false;
+    answer = await step("again");
+  }
+  const { digits, door } = answer;
   const admin = { name: door.editor };
   setText(element("pairing-title"), words.clean(door.newsroom));
   setText(element("digits"), digits);
   setText(element("pairing-step"), t("Read these digits to {name}.", admin));
-  element("matched").hidden = true;
   showStep();
-  const cancelled = pressed("unmatched", false);
   if (!(await Promise.race([step("wait"), cancelled]))) return false;
   setText(element("pairing-step"), t("Ask {name}: does the screen there say that the digits match?", admin));
   // It does not get the focus, so that she cannot confirm by reflex, nor the press that was meant for Cancel.

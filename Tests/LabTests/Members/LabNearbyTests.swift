@@ -21,7 +21,7 @@ extension LabSuite {
 
         @Test(
             .enabled(if: Browser.problem == nil, "needs a browser"),
-            arguments: ["browsers", "with_avahi", "morning"])
+            arguments: ["browsers", "with_avahi", "morning", "queue"])
         func `a newcomer joins by six digits with two browsers`(scenario: String) async throws {
             try await Lab.play(scenario, of: "nearby")
         }

@@ -13,7 +13,7 @@ import threading
 import time
 
 from first_run import Desktop
-from harness import ROOT, eventually, main, start
+from harness import ROOT, eventually, main, start, steadily
 from page import Page
 
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
@@ -349,6 +349,27 @@ def morning(ada, grace):
     board.sees("dialog", "Noor on laptop-7 wants to join")
 
 
+def queue(ada, grace):
+    """Noor's page waits while a colleague joins, and across the closed door. A script does not wait."""
+    noor = Desktop(grace)
+    page, door = noor.choose_in_menu(), open_door(ada)
+    page.sees("#doors button")
+    first = knock(noor, "bylined", "pair", "--seconds", "30")
+    compare(door, first)
+    script = knock(noor, "bylined", "pair", "--seconds", "30")
+    assert "somebody else is joining" in "".join(script.process.communicate(timeout=60))
+    page.click("#doors button")
+    page.sees("#pairing-step", "your turn")
+    page.check("nearby-queue")
+    first.type("y")
+    door.ends(0)
+    steadily("she waits at the closed door", lambda: "your turn" in str(page.texts("#pairing-step")), 5)
+    door = open_door(ada)
+    door.type(page.sees("#digits", " "))
+    page.click("#matched")
+    page.sees("[data-editor=Ada][data-here=true]")
+
+
 def with_avahi(ada, grace):
     for machine in (ada, grace):
         subprocess.run([ROOT / "scripts/lab", "avahi", str(machine.number), "start"], check=True)
@@ -356,7 +377,8 @@ def with_avahi(ada, grace):
     browsers(ada, grace)
 
 
-SCENARIOS = [commands, restart, unused, second_subnet, firewall, callers, browsers, morning, with_avahi]
+SCENARIOS = [commands, restart, unused, second_subnet, firewall, callers]
+SCENARIOS += [browsers, morning, queue, with_avahi]
 
 if sys.argv[1] == "call":
     call(*sys.argv[2:])

@@ -10,6 +10,10 @@ actor DoorVisit {
     private let link: PairingLink
     private let endpoint: Endpoint
     private var visitor: Visitor
+    /// The last stage that was no failure.
+    private(set) var reached = Visitor.Stage.connected
+
+    nonisolated var doorKey: [UInt8] { link.peer.key.bytes }
 
     init(to address: String, as party: Party) async throws(PairingFailure) {
         guard let endpoint = Endpoint(address),
@@ -53,6 +57,7 @@ actor DoorVisit {
         let bytes = try await link.next(within: limit)
         if let answer = visitor.receive(bytes) { link.send(answer.bytes) }
         if case .failed(let failure) = visitor.stage { throw failure }
+        reached = visitor.stage
     }
 }
 

@@ -12,9 +12,12 @@ actor NearbyRoutes {
         var digits: String?
         var door: NearbyDoor?
         var failure: PairingFailure?
+        /// The milliseconds after which the page sends `again`, while she waits for her turn.
+        var pause: Int?
     }
 
     private let finder: DoorFinder
+    private var waiting: (queue: DoorQueue, name: String)?
     private var current: (visit: DoorVisit, name: String)?
 
     init(home: HomeLocation) { finder = DoorFinder(NetworkSettings(of: home)) }
@@ -24,6 +27,7 @@ actor NearbyRoutes {
             Route(.get, "/v1/setup/doors") { _ in await self.finder.search() },
             Route(.get, "/v1/setup/unreached") { _ in await self.finder.unreachedHosts },
             step("begin") { try await self.begin($0.decode(Request.self)) },
+            step("again") { _ in try await self.knock() },
             step("wait") { _ in
                 try await self.ongoing().visit.awaitAcceptance()
                 return Step()
@@ -56,11 +60,25 @@ actor NearbyRoutes {
         let names = try Setup.names(of: request.name)
         guard await finder.has(request.address) else { throw PairingFailure.closed }
         leave()
-        let visit = try await DoorVisit(
-            to: request.address, as: Party(editor: names.editor, device: names.device))
-        let (digits, door) = try await visit.begin()
-        current = (visit, request.name)
-        return Step(digits: digits.description, door: door)
+        let party = Party(editor: names.editor, device: names.device)
+        waiting = (DoorQueue(at: request.address, as: party, mayWait: true), request.name)
+        return try await knock()
+    }
+
+    /// The page paces the tries, so that they end with its tab.
+    private func knock() async throws -> Step {
+        guard let (queue, name) = waiting else { throw PairingFailure.abandoned }
+        guard let showing = try await queue.knock() else {
+            return Step(pause: Int.random(in: PairingLimits.turnPause))
+        }
+        guard waiting?.queue === queue else {
+            // She has left during the try.
+            showing.visit.leave()
+            throw PairingFailure.abandoned
+        }
+        waiting = nil
+        current = (showing.visit, name)
+        return Step(digits: showing.digits.description, door: showing.door)
     }
 
     private func ongoing() throws(PairingFailure) -> (visit: DoorVisit, name: String) {
@@ -68,5 +86,8 @@ actor NearbyRoutes {
         return current
     }
 
-    private func leave() { current.take()?.visit.leave() }
+    private func leave() {
+        waiting = nil
+        current.take()?.visit.leave()
+    }
 }

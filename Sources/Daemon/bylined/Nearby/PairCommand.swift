@@ -31,7 +31,7 @@ struct PairCommand: AsyncParsableCommand {
                 device: try Text(device, limit: VocabularyLimits.nameBytes))
             let door = try await choose(among: find())
             do {
-                return try await pair(DoorVisit(to: door.address, as: party))
+                return try await pair(awaitTurn(at: door, as: party))
             } catch let failure as PairingFailure {
                 throw Obstacle(Self.text(for: failure))
             }
@@ -75,8 +75,19 @@ struct PairCommand: AsyncParsableCommand {
         return doors[number - 1]
     }
 
-    private func pair(_ visit: DoorVisit) async throws -> DeliveredInvite {
-        let (digits, door) = try await visit.begin()
+    /// A script does not wait.
+    private func awaitTurn(at door: NearbyDoor, as party: Party) async throws -> DoorQueue.Showing {
+        let queue = DoorQueue(at: door.address, as: party, mayWait: isatty(STDIN_FILENO) == 1)
+        if let showing = try await queue.knock() { return showing }
+        try say("Somebody else is joining there. Waiting for your turn, for up to five minutes.")
+        while true {
+            try await Task.sleep(for: .milliseconds(Int.random(in: PairingLimits.turnPause)))
+            if let showing = try await queue.knock() { return showing }
+        }
+    }
+
+    private func pair(_ showing: DoorQueue.Showing) async throws -> DeliveredInvite {
+        let (visit, digits, door) = (showing.visit, showing.digits, showing.door)
         try say("To join \(door.newsroom), read these digits to \(door.editor): \(digits)")
         try await visit.awaitAcceptance()
         let reply = try await ask("Does \(door.editor)'s screen say that the digits match? [y/N]")

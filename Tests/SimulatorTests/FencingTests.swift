@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Token checks. A holder's lock becomes unverified before anyone else may claim it.
-@Suite struct FencingTests {
+@Suite(.long) struct FencingTests {
     let article: ArticleID
 
     init() throws {
@@ -125,7 +125,8 @@ import Testing
         cluster.partition([0, 1], [2, 3, 4])
         cluster[0].claim(article)
         cluster[2].claim(article)
-        cluster.run(.seconds(1))
+        // After a shorter cut, the links deliver the claim as pending, and the minority retries.
+        cluster.run(.seconds(4))
         let minority = try #require(cluster[0].state.locking.pending(of: article).first?.claim.id)
         let lock = try #require(cluster[3].lock(article))
         let token = lock.claim.id.lamport

@@ -3,10 +3,11 @@ import Replication
 import TestSupport
 import Testing
 
+@testable import NewsroomValues
 @testable import Simulator
 
 /// Newsrooms behind an access point with a DTIM period of 307 ms.
-@Suite struct WiFiTests {
+@Suite(.long) struct WiFiTests {
     private static let large = TestNewsroom(members: 32, policy: .advisory)
 
     /// - Parameter loss: the percentage of multicast that each machine loses.
@@ -63,7 +64,8 @@ import Testing
         cluster.run(.seconds(20))
         func expectEverywhere(_ what: Comment, _ holds: (Node) -> Bool) {
             cluster.run(.milliseconds(50))
-            #expect(cluster.nodes.allSatisfy(holds), what)
+            let unaware = cluster.nodes.filter { !holds($0) }.map(\.index)
+            #expect(unaware == [], what)
             cluster.run(.milliseconds(777))
         }
         for round in 0..<6 {
@@ -83,6 +85,31 @@ import Testing
             ada.emit(try Text("story/flagged", limit: 64))
             expectEverywhere("the action") { $0.actions.count == round + 1 }
         }
+    }
+
+    @Test(arguments: [false, true])
+    func `a claim that has waited on a link does not let the isolated editor win`(
+        isMulticastFirst: Bool
+    ) throws {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(20))
+        let article = try ArticleID("story")
+        cluster.partition([0], [1, 2])
+        cluster[0].claim(article)
+        // Her stamp is the higher one, so only the majority decides for her.
+        for name in ["a", "b", "c", "story"] { cluster[1].claim(try ArticleID(name)) }
+        cluster.run(.seconds(4))
+        if isMulticastFirst {
+            cluster.simulation.connectivity.heal()
+            for other in 1...2 {
+                cluster.simulation.connectivity.cut(from: 0, to: other, datagrams: false)
+                cluster.simulation.connectivity.cut(from: other, to: 0, datagrams: false)
+            }
+            cluster.run(.seconds(2))
+        }
+        cluster.settle()
+        #expect(cluster[0].lock(article)?.claim.member == cluster[1].member)
+        #expect(cluster[1].losses.isEmpty)
     }
 
     @Test func `a mass release puts only its first entries on the links`() throws {
@@ -117,7 +144,6 @@ import Testing
         cluster.run(.seconds(Int64(seconds)))
         let lost = seconds * members * (members - 1) * 5 / 100
         let messages = cluster.log.linkCopies.values.reduce(0, +)
-        print("WIFI", members, lost, messages, cluster.log.linkCopies)
         #expect((lost..<3 * lost).contains(messages), "\(cluster.log.linkCopies)")
     }
 

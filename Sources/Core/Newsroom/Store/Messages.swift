@@ -33,7 +33,9 @@ extension NewsroomState {
         // Data from a closing link may be old, for example after a sleep, so it proves nobody
         // alive. A goodbye is valid at any age.
         switch message {
-        case .entries(let entries): receive(entries, on: id, &out)
+        case .entries(let entries):
+            let current = log.leavingOutdatedToSync(entries, on: id, &out)
+            receive(current, on: id, &out)
         case .beacons(let beacons):
             let counting = link.isEnding ? beacons.filter(\.isGoodbye) : beacons
             receive(counting, from: nil, on: id, &out)

@@ -2,6 +2,35 @@ internal import Replication
 
 /// Merges other members' entries into the replica.
 extension LogLayer {
+    /// Returns the entries that a link has pushed, without those that may have waited out a
+    /// partition. A sync brings the newest state of those instead.
+    ///
+    /// Ada is cut off, and claims an article. Grace claims it too, and a majority acknowledges her.
+    /// When the link resumes, TCP first delivers Grace's claim as it was before that. Ada would
+    /// take it for a tie that she has won, and claim again.
+    package mutating func leavingOutdatedToSync(
+        _ entries: [NewsroomEntry], on source: LinkID, _ out: inout Outbox
+    ) -> [NewsroomEntry] {
+        let current = entries.filter { !mayBeOutdated($0, among: entries) }
+        if current.count < entries.count {
+            syncTable.oweDigest(on: source)
+            requestSync(on: source, &out)
+        }
+        return current
+    }
+
+    private func mayBeOutdated(_ entry: NewsroomEntry, among frame: [NewsroomEntry]) -> Bool {
+        guard entry.member != member, roster.includes(entry.member), !replica.knows(entry) else {
+            return false
+        }
+        guard peers.detector.isHere(entry.member) else { return true }
+        guard let beacon = peers.detector.currentBeacon(of: entry.member),
+            beacon.instance == entry.instance, beacon.version > entry.version
+        else { return false }
+        // The beacon has overtaken this frame, unless the frame also has what it announces.
+        return !frame.contains { $0.member == entry.member && $0.version >= beacon.version }
+    }
+
     /// Merges a pushed entry. Returns nil if it is known, or may not be merged now.
     package mutating func merge(_ entry: NewsroomEntry, _ out: inout Outbox) -> Set<EntryKey>? {
         detectEquivocation(by: entry, &out)

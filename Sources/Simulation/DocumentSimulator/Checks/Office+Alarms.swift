@@ -2,6 +2,9 @@ internal import BylineClient
 internal import Documents
 
 /// D4: every alarm has a cause, and names no innocent person.
+///
+/// One known failure has no scenario in `KnownFalseAlarmTests`. On SMB, Ada opens the article in
+/// LibreOffice, and a colleague runs `sed`. Ada's own `sed` then passes for a save from her window.
 extension Office {
     func check(_ alert: Alert, about name: String, on machine: Machine) {
         let hasCause =
@@ -30,7 +33,7 @@ extension Office {
                 self.machine(of: author).map { hasReplaced(revision, on: $0) } == true
             case .held(let lock):
                 !lock.holder.isSelf
-                    && (machine.state == nil || machine.seenClaims.contains(lock.claim))
+                    && (!machine.isDaemonRunning || machine.seenClaims.contains(lock.claim))
                     && !machine.acts.isDisjoint(with: [.open, .saveAs])
             case .unprotected:
                 machine.lock(of: name).map { !$0.isEditorsOwn || $0.state != .held } ?? true

@@ -14,7 +14,7 @@ final class SimulatedAgent {
     private var isWorking = true
 
     init?(on machine: Machine, waits: Bool) {
-        guard let article = try? ArticleID(Directory.article), machine.state != nil else {
+        guard let article = try? ArticleID(Directory.article), machine.isDaemonRunning else {
             return nil
         }
         self.machine = machine

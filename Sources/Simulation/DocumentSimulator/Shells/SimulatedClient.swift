@@ -50,7 +50,7 @@ final class SimulatedClient {
 
     /// While the daemon is away, the last view stays.
     func view() -> ArticleView {
-        guard machine.state != nil else {
+        guard machine.isDaemonRunning else {
             lastView.absence = office.now - lastLive
             return lastView
         }
@@ -125,7 +125,7 @@ final class SimulatedClient {
 
     private func connect() {
         guard isRunning, wantsSession, !isConnected else { return }
-        guard machine.state != nil else {
+        guard machine.isDaemonRunning else {
             return machine.later(Reconnection.pause) { [self] in connect() }
         }
         isConnected = true

@@ -83,7 +83,7 @@ final class SimulatedWatcher {
     }
 
     private func sendAncestry() {
-        guard machine.state != nil, let report = machine.conflict.report,
+        guard machine.isDaemonRunning, let report = machine.conflict.report,
             let type = SimulatedClient.text(AncestryReport.actionType),
             exchange(&reportedTexts, with: report.texts) != report.texts
         else { return }

@@ -95,7 +95,7 @@ extension Machine {
             office.newsroom.setAtHome(office.machines.filter(\.isAtHome).map(\.index))
         case .power where isOn: shutDown()
         case .power:
-            guard state == nil else { return }
+            guard !isDaemonRunning else { return }
             isOn = true
             office.newsroom.start(index)
             watcher = SimulatedWatcher(on: self)
@@ -103,10 +103,10 @@ extension Machine {
             endDaemon(isOrderly: false)
             later(.seconds(1)) { [unowned self] in if isOn { office.newsroom.start(index) } }
         case .upgradeDaemon:
-            guard state != nil else { return }
+            guard isDaemonRunning else { return }
             endDaemon(isOrderly: true)
             later(.milliseconds(100)) { [unowned self] in
-                if isOn, state == nil { office.newsroom.start(index) }
+                if isOn, !isDaemonRunning { office.newsroom.start(index) }
             }
         default:
             watcher.take()?.end()

@@ -40,6 +40,8 @@ final class Machine {
     /// The forks of which the daemon has told her.
     var forks: [(own: Int, other: Int)] = []
     private(set) var seenClaims: Set<String> = []
+    /// The last answer for each article. Wording a lock is the largest cost of a run.
+    private var shownLocks: [String: (changes: Int, lock: Lock?)] = [:]
     var lastDisturbance: Duration?
     /// What she has done so far.
     var acts: Set<Scenario.Act> = []
@@ -63,10 +65,11 @@ final class Machine {
 
     var storage: Scenario.Storage { office.scenario.storage }
     var isAwake: Bool { isOn && !isAsleep }
-    var isReachable: Bool { isAwake && !isAtHome && state != nil }
+    var isReachable: Bool { isAwake && !isAtHome && isDaemonRunning }
     /// At home, the file server cannot be reached.
     var hasFolder: Bool { storage.isCopy || !isAtHome }
     var state: NewsroomState? { office.newsroom.state(of: index) }
+    var isDaemonRunning: Bool { office.newsroom.isRunning(index) }
     var access: Document.Access { storage == .smb && office.bug != .harmless ? .whenIdle : .always }
 
     /// Runs work after a delay, and not while the machine sleeps.
@@ -86,14 +89,19 @@ final class Machine {
     // MARK: The daemon
 
     func lock(of name: String) -> Lock? {
+        guard isDaemonRunning else { return nil }
+        let changes = office.newsroom.changes[index]
+        if let shown = shownLocks[name], shown.changes == changes { return shown.lock }
         guard let state, let article = try? ArticleID(name) else { return nil }
-        return ProgramView(state).lock(of: article)
+        let lock = ProgramView(state).lock(of: article)
+        shownLocks[name] = (changes, lock)
+        return lock
     }
 
     func view(of name: String) -> ArticleView {
         var view = ArticleView()
         guard let state, let article = try? ArticleID(name) else { return view }
-        (view.lock, view.absence) = (ProgramView(state).lock(of: article), nil)
+        (view.lock, view.absence) = (lock(of: name), nil)
         if let lock = view.lock { seenClaims.insert(lock.claim) }
         view.isConnected = state.peers.connectivity == .connected
         guard let holder = state.locking.lock(of: article)?.claim.member else { return view }
@@ -113,7 +121,7 @@ final class Machine {
             guard !exchange(&isAnswered, with: true) else { return }
             later(office.latency()) { reply(result, answer) }
         }
-        guard state != nil else { return answer(nil, nil) }
+        guard isDaemonRunning else { return answer(nil, nil) }
         pendingAnswers.append { answer(nil, nil) }
         office.newsroom.send(command, to: index) {
             answer($0, ProgramView($1).answer(to: command, $0))

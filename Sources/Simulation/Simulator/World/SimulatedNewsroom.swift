@@ -6,6 +6,8 @@ internal import Replication
 package final class SimulatedNewsroom: Checker {
     private let simulation: Simulation
     private var replies: [[RequestID: (Reply, NewsroomState) -> Void]]
+    /// For each machine, a number that rises whenever its daemon's state may have changed.
+    package private(set) var changes: [Int]
     /// Receives what each daemon announces. It runs inside a dispatch, and must not send commands.
     package var onAnnouncement: (Int, Announcement, NewsroomState) -> Void = { _, _, _ in }
 
@@ -13,6 +15,7 @@ package final class SimulatedNewsroom: Checker {
     package init(seed: UInt64, members: Int, policy: LockPolicy) {
         simulation = Simulation(Options(seed: seed, policy: policy, faults: .none))
         replies = Array(repeating: [:], count: members)
+        changes = Array(repeating: 0, count: members)
         simulation.hasRouters = true
         simulation.watch(with: [self])
         simulation.found(members: members, inviting: members)
@@ -37,6 +40,8 @@ package final class SimulatedNewsroom: Checker {
     package func run(_ time: Duration) {
         simulation.run(.microseconds(Int64(time / .microseconds(1))))
     }
+
+    package func isRunning(_ machine: Int) -> Bool { simulation.hosts[machine].process != nil }
 
     /// Nil while the machine's daemon does not run.
     package func state(of machine: Int) -> NewsroomState? {
@@ -82,6 +87,7 @@ package final class SimulatedNewsroom: Checker {
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
+        case .reduced(let host, _, _): changes[host.index] += 1
         case .stopped(let host): replies[host.index] = [:]
         case .performs(let host, .answer(let request, let reply)):
             guard let state = host.process?.state else { return }

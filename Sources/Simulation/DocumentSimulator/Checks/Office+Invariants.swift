@@ -30,6 +30,9 @@ extension Office {
 
     // MARK: D2
 
+    // A known failure: an agent waits for a free article, and its editor opens it in Neovim and
+    // types. A `sed` is then recorded as a save under the agent's lock.
+
     func checkReport(of save: Documents.Save, by client: SimulatedClient) {
         guard let text = Texts.text(of: save.revision),
             let write = record.writes.last(where: { $0.text == text })

@@ -5,7 +5,8 @@ internal import Replication
 /// newsroom settles.
 ///
 /// An editor's tenure of an article begins with the reply "held". It ends with exactly one of the
-/// reply "released" and a loss notice.
+/// reply "released" and a loss notice. An article whose claim or release was answered, and then
+/// lost in a crash, is not followed.
 final class Notices: Checker {
     private enum End {
         case released

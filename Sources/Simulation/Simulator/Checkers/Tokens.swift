@@ -117,7 +117,8 @@ final class Tokens: Checker {
                     .tokens,
                     "\(TraceText.name(rival)) still competes with \(TraceText.name(lock))")
             }
-            // Ignore the tokens of removed members. See Simulation.md, Open failures.
+            // A member that is removed during a partition may have a higher token than the next
+            // holder, because no node accepts its stamps. So only current members are compared.
             let members = state.roster.members
             let highest = shown[article]?.filter {
                 $0.member != lock.member && members[$0.member] != nil

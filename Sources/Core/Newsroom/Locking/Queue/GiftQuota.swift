@@ -9,7 +9,8 @@ struct GiftQuota: Hashable, Sendable {
     /// The disk does not record which of them were gifts.
     private var possibleGifts: [MemberID: Set<ArticleID>] = [:]
 
-    /// Records this member's claims that were restored from disk after a restart.
+    /// Records this member's claims that were restored from disk after a restart. A gift whose
+    /// claim was renewed is missed until the giver's release arrives, which is a known gap in I10.
     mutating func restore(_ claims: [Claim]) {
         for claim in claims where claim.isHeld {
             for named in claim.supersedes where named.member != claim.member {

@@ -1,10 +1,11 @@
 import BylineClient
 import DocumentSimulator
 import Documents
+import TestSupport
 import Testing
 
 /// Each writer's base revision is tracked, and no text is lost without a warning.
-@Suite struct BaseTests {
+@Suite(.long) struct BaseTests {
     @Test(arguments: [Scenario.Act.close, .kill], [false, true])
     func `unsaved text is kept when its program ends`(end: Scenario.Act, isHeld: Bool) {
         let steps = (isHeld ? grace(.open) : []) + ada(.open, .type, end)

@@ -6,7 +6,7 @@ import Testing
 @testable import Documents
 
 /// Ada and Grace use Vim and Syncthing. A text is numbered when it is typed; the first is 0.
-@Suite struct MergeBaseTests {
+@Suite(.long) struct MergeBaseTests {
     private func saves(_ count: Int, on machine: Int) -> [Step] {
         steps(machine, [.open] + (0..<count).flatMap { _ in [.type, .save] } + [.close], 25_000)
     }

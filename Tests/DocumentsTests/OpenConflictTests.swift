@@ -1,10 +1,11 @@
 import BylineClient
 import DocumentSimulator
+import TestSupport
 import Testing
 
 @testable import Documents
 
-@Suite struct OpenConflictTests {
+@Suite(.long) struct OpenConflictTests {
     private let now = Timestamp(milliseconds: 100)
 
     /// Makes a text whose author is the first letter of its revision.

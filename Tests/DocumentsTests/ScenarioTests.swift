@@ -2,10 +2,11 @@ import BylineClient
 import DocumentSimulator
 import Documents
 import Foundation
+import TestSupport
 import Testing
 
 /// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D8.
-@Suite struct ScenarioTests {
+@Suite(.long) struct ScenarioTests {
     @Test(arguments: Scenario.Storage.allCases, Scenario.Program.allCases)
     func `editors who take turns are never alarmed`(
         storage: Scenario.Storage, program: Scenario.Program

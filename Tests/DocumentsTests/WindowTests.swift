@@ -1,10 +1,11 @@
 import BylineClient
 import DocumentSimulator
 import Documents
+import TestSupport
 import Testing
 
 /// LibreOffice with the extension.
-@Suite struct WindowTests {
+@Suite(.long) struct WindowTests {
     private static let storages = [Scenario.Storage.syncthing, .nfs, .smb]
 
     @Test(arguments: storages)

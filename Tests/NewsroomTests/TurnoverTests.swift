@@ -1,4 +1,5 @@
 import Replication
+import TestSupport
 import Testing
 
 @testable import Newsroom
@@ -103,7 +104,7 @@ private struct Model {
     }
 }
 
-@Suite struct TurnoverTests {
+@Suite(.long) struct TurnoverTests {
     private let ada = Staff.founder
 
     @Test func `random histories give the members, roles and invites of a plain model`() throws {

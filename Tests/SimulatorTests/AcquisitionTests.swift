@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// A single request that lasts until the article is acquired or cannot be.
-@Suite struct AcquisitionTests {
+@Suite(.long) struct AcquisitionTests {
     let article: ArticleID
 
     init() throws {

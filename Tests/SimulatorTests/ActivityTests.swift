@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// What colleagues see of an editor's activity and saves.
-@Suite struct ActivityTests {
+@Suite(.long) struct ActivityTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
     private let tab = SessionID(high: 1, low: 1)

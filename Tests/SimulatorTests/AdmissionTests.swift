@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// Newcomers and their invites, on a network that is sometimes partitioned.
-@Suite struct AdmissionTests {
+@Suite(.long) struct AdmissionTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// Locks, notes and times over weeks.
-@Suite struct AgeingTests {
+@Suite(.long) struct AgeingTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

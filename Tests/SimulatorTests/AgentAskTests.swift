@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Asks between people and agents on different machines.
-@Suite struct AgentAskTests {
+@Suite(.long) struct AgentAskTests {
     private static let policies = [LockPolicy.advisory, .quorum]
     private let article: ArticleID
 

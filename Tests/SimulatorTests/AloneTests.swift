@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Who may save while connected, alone or cut off.
-@Suite struct AloneTests {
+@Suite(.long) struct AloneTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Simulator
 
-@Suite struct ApplicationActionTests {
+@Suite(.long) struct ApplicationActionTests {
     private let type: Text
 
     init() throws {

@@ -1,10 +1,11 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
-@Suite struct BeaconFeedTests {
+@Suite(.long) struct BeaconFeedTests {
     @Test
     func `a member whose beacons arrive only through a relay is never marked as gone`() throws {
         let cluster = Cluster(6)

@@ -5,7 +5,7 @@ import Testing
 @testable import Simulator
 
 /// The cost of a claim, in counts that do not depend on the machine, to catch regressions.
-@Suite struct ClaimCostTests {
+@Suite(.long) struct ClaimCostTests {
     /// Only three of the thousand members run. Each does the same work, and the test stays short.
     @Test(.slow, arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
     func `a claim costs each colleague two verifications in a newsroom of any size`(
@@ -23,7 +23,9 @@ import Testing
 
     /// With so few members, each has a link to the claimant. With more, some acks are relayed.
     @Test(arguments: [3, 8])
-    func `under quorum, a claim sends each colleague two entries and gets one ack over links`(members: Int)
+    func `under quorum, a claim sends each colleague two entries and gets one ack over links`(
+        members: Int
+    )
         throws
     {
         let cost = try ScaleRun(nodes: members, policy: .quorum).measureClaim()

@@ -7,7 +7,7 @@ import Wire
 @testable import Simulator
 
 /// A member that advances the newsroom's logical clock cannot harm the others.
-@Suite struct ClockTests {
+@Suite(.long) struct ClockTests {
     private let article: ArticleID
 
     init() throws {

@@ -7,7 +7,7 @@ import Testing
 
 /// Two machines run with one key, because a home or a disk was copied. No other member is harmed,
 /// and all are notified.
-@Suite struct CloneTests {
+@Suite(.long) struct CloneTests {
     let old: ArticleID
     let new: ArticleID
 

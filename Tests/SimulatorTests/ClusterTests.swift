@@ -1,10 +1,11 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
-@Suite struct ClusterTests {
+@Suite(.long) struct ClusterTests {
     let article: ArticleID
 
     init() throws {

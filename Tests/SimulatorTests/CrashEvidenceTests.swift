@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Tells a colleague's crash from a firewall that rejects packets.
-@Suite struct CrashEvidenceTests {
+@Suite(.long) struct CrashEvidenceTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("story") }

@@ -1,16 +1,21 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
+import Wire
 
 @testable import NewsroomValues
 @testable import Simulator
 
 /// A departure revives nothing. Node 0 is the admin, and Ada, Bo, Fred and Cy follow.
-@Suite struct DepartureTests {
+@Suite(.long) struct DepartureTests {
     enum Way: CaseIterable { case leave, removal, rekeying }
 
     private static let policies = [TestNewsroom.advisory, .quorum]
-    private let (ada, bo, fred, cy) = (1, 2, 3, 4)
+    private let ada = 1
+    private let bo = 2
+    private let fred = 3
+    private let cy = 4
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }
@@ -61,7 +66,7 @@ import Testing
         return cluster[editor].state.locking.handover(before: lock)
     }
 
-    @Test(.long, arguments: policies, Way.allCases)
+    @Test(arguments: policies, Way.allCases)
     func `the next holder never reads an older note`(founded: TestNewsroom, way: Way) throws {
         let cluster = office(founded)
         try edit(ada, note: "cleared by legal", in: cluster)
@@ -70,7 +75,7 @@ import Testing
         #expect(try handover(to: cy, in: cluster) == nil)
     }
 
-    @Test(.long, arguments: policies, Way.allCases)
+    @Test(arguments: policies, Way.allCases)
     func `a lock that was taken over stays ended, and its holder is told once`(
         founded: TestNewsroom, way: Way
     ) throws {
@@ -88,7 +93,7 @@ import Testing
         }
     }
 
-    @Test(.long, arguments: policies)
+    @Test(arguments: policies)
     func `a colleague claims the article while the listed holder is still away`(
         founded: TestNewsroom
     ) throws {
@@ -105,7 +110,7 @@ import Testing
         #expect(cluster[fred].losses.count == 1 && cluster[cy].losses.isEmpty)
     }
 
-    @Test(.long, arguments: policies, [[2, 4], [4, 2]])
+    @Test(arguments: policies, [[2, 4], [4, 2]])
     func `two departures in either order revive nothing`(founded: TestNewsroom, order: [Int]) throws
     {
         let cluster = office(founded, members: 6)
@@ -117,7 +122,7 @@ import Testing
         #expect(try handover(to: 5, in: cluster) == nil)
     }
 
-    @Test(.long, arguments: policies)
+    @Test(arguments: policies)
     func `a later lock and its note outlast the departure`(founded: TestNewsroom) throws {
         let cluster = office(founded)
         try edit(bo, in: cluster)
@@ -126,7 +131,7 @@ import Testing
         #expect(try handover(to: cy, in: cluster)?.note?.description == "cleared by legal")
     }
 
-    @Test(.long) func `an older daemon's lock is not shown as released`() throws {
+    @Test func `an older daemon's lock is not shown as released`() throws {
         let cluster = Cluster(5, isStarted: false)
         cluster[fred].host.software = "0.13.0"
         for index in 0..<5 { cluster.start(index) }
@@ -138,7 +143,7 @@ import Testing
         #expect(lock.member == cluster[fred].member && lock.isUnsaved)
     }
 
-    @Test(.long) func `under quorum, an older note does not decide while a claim is pending`()
+    @Test func `under quorum, an older note does not decide while a claim is pending`()
         throws
     {
         let cluster = office(.quorum)
@@ -152,7 +157,7 @@ import Testing
         #expect(last.member == cluster[bo].member && last.handoverNote == nil)
     }
 
-    @Test(.long) func `under quorum, a leaver's pending claim ends no lock`() throws {
+    @Test func `under quorum, a leaver's pending claim ends no lock`() throws {
         let cluster = office(.quorum)
         cluster[ada].claim(article)
         cluster.run(.seconds(1))
@@ -176,7 +181,7 @@ import Testing
         cluster.run(.seconds(1))
     }
 
-    @Test(.long) func `a new claim takes no id that a false list has guessed`() throws {
+    @Test func `a new claim takes no id that a false list has guessed`() throws {
         let cluster = office(.advisory)
         let now = cluster[ada].state.node.clock.now
         let guesses = (1...100).map {
@@ -187,7 +192,7 @@ import Testing
         #expect(cluster[ada].losses.isEmpty)
     }
 
-    @Test(.long) func `a key that has left ends nothing more`() throws {
+    @Test func `a key that has left ends nothing more`() throws {
         let cluster = office(.advisory)
         lie(ending: [], in: cluster)
         cluster[ada].claim(article)
@@ -196,7 +201,8 @@ import Testing
         #expect(cluster[0].lock(article)?.claim.member == cluster[ada].member)
     }
 
-    @Test(.long) func `a holder whom nobody named claims again instead of losing to a listed claim`()
+    @Test(.long)
+    func `a holder whom nobody named claims again instead of losing to a listed claim`()
         throws
     {
         let cluster = office(.advisory)

@@ -65,6 +65,6 @@ import Testing
         let tests = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         let simulate = URL(fileURLWithPath: tests).deletingLastPathComponent()
             .appendingPathComponent("simulate")
-        return try Command.run([simulate.path] + arguments)
+        return try TestSupport.Command.run([simulate.path] + arguments)
     }
 }

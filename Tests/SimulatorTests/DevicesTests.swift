@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// One editor with two machines, and other members who try to pass as her devices.
-@Suite struct DevicesTests {
+@Suite(.long) struct DevicesTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
 

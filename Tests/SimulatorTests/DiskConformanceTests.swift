@@ -9,7 +9,7 @@ import Wire
 @testable import Storage
 
 /// After any writes, the simulated disk and the real database give a daemon the same boot state.
-@Suite struct DiskConformanceTests {
+@Suite(.long) struct DiskConformanceTests {
     /// A real home in its own directory, and the simulated disk of the same machine.
     private final class Pair {
         let directory: URL

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// An exclusive session shares no claim and no place in line with other programs on its machine.
-@Suite struct ExclusiveSessionTests {
+@Suite(.long) struct ExclusiveSessionTests {
     private static let policies = [LockPolicy.advisory, .quorum]
     private let article: ArticleID
     private let tab = SessionID(high: 1, low: 1)

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// Correct behaviour that the checkers must accept.
-@Suite struct FalseAlarmTests {
+@Suite(.long) struct FalseAlarmTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

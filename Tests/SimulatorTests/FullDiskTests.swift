@@ -1,12 +1,13 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
 @testable import Simulator
 
 /// Full disks, and machines that crash while their disk is full.
-@Suite struct FullDiskTests {
+@Suite(.long) struct FullDiskTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
 

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// No bytes crash a node, on any transport (invariant I11).
-@Suite struct GarbageTests {
+@Suite(.long) struct GarbageTests {
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
     func `garbage packets crash no node and change no lock`(seed: UInt64) throws {
         let cluster = Cluster(3, seed: seed)

@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -7,7 +8,7 @@ import Wire
 
 /// Articles that one member gives to another unasked. A few are useful, but thousands are an
 /// attack.
-@Suite struct GiftTests {
+@Suite(.long) struct GiftTests {
     private let articles: [ArticleID]
 
     init() throws {

@@ -10,7 +10,7 @@ import Wire
 
 /// The comparison of journals in seeded runs, and the simulated journal's conformance to the real
 /// one.
-@Suite struct HistoryTests {
+@Suite(.long) struct HistoryTests {
     private let founded = TestNewsroom.advisory
 
     @Test(.slow, arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])

@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Members that reach each other only through other members.
-@Suite struct HubTests {
+@Suite(.long) struct HubTests {
     enum Shape: CaseIterable {
         case star, chain, twoSites, officeAndHomes
 

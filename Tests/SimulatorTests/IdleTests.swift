@@ -5,7 +5,7 @@ import Testing
 
 @testable import Simulator
 
-@Suite struct IdleTests {
+@Suite(.long) struct IdleTests {
     @Test(.slow, arguments: [true, false])
     func `an idle newsroom exchanges only beacons, about one per member and second`(
         isMulticastOn: Bool

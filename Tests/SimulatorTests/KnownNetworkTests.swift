@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// When a further network counts as the office.
-@Suite struct KnownNetworkTests {
+@Suite(.long) struct KnownNetworkTests {
     private let cluster = Cluster.office(3)
 
     /// Takes two editors to a hotspot, and returns that network.

@@ -1,12 +1,13 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// The last editor in the office can keep working, and a machine that has left the office is cut
 /// off.
-@Suite struct LastInTheOfficeTests {
+@Suite(.long) struct LastInTheOfficeTests {
     private let article: ArticleID
 
     init() throws {

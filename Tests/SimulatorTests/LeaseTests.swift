@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// A claim with a lease outlasts its session's connections until the lease ends, and no longer.
-@Suite struct LeaseTests {
+@Suite(.long) struct LeaseTests {
     private static let policies = [LockPolicy.advisory, .quorum]
     private let article: ArticleID
 

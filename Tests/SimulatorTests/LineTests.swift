@@ -7,7 +7,7 @@ import Wire
 @testable import Simulator
 
 /// Waiting in line and handing over, under network faults.
-@Suite struct LineTests {
+@Suite(.long) struct LineTests {
     let article: ArticleID
 
     init() throws {

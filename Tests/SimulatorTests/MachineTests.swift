@@ -1,12 +1,13 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
 @testable import Simulator
 
 /// Machines that are stopped, suspended or lose power.
-@Suite struct MachineTests {
+@Suite(.long) struct MachineTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
 

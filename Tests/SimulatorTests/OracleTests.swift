@@ -9,7 +9,7 @@ import Testing
 
 /// Compares the production rules with an oracle that is written independently from the design, for
 /// every set of up to three claims over small domains.
-@Suite struct OracleTests {
+@Suite(.long) struct OracleTests {
     /// The evidence that a claim is established.
     private enum Seal: CaseIterable {
         case none

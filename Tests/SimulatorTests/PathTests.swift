@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// What each member knows about who hears whom.
-@Suite struct PathTests {
+@Suite(.long) struct PathTests {
     private let cluster = Cluster(3)
 
     /// Lets the members get the newsroom key, and stops them.

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Simulator
 
-@Suite struct QuorumClusterTests {
+@Suite(.long) struct QuorumClusterTests {
     let article: ArticleID
 
     init() throws {

@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Plays the scripts in Regressions, each of which once showed a fault. See Simulation.md, Scripts.
-@Suite struct RegressionTests {
+@Suite(.long) struct RegressionTests {
     private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Regressions")
     private static let names =

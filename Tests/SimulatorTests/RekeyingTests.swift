@@ -1,12 +1,13 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// A machine was stolen, or its home was copied. Its editor continues with a new key, and the old
 /// key loses its membership.
-@Suite struct RekeyingTests {
+@Suite(.long) struct RekeyingTests {
     private let mine: ArticleID
     private let taken: ArticleID
 

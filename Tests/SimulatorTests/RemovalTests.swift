@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
 @testable import Simulator
 
-@Suite struct RemovalTests {
+@Suite(.long) struct RemovalTests {
     let article: ArticleID
 
     init() throws {

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// The last revision belongs to the newsroom, whatever happens to its saver or to the machines.
-@Suite struct RevisionTests {
+@Suite(.long) struct RevisionTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

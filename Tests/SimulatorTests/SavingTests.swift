@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -21,7 +22,7 @@ extension Node {
 }
 
 /// Saves that keep the lock, claims that resume, and the context of a claim.
-@Suite struct SavingTests {
+@Suite(.long) struct SavingTests {
     private let article: ArticleID
     private let tab = SessionID(high: 1, low: 1)
     private let otherTab = SessionID(high: 2, low: 2)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-@Suite struct ScriptTests {
+@Suite(.long) struct ScriptTests {
     @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
     func `a seed's script can be printed, parsed and replayed with the same steps`(
         seed: UInt64, policy: LockPolicy

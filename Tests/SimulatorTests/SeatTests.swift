@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -15,7 +16,7 @@ extension TestNewsroom {
 }
 
 /// Seats are members, but a host and its seats are one machine.
-@Suite struct SeatTests {
+@Suite(.long) struct SeatTests {
     private let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

@@ -8,7 +8,8 @@ import Testing
         let tests = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         let simulate = URL(fileURLWithPath: tests).deletingLastPathComponent()
             .appendingPathComponent("simulate")
-        let outcome = try await Command([simulate.path, "--planted", "nonsense"]).result()
+        let outcome = try await TestSupport.Command([simulate.path, "--planted", "nonsense"])
+            .result()
         #expect(outcome.status == 1 && outcome.output.isEmpty)
         #expect(outcome.errors.hasPrefix("simulate: unknown planted bug nonsense;"))
     }

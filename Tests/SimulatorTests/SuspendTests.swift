@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// A laptop that resumes after sleeping for a minute or a month.
-@Suite struct SuspendTests {
+@Suite(.long) struct SuspendTests {
     private let article: ArticleID
     private let cluster: Cluster
 

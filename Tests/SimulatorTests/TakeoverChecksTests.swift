@@ -1,12 +1,13 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// Take-over checks: an active editor is not interrupted without confirmation, and an agent never
 /// takes an article from a person.
-@Suite struct TakingTests {
+@Suite(.long) struct TakingTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
 

@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// What the newsroom retains when programs claim and release many articles.
-@Suite struct ForgettingTests {
+@Suite(.long) struct ForgettingTests {
     private let article: ArticleID
 
     init() throws {

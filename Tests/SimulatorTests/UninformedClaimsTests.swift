@@ -1,11 +1,12 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// Two halves of a partitioned network that do not know of each other's claims.
-@Suite struct UnawarenessTests {
+@Suite(.long) struct UnawarenessTests {
     private let article: ArticleID
 
     init() throws {

@@ -9,7 +9,7 @@ import Wire
 @testable import Simulator
 
 /// Real homes of format 1 on simulated machines, started in every order.
-@Suite struct UpgradedHomesTests {
+@Suite(.long) struct UpgradedHomesTests {
     private static let orders = [
         [0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0],
     ]

@@ -7,7 +7,7 @@ import Wire
 @testable import Simulator
 
 /// Who votes under `quorum` while members join and leave.
-@Suite struct VoterClusterTests {
+@Suite(.long) struct VoterClusterTests {
     private let article: ArticleID
 
     init() throws {

@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// Waits and asks end at their time, also across restarts and sleep.
-@Suite struct WaitExpiryTests {
+@Suite(.long) struct WaitExpiryTests {
     let article: ArticleID
 
     init() throws { article = try ArticleID("front-page") }

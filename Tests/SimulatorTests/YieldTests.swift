@@ -1,5 +1,6 @@
 import Newsroom
 import Replication
+import TestSupport
 import Testing
 import Wire
 
@@ -42,7 +43,7 @@ extension Cluster {
 }
 
 /// A lock with unsaved changes lets its holder save before it moves.
-@Suite struct YieldTests {
+@Suite(.long) struct YieldTests {
     private static let policies = [LockPolicy.advisory, .quorum]
     private let article: ArticleID
 

@@ -96,11 +96,15 @@ import Wire
         filter.since = maybe { $0.end?.at }
         filter.until = maybe { $0.since }
         var expected = all
-        if let article = filter.articles.first { expected.removeAll { $0.claim.article != article } }
+        if let article = filter.articles.first {
+            expected.removeAll { $0.claim.article != article }
+        }
         if let members = filter.members {
             expected.removeAll { !members.contains($0.claim.member) }
         }
-        if let desk = filter.desks.first { expected.removeAll { $0.claim.desk?.description != desk } }
+        if let desk = filter.desks.first {
+            expected.removeAll { $0.claim.desk?.description != desk }
+        }
         if let at = filter.at { expected.removeAll { !$0.covers(at) } }
         if let since = filter.since { expected.removeAll { $0.end?.at ?? since < since } }
         if let until = filter.until { expected.removeAll { $0.since >= until } }

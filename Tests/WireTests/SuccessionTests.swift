@@ -45,7 +45,8 @@ struct SuccessionTests {
     }
 
     @Test(arguments: [(39, 0), (129 * 40, 0), (40, 255)] as [(Int, UInt8)])
-    func `a removal with a bad list of ended claims still removes`(bytes: Int, value: UInt8) throws {
+    func `a removal with a bad list of ended claims still removes`(bytes: Int, value: UInt8) throws
+    {
         let member = house.members[2].member
         var field = Byline_V1_Fact()
         field.removal.member = member.field

@@ -5,7 +5,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests application actions through the client, the routes and the command line.
-@Suite(.timeLimit(.minutes(3))) struct ActionRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct ActionRouteTests {
     private struct Flag: Codable, Equatable {
         let article: String
         let count: Int?

@@ -1,11 +1,12 @@
 import APITestSupport
 import BylineClient
+import TestSupport
 import Testing
 
 @testable import LocalAPI
 
 /// Tests pages from other origins that the user has allowed.
-@Suite(.timeLimit(.minutes(3))) struct AllowedOriginRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct AllowedOriginRouteTests {
     private static let cms = "https://cms.example"
 
     @Test func `an allowed page passes the preflight, and needs a token`() async throws {

@@ -1,9 +1,10 @@
 import APITestSupport
 import BylineClient
+import TestSupport
 import Testing
 
 /// Sends invalid raw requests, and checks the status and error code of each response.
-@Suite(.timeLimit(.minutes(3))) struct BadRequestRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct BadRequestRouteTests {
     private let ada: TestDaemon
 
     init() async throws { ada = try await TestOffice("Ada").ada }

@@ -1,12 +1,13 @@
 import APITestSupport
 import BylineClient
 import Foundation
+import TestSupport
 import Testing
 
 @testable import LocalAPI
 
 /// Tests which raw requests the board rejects.
-@Suite(.timeLimit(.minutes(3))) struct BrowserRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct BrowserRouteTests {
     @Test(arguments: [
         "evil.example", "evil.example:PORT", "127.0.0.1", "localhost", "localhost:1",
         "LOCALHOST:PORT", "127.0.0.1:PORT.", "127.0.0.2:PORT", "[::1]:PORT", "127.1:PORT", "",

@@ -6,7 +6,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests lists and streams that are filtered by desk.
-@Suite(.timeLimit(.minutes(3))) struct DeskRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct DeskRouteTests {
     private let ada, grace: TestDaemon
 
     init() async throws {

@@ -1,10 +1,11 @@
 import BylineClient
+import TestSupport
 import Testing
 
 @testable import LocalAPI
 
 /// Tests a daemon's event stream and its notices.
-@Suite(.timeLimit(.minutes(3))) struct EventRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct EventRouteTests {
     @Test func `a reader that resumes gets each event once, and no snapshot`() async throws {
         let (ada, _) = try await TestOffice.pair()
         func event(_ number: Int) -> Event {

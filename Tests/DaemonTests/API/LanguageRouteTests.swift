@@ -1,9 +1,10 @@
 import APITestSupport
 import BylineClient
 import Foundation
+import TestSupport
 import Testing
 
-@Suite(.timeLimit(.minutes(3))) struct LanguageRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct LanguageRouteTests {
     /// The daemons of these tests share one process, and so must all keep English.
     @Test func `a choice is stored, and an unknown language does not replace it`() async throws {
         let ada = try await TestOffice("Ada").ada

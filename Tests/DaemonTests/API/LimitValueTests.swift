@@ -3,12 +3,13 @@ import BylineClient
 import Foundation
 import Newsroom
 import Node
+import TestSupport
 import Testing
 
 @testable import NewsroomAPI
 
 /// What one daemon accepts, every client can read.
-@Suite(.timeLimit(.minutes(5))) struct LimitValueTests {
+@Suite(.long, .timeLimit(.minutes(5))) struct LimitValueTests {
     /// Draws JSON at and around the limits. Most values are valid, so that most requests are.
     private struct Draw {
         var random: SplitMix64

@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 import Vocabulary
 
-@Suite(.timeLimit(.minutes(3))) struct LockRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct LockRouteTests {
     @Test func `every read route returns the service's data`() async throws {
         let (ada, grace) = try await TestOffice.pair()
         let status = try await ada.client.status()

@@ -1,7 +1,8 @@
 import LocalAPI
+import TestSupport
 import Testing
 
-@Suite struct RouteCallersTests {
+@Suite(.long) struct RouteCallersTests {
     @Test func `sites and guests reach exactly these routes, and pages not those of the socket`()
         async throws
     {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import LocalAPI
 
-@Suite(.timeLimit(.minutes(3))) struct SessionRouteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct SessionRouteTests {
     @Test func `a session's stream begins with its id and its articles`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let id = try await ada.openSession().id

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// `byline board`, with and without a desktop.
-@Suite(.timeLimit(.minutes(3))) struct BoardCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct BoardCommandTests {
     /// Runs `byline board` in a shell, after the shell commands in `settings`.
     private static func run(
         _ settings: String, home: String

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The completions that the package installs, in the real shells.
-@Suite(.timeLimit(.minutes(3))) struct CompletionCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct CompletionCommandTests {
     /// Scripts that print each shell's completions for `byline WORDS`, one per line. bash prints
     /// the text that it would insert, and the others add descriptions.
     private static let drivers = [

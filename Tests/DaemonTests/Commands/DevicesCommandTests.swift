@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Tests `byline devices`.
-@Suite(.timeLimit(.minutes(3))) struct DevicesCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct DevicesCommandTests {
     @Test func `a machine is linked by name, listed and unlinked`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let none = try await ada.command("devices")

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests `byline edit` against real daemons.
-@Suite(.timeLimit(.minutes(3))) struct EditCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct EditCommandTests {
     @Test
     func `the command's exit status and streams pass through, and its environment has the lock`()
         async throws

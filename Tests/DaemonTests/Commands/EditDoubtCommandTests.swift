@@ -7,7 +7,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests `byline edit` while its lock is unverified.
-@Suite(.timeLimit(.minutes(3))) struct EditDoubtCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct EditDoubtCommandTests {
     private let doubt = Event.change(.unverified, of: "budget", lock: nil)
 
     /// A nested process that writes its pid, and exits with 7 once the file `stop` exists. A

@@ -7,7 +7,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests the output and exit status of the real program against real daemons.
-@Suite(.timeLimit(.minutes(3))) struct EverydayCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct EverydayCommandTests {
     @Test func `who and locks print one JSON array`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let presence = try await ada.client.presence()

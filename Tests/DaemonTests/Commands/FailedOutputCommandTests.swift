@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// A failed write to standard output is reported as an error, and never crashes the program.
-@Suite(.timeLimit(.minutes(3))) struct FailedOutputCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct FailedOutputCommandTests {
     private static func full() throws -> FileHandle {
         try #require(FileHandle(forWritingAtPath: "/dev/full"))
     }

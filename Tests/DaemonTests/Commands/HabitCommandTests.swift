@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Commands as people type them who know other programs.
-@Suite(.timeLimit(.minutes(3))) struct HabitCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct HabitCommandTests {
     private struct ErrorObject: Decodable {
         let error, message: String
         let exitStatus: Int32

@@ -10,7 +10,7 @@ import Testing
 @testable import NewsroomAPI
 
 /// Tests the history route and the output of `byline history`.
-@Suite(.timeLimit(.minutes(3))) struct HistoryCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct HistoryCommandTests {
     private let ada, grace: TestDaemon
 
     /// Ada gives "mayor" to Grace at noon, learns of her claim 90 s later, and takes it back.

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// How `byline who --links` shows newsrooms that are too large or too varied for the lab.
-@Suite(.timeLimit(.minutes(3))) struct LinksCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct LinksCommandTests {
     private func lines(_ members: [MemberLinks]) async throws -> [String] {
         let who = try await Command.run(["who", "--links"], reading: members, at: "/v1/links")
         return who.output.split(separator: "\n").map(String.init)

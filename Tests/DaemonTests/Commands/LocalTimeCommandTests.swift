@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// The command line converts the times in the daemon's messages to its own time zone.
-@Suite(.timeLimit(.minutes(3))) struct LocalTimeCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct LocalTimeCommandTests {
     @Test(arguments: [false, true])
     func `a claim shows the last save in local time`(hasRemark: Bool) async throws {
         let (ada, grace) = try await TestOffice.pair()

@@ -6,7 +6,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests the commands that change members and their roles.
-@Suite(.timeLimit(.minutes(3))) struct MembershipCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct MembershipCommandTests {
     @Test func `an irreversible change requires confirmation`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let asked = try await ada.command("remove", "Grace")

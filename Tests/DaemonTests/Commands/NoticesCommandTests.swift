@@ -7,7 +7,7 @@ import Testing
 @testable import LocalAPI
 
 /// Notices stay until they are seen, and no longer.
-@Suite(.timeLimit(.minutes(3))) struct NoticesCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct NoticesCommandTests {
     private let ada, grace: TestDaemon
 
     init() async throws {

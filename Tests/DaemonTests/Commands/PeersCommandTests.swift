@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// `byline peers` without a daemon that could dial. The lab tests it with one.
-@Suite final class PeersCommandTests: Sendable {
+@Suite(.long) final class PeersCommandTests: Sendable {
     private let home = TestServer.freshHome()
     private var file: String { home + "/config.toml" }
 

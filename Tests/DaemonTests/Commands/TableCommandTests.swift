@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests the layout of tables on a terminal, with any cell contents.
-@Suite(.timeLimit(.minutes(3))) struct TableCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct TableCommandTests {
     @Test(
         arguments: [
             // An id and the spaces that pad it to the column's 9 cells.

@@ -7,7 +7,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests take-overs, activity and revisions through the command line and the API.
-@Suite(.timeLimit(.minutes(3))) struct TakingCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct TakingCommandTests {
     @Test func `take sends the reason, the confirmation and the force flag`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let words = ["take", "mayor", "--yes", "--reason", "deadline", "--revision", "42"]

@@ -6,7 +6,7 @@ import Testing
 @testable import LocalAPI
 
 /// Tests terminal output and the first-run overview.
-@Suite(.timeLimit(.minutes(3))) struct TerminalCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct TerminalCommandTests {
     /// Runs `byline` on an 80-column terminal, and returns its output once `isEnough` accepts it.
     private func shown(
         _ arguments: [String], _ server: TestServer, until isEnough: @Sendable (String) -> Bool

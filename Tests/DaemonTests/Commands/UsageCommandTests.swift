@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Tests the messages for usage errors.
-@Suite(.timeLimit(.minutes(3))) struct UsageCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct UsageCommandTests {
     @Test(
         arguments: [
             ("rm x", "rm", "release"), ("help nonsense", "nonsense", nil),

@@ -7,7 +7,7 @@ import Vocabulary
 @testable import LocalAPI
 
 /// Tests how the real program waits for a claim that is not decided immediately.
-@Suite(.timeLimit(.minutes(3))) struct WaitingCommandTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct WaitingCommandTests {
     private var pending: Regex<Substring> { /byline: your claim of budget is waiting for .*\n/ }
 
     @Test func `a pending claim is sent once, and then only waits for acks`() async throws {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Agents
 
-@Suite struct AgentSessionTests {
+@Suite(.long) struct AgentSessionTests {
     private let story = "Articles/story.md"
     private let office: TestOffice
     private let desk: TestDesk

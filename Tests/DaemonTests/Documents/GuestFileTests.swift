@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// Mia is a guest on Grace's machine.
-@Suite struct GuestFileTests {
+@Suite(.long) struct GuestFileTests {
     private let story = "Articles/story.md"
     private let office: TestOffice
 

@@ -2,12 +2,13 @@ import BylineClient
 import Foundation
 import JSONRPC
 import LanguageServer
+import TestSupport
 import Testing
 
 @testable import DocumentIO
 
 /// The real server, with this test as its editor. Each step waits for a message or an event.
-@Suite(.timeLimit(.minutes(2))) final class LanguageServerSessionTests {
+@Suite(.long, .timeLimit(.minutes(2))) final class LanguageServerSessionTests {
     private struct Published: Decodable {
         struct Diagnostic: Decodable { let message: String }
         let diagnostics: [Diagnostic]

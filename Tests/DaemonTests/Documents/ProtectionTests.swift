@@ -1,11 +1,12 @@
 import BylineClient
+import TestSupport
 import Testing
 
 @testable import DocumentIO
 @testable import EditorActions
 @testable import NewsroomAPI
 
-@Suite struct ProtectionTests {
+@Suite(.long) struct ProtectionTests {
     private let story = "Articles/story.md"
     private let office: TestOffice
 

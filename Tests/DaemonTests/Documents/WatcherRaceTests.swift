@@ -7,7 +7,7 @@ import Testing
 @testable import DocumentIO
 
 /// The watcher looks only when a test lets it, which forces the order of events.
-@Suite struct WatcherRaceTests {
+@Suite(.long) struct WatcherRaceTests {
     private let story = "Articles/story.md"
     private let office: TestOffice
 

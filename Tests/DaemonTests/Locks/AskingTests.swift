@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct AskingTests {
+@Suite(.long) struct AskingTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// Grace's clock is wrong, and NTP corrects it.
-@Suite(.timeLimit(.minutes(3))) struct ClockStepTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct ClockStepTests {
     private static let errors: [Duration?] = [.seconds(-7_200), .seconds(7_200), nil]
 
     private let office: TestOffice

@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct ConflictTests {
+@Suite(.long) struct ConflictTests {
     @Test(arguments: [2, 3])
     func `one claim wins after a partition, and each loser is notified once`(sides: Int)
         async throws

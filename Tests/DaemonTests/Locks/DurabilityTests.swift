@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 import Vocabulary
 
-@Suite struct DurabilityTests {
+@Suite(.long) struct DurabilityTests {
     @Test func `a crashed holder's lock is orphaned, and is hers again after a restart`()
         async throws
     {

@@ -1,4 +1,5 @@
 import BylineClient
+import TestSupport
 import Testing
 import Vocabulary
 
@@ -14,7 +15,7 @@ private final class FencedStore {
     }
 }
 
-@Suite struct FencingTests {
+@Suite(.long) struct FencingTests {
     private let store = FencedStore()
 
     @Test(arguments: [LockPolicy.advisory, .quorum])

@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 import Vocabulary
 
-@Suite struct HandoverTests {
+@Suite(.long) struct HandoverTests {
     @Test(arguments: [LockPolicy.advisory, .quorum])
     func `give bypasses the line, and a competing claim is refused`(policy: LockPolicy) async throws
     {

@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct QueueTests {
+@Suite(.long) struct QueueTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

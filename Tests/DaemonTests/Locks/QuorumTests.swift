@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 import Vocabulary
 
-@Suite struct QuorumTests {
+@Suite(.long) struct QuorumTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

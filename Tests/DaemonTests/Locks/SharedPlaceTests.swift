@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// Several programs on Grace's machine wait for the article that Ada holds.
-@Suite(.timeLimit(.minutes(3))) struct SharedPlaceTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct SharedPlaceTests {
     private let office: TestOffice
     private let ada, grace: TestDaemon
 

@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct TakingTests {
+@Suite(.long) struct TakingTests {
     private let office: TestOffice
     private let ada, grace: TestDaemon
 

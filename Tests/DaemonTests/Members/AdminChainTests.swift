@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct AdminChainTests {
+@Suite(.long) struct AdminChainTests {
     @Test func `an admin too far from the founder cannot invite until she has recovered`()
         async throws
     {

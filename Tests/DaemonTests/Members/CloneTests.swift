@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct CloneTests {
+@Suite(.long) struct CloneTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct MemberTests {
+@Suite(.long) struct MemberTests {
     @Test func `a removed machine is notified, and loses its locks, links and group key`()
         async throws
     {

@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// Membership converges after a partition in which the sides made conflicting changes.
-@Suite struct RosterTests {
+@Suite(.long) struct RosterTests {
     @Test func `a code used on both sides of a partition admits one member, with warnings`()
         async throws
     {

@@ -1,4 +1,5 @@
 import BylineClient
+import TestSupport
 import Testing
 import Vocabulary
 
@@ -8,7 +9,7 @@ extension TestDaemon {
     }
 }
 
-@Suite struct VoterTests {
+@Suite(.long) struct VoterTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct ActionTests {
+@Suite(.long) struct ActionTests {
     private let office: TestOffice
     private let ada, grace: TestDaemon
 

@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// An editor whose colleagues have not arrived yet, or have left.
-@Suite struct AloneTests {
+@Suite(.long) struct AloneTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// Work that grows with the stored data is done in parts, and a stall is reported.
-@Suite(.timeLimit(.minutes(3))) struct BulkTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct BulkTests {
     private func claim(_ count: Int, on machine: TestDaemon, in session: String?) async throws {
         for start in stride(from: 0, to: count, by: 16) {
             let request = BatchRequest((start..<start + 16).map { "article-\($0)" }) {

@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct CrashTests {
+@Suite(.long) struct CrashTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

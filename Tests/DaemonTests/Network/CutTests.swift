@@ -1,7 +1,8 @@
 import BylineClient
+import TestSupport
 import Testing
 
-@Suite struct CutTests {
+@Suite(.long) struct CutTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

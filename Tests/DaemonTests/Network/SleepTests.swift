@@ -1,8 +1,9 @@
 import BylineClient
+import TestSupport
 import Testing
 
 /// Nothing announces these sleeps: the daemon only sees that its clock has jumped.
-@Suite struct SleepTests {
+@Suite(.long) struct SleepTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 

@@ -5,6 +5,9 @@ import Wire
 
 @testable import Simulator
 
+/// TestSupport has a type of the same name, for programs.
+typealias Command = Newsroom.Command
+
 /// A machine in a `Cluster`, and its editor.
 struct Node {
     let host: Host

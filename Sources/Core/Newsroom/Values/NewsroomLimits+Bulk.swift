@@ -12,4 +12,7 @@ extension NewsroomLimits {
     package static let claimsRewrittenFreely = 256
     /// The entries of a member from which it is. The rest is for the writes until the collection.
     package static let nearlyFullNamespace = ReplicationLimits.entriesPerMember - 1_536
+    /// Releases of one action that go on every link as well as by multicast. Nobody waits for each
+    /// article of a mass release.
+    package static let urgentReleases = 16
 }

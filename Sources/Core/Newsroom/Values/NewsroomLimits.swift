@@ -127,9 +127,6 @@ public enum NewsroomLimits {
     public static let obstacles = 32
     /// Outgoing TCP links that a node keeps open.
     public static let activeLinks = 4
-    /// Releases of one action that go on every link as well as by multicast. Nobody waits for each
-    /// article of a mass release.
-    package static let urgentReleases = 16
     /// Extra outgoing TCP links to members whose entries arrive over no other link.
     public static let catchUpLinks = 2
     /// TCP links to members, incoming and outgoing.

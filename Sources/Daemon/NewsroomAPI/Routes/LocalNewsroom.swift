@@ -80,7 +80,8 @@ public struct LocalNewsroom: Sendable {
             Route(.get, "/v1/devtools") { _ in events.recent.steps },
             Route(.get, "/v1/history", openTo: [.editor, .guest]) { call in
                 let queries = try call.historyQueries()
-                return try await runOffLoop { () async throws(APIError) in try await history(queries)
+                return try await runOffLoop { () async throws(APIError) in
+                    try await history(queries)
                 }
             },
             Route(streaming: .get, "/v1/events", openTo: .writers) { call in

@@ -1,6 +1,6 @@
 package import Replication
 
-/// For each member who is about to depart, the claims that its own have beaten, most important first.
+/// For each departing member, the claims that its own have beaten, most important first.
 package typealias BeatenClaims = [MemberID: [StampID]]
 
 /// Invites, promotions and removals by admins.

@@ -127,6 +127,7 @@ struct RosterEvaluation {
     }
 
     private mutating func list(_ removal: Removal, by fact: Fact) {
+        // order-free: a list
         for claim in removal.ended where ended[removal.member]?[claim] == nil {
             ended[removal.member, default: [:]][claim] = fact.id
         }

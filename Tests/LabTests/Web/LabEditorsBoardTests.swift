@@ -27,7 +27,7 @@ extension LabSuite {
             try await Lab.play(scenario, of: "board_access")
         }
 
-        @Test(arguments: ["mouse", "keyboard", "finger"])
+        @Test(arguments: ["mouse", "keyboard"])
         func `a press acts on the pressed article, although the rows change`(scenario: String)
             async throws
         {

@@ -35,6 +35,10 @@ extension LabSuite {
             try await playWithGuests("board")
         }
 
+        @Test func `a tap acts on the tapped article, although the rows change`() async throws {
+            try await playWithGuests("finger", in: "presses")
+        }
+
         @Test func `a guest's text in a CMS survives take-overs and outages`() async throws {
             try await playWithGuests("cms")
         }

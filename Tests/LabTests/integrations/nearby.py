@@ -124,10 +124,9 @@ def unused(ada, grace):
 
 
 def second_subnet(ada, grace):
-    """Only the answers from the first address of Ada's card arrive, and Noor cannot reach that one."""
+    """Only the answers from the other address of Ada's card arrive, and Noor cannot reach that one."""
     ada.stop_daemon()
-    for change in ("del 10.77.0.1/24", "add 192.168.77.1/24", "add 10.77.0.1/24"):
-        subprocess.run([*ada.launcher(), "ip", "address", *change.split(), "dev", "eth0"], check=True)
+    subprocess.run([*ada.launcher(), "ip", "address", "add", "192.168.77.1/24", "dev", "eth0"], check=True)
     drop = "ip saddr 10.77.0.1 udp sport 5353 drop"
     rules = f"table inet t {{ chain c {{ type filter hook input priority 0; {drop}; }}; }}"
     subprocess.run([*grace.launcher(), "nft", rules], check=True)

@@ -80,6 +80,8 @@ func layers(below name: String) -> [Target.Dependency] {
 
 /// Adds the core's layers to a target that uses `Newsroom`, which exports them. Otherwise it is not
 /// rebuilt when a layer's type changes its size, and crashes.
+/// To see whether SwiftPM still needs this, remove it, add a field to a struct in `NewsroomValues`,
+/// and check that an incremental build recompiles the users of `Newsroom`.
 func withLayers(_ dependencies: [Target.Dependency]) -> [Target.Dependency] {
     let usesCore = dependencies.contains {
         if case .byNameItem("Newsroom", _) = $0 { true } else { false }
@@ -232,7 +234,7 @@ let support: [Target] = [
     module("Support/PrivateFiles"),
     module("Support/DurableFiles", on: [system]),
     module("Support/QRCodes", on: ["CQREncode"]),
-    // SwiftPM warns of a flag in Avahi's pkg-config files, so the header names the packages.
+    // SwiftPM warns of -D_REENTRANT in Avahi's pkg-config files, so the header names the packages.
     .systemLibrary(name: "CAvahi", path: "Sources/Support/CAvahi"),
     systemLibrary("CDBus", "dbus-1", from: "libdbus-1-dev"),
     systemLibrary("CQREncode", "libqrencode", from: "libqrencode-dev"),

@@ -79,7 +79,8 @@ need_conda_packages() {
 }
 
 # swiftpm build|test OPTION...: every script builds through this. They rely on the files that the native build
-# system writes, and a newer Swift has another default.
+# system writes, and a newer Swift has another default. That one is reported not to link Foundation statically,
+# and to write no *.xctest. Drop the option once `scripts/test --all` passes without it.
 swiftpm() { swift "$1" --build-system native "${@:2}"; }
 
 # SwiftPM leaves C's assertions in release builds: with BoringSSL's, to verify a signature takes 1.07
@@ -111,7 +112,7 @@ build_plain() { build_wrapped "$root/.build/plain" "$@"; }
 
 # built_simulate: builds the simulator, whose speed is that of every long run, and prints where it is.
 # Optimised across modules, at link time and for one thread, and apart from other release builds, so that
-# neither spoils the other's.
+# neither spoils the other's. `scripts/bench simulator` shows whether these options still gain anything.
 built_simulate() {
     local options=("${release[@]}" --scratch-path "$root/.build/simulator" -Xswiftc -cross-module-optimization
         -Xswiftc -enforce-exclusivity=unchecked -Xswiftc -Xfrontend -Xswiftc -assume-single-threaded

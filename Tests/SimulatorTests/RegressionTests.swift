@@ -6,6 +6,10 @@ import Testing
 @testable import Simulator
 
 /// Plays the scripts in Regressions, each of which once showed a fault. See Simulation.md, Scripts.
+///
+/// Each script is played with ten or more timings. A comment `# reaches: BRANCH` or
+/// `# detects: BUG` makes the test fail once the script no longer takes that rare branch, or no
+/// longer detects that planted bug.
 @Suite(.long) struct RegressionTests {
     private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Regressions")

@@ -3,6 +3,7 @@ import PackagePlugin
 
 /// Compiles a target's pages, scripts and data into it, so that they always match the daemon.
 /// They are in `EmbeddedFiles.texts`, by their paths in the target.
+/// SwiftPM's own `embedInCode` needs every file listed by hand.
 @main struct EmbedFiles: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) -> [Command] {
         let inputs = (target.sourceModule?.sourceFiles.map(\.url) ?? [])

@@ -1,6 +1,8 @@
 /// An event in the newsroom: a name, a description, and the fields that apply to it. The API,
 /// `byline watch`, hooks, desktop notifications and the log all use the same events.
 public struct Event: Codable, Hashable, Sendable {
+    // A new field also needs a line in Event+Encoding.swift.
+
     /// The kind of event.
     public let name: EventName
     /// A description addressed to this machine's editor, without initial capital or final period.

@@ -4,6 +4,10 @@ internal import NIOHTTP1
 
 /// A route of the local API and its handler. The daemon passes its route table to ``LocalServer``.
 /// The board's own routes are defined here.
+///
+/// To add a route, declare it in `NewsroomAPI/Routes`, describe it in `openapi.yaml`, and run
+/// `scripts/reference`. It is open to the socket and the board. `openTo:` changes that, and can add
+/// allowed sites and guests; `RouteCallersTests` lists what they may call.
 public struct Route: Sendable {
     /// The HTTP method of a route.
     public enum Method: String, Sendable {

@@ -4,6 +4,8 @@ internal import Discovery
 internal import Logging
 
 /// A daemon option that can also be set by an environment variable or in the settings file.
+///
+/// To add one, declare it on the `Bylined` command, and list it in this file and in Settings.md.
 struct DaemonOption {
     enum Kind { case single, repeatable, flag }
 

@@ -1,5 +1,16 @@
 /// An editor program whose marker files (lock or swap files) Byline recognizes. All differences
 /// between the programs are listed in this file.
+///
+/// To add one:
+///
+/// 1. Add a `MarkerName.Kind` with its `naming`, whose prefix must begin with `.` or `~`.
+/// 2. Add an `EditorProgram` with its `rules`.
+/// 3. If the marker's bytes name a user or a process, parse them in `Marker.swift`. If they name no
+///    user, set `namesUser: false` in its rules, so that the file's owner counts.
+/// 4. Add a sample name to `MarkerTests`, and the ignore rule to the manual's Folders.md.
+///
+/// The watcher then reads the marker. Planting it for a colleague's lock also needs `PlantedMarker`
+/// and `SyncTool`.
 package enum EditorProgram: String, CaseIterable, Sendable {
     case libreOffice = "LibreOffice"
     case vim = "Vim"

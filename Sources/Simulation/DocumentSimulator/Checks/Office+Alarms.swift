@@ -3,6 +3,13 @@ internal import Documents
 
 /// D4: every alarm has a cause, and names no innocent person.
 ///
+/// These are exempt:
+///
+/// - An alarm about a write within 15 seconds of an absence or restart, or within 2 seconds before
+///   a rival's claim.
+/// - A "may" about a stale window, once its editor has reloaded.
+/// - An alarm about a discarded save, if the article was opened within 2 seconds.
+///
 /// One known failure has no scenario in `KnownFalseAlarmTests`. On SMB, Ada opens the article in
 /// LibreOffice, and a colleague runs `sed`. Ada's own `sed` then passes for a save from her window.
 extension Office {

@@ -4,6 +4,9 @@ internal import Newsroom
 internal import NewsroomAPI
 
 /// D8: a text leaves a conflict only if a person has seen it, or a text that was made from it.
+///
+/// Exempt are SMB, a moved or archived article, and a text that comes from git or from a save
+/// without a watcher.
 extension Office {
     func store(_ new: [ConflictText], on machine: Machine) {
         let listed = machine.conflict.texts

@@ -64,6 +64,7 @@ extension Office {
 
     // MARK: D5
 
+    /// An editor who has released or given the article herself is exempt.
     func checkOpenDocuments() {
         for machine in machines {
             guard let program = machine.program else { continue }
@@ -100,6 +101,9 @@ extension Office {
 
     // MARK: D3
 
+    /// Exempt are a text that its own editor has overwritten or discarded, one that was saved or
+    /// overwritten while that machine's watcher was not running, and one that was overwritten on
+    /// SMB. On SMB, no copy is required.
     func checkTextsAtRest() {
         for write in record.writes
         where write.author == .program && texts.edition(of: write.text) == texts.edition {

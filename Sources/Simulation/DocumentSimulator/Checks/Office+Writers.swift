@@ -2,6 +2,10 @@ internal import BylineClient
 internal import Documents
 
 /// D2 and D6 twice a second, and D7.
+///
+/// D6 exempts the first 8 seconds of a fault, a machine that is away or was within 15 seconds, a
+/// moved article, an editor who has released or given the article herself, and two texts of one
+/// size on SMB. D7 exempts a window that is killed, because it has reported no text.
 extension Office {
     func checkWriters() {
         var faults: [(invariant: DocumentInvariant, text: String, limit: Int)] = []

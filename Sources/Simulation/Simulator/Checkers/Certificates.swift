@@ -7,6 +7,8 @@ internal import Replication
 /// Claims are recorded when their claimants send them. A late ack can certify a lower-term claim
 /// that a higher-term claim already names. The lower claim never decides, so the check only
 /// requires that it is named.
+///
+/// A run is exempt once a disk was restored or copied, or a member has broken the protocol.
 final class Certificates: Checker {
     private var certified: [ArticleID: [Term: Claim]] = [:]
     private var named: [StampID: [StampID]] = [:]

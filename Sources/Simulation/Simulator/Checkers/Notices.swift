@@ -7,6 +7,7 @@ internal import Replication
 /// An editor's tenure of an article begins with the reply "held". It ends with exactly one of the
 /// reply "released" and a loss notice. An article whose claim or release was answered, and then
 /// lost in a crash, is not followed.
+/// Nor is a machine that has broken the protocol, or whose disk was restored or copied.
 final class Notices: Checker {
     private enum End {
         case released

@@ -5,6 +5,8 @@ internal import Replication
 /// holder's term remains, and the holder's token beats every token that a rival may have presented
 /// to the CMS. Until then, two claims can have the same token, but a node permits a save only under
 /// the claim that it knows as the lock.
+///
+/// The final check exempts runs with a restored or copied disk, which has lost its promises.
 final class Tokens: Checker {
     /// The tokens that holders may have presented, each with its member.
     private var shown: [ArticleID: Set<StampID>] = [:]

@@ -2,6 +2,9 @@
 ///
 /// It removes ever smaller runs of steps, as in delta debugging (Zeller and Hildebrandt, IEEE TSE
 /// 2002). It then removes machines and words, and shortens pauses, until nothing more helps.
+///
+/// A failure that depends on a random fault, such as a crash during one particular write, can take
+/// much longer than the usual minute, and its script may stay long.
 public struct Shrinker {
     /// The shortest failing script so far.
     public private(set) var script: Script

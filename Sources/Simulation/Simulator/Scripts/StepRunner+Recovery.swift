@@ -65,7 +65,8 @@ extension StepRunner {
         simulation.run(meetingTime)
         let hasMulticast = simulation.rates.isMulticastOn
         if !hasMulticast, hasCopiedNewsroom {
-            // Only multicast can join the two. See Simulation.md for this limit.
+            // A known limit: copies that share no colleague find each other only by multicast.
+            // See Troubleshooting.md, Two machines run with one key.
             simulation.rates.isMulticastOn = true
             simulation.run(meetingTime)
         }

@@ -4,6 +4,9 @@ internal import Wire
 
 /// A year in a small office: short working days, with days or weeks between them. Freelancers
 /// vanish, backups are restored, and every admin is replaced, the founder too.
+///
+/// Most seeds have a machine that never restarts. After a hundred idle days, no node may keep a
+/// claim or save of an article that no vanished member holds.
 final class WorkingYear {
     private let simulation: Simulation
     private let office: SimulatedOffice

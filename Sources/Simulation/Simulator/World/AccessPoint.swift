@@ -1,5 +1,8 @@
 /// A Wi-Fi access point. It holds multicast until its next DTIM beacon and never repeats it, while
 /// unicast is prompt and loses nothing (RFC 9119).
+///
+/// A third of the seeds with network faults have one. In a script, `rates dtim=307 fading=50` holds
+/// multicast for up to 307 ms, and lets each machine lose 5 % of it.
 struct AccessPoint {
     /// The time between two DTIM beacons.
     let period: Delay

@@ -3,7 +3,7 @@ internal import Replication
 internal import Wire
 
 /// A Byzantine member that pushes the Lamport clock and the terms towards their maximum, where
-/// tokens could no longer rise.
+/// tokens could no longer rise. There, at 2^53 - 1, the nodes must still not crash.
 extension Simulation {
     /// Returns the message with inflated stamps in the host's own claims and beacons.
     func inflated(

@@ -1,6 +1,11 @@
 public import Replication
 
 /// Support for daemons of different versions in one newsroom.
+///
+/// The oldest daemons drop a whole message that has an unknown enum value in an answer, an unknown
+/// body under a known key, or an unknown field in an ack, a withdrawn wait request or an expired
+/// action. They accept other unknown fields, and new kinds of keys and facts. Prefer those, or
+/// first check each member's version with `software(of:)`.
 extension LogLayer {
     /// Returns the version of a member's daemon, or nil if this run has no information about it.
     public func software(of other: MemberID) -> String? {

@@ -1,6 +1,9 @@
 public import Replication
 
 /// An event for local subscribers.
+///
+/// To add one, declare it here, name it in `EventName`, and word it in `Views+Events.swift`. A rule
+/// emits it with `.notify`. If it concerns an editor, add her sentences to `BylineClient/Wording`.
 public enum Announcement: Hashable, Sendable {
     /// The article has a new holder, without a take-over.
     case claimed(Claim)

@@ -10,6 +10,14 @@ public struct RequestID: Hashable, Sendable, Codable {
 }
 
 /// A request from a local client.
+///
+/// To add one:
+///
+/// 1. Declare it here, write its rule in `Newsroom/Locking`, and call that from the switch in
+///    `Newsroom/Store/Commands.swift`.
+/// 2. Add its verb to `BylineClient/Requests/LockRequest.swift`.
+/// 3. Add its route to `LocalNewsroom+Locks.swift` and `openapi.yaml`.
+/// 4. Write the subcommand in `byline/Commands`, and register it in `Byline.swift`.
 public enum Command: Hashable, Sendable, Codable {
     /// Claim a free or orphaned article. With `offline`, a node that is cut off can also claim an
     /// article that another member holds.

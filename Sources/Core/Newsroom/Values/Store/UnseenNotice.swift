@@ -1,6 +1,10 @@
 internal import Replication
 
 /// An announcement that is repeated until the editor marks it as seen.
+///
+/// To add one, add its `Announcement`, and declare its id and records in this file. To outlast a
+/// restart, it also needs those records in `Record.swift`, a table in `Storage/Database`, and the
+/// same in the simulator's `Disk`. The board's cards are in `Web/board/attention.js`.
 public struct UnseenNotice: Hashable, Sendable {
     /// The id with which `Command.see` names it.
     public let id: StampID

@@ -272,6 +272,9 @@ paths:
       description: |
         Repeating a report has no effect. With `claim`, the save is recorded even if that claim has just
         ended, so that the next holder learns of it.
+
+        Two saves from one revision are a fork, unless the first was reverted. A save starts from the `revision`
+        of its claim or check, or else from the last known one.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -774,6 +777,9 @@ paths:
     post:
       tags: [Events and actions]
       summary: Marks notices as seen, so that they are not shown again. Send it only for notices that the editor has actually seen.
+      description: |
+        Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
+        from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -989,6 +995,10 @@ paths:
     post:
       tags: [Events and actions]
       summary: Broadcasts an action to every member's applications, including this member's. Each action is delivered once, and each author's actions arrive in order.
+      description: |
+        An action can have at most 16 KiB of JSON, nested at most 32 levels deep. If another daemon breaks that
+        rule, the action arrives without its content, as a lock does without an invalid `context`. Numbers and
+        the order of keys stay as they were written.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ActionRequest' } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -1060,7 +1070,7 @@ components:
   schemas:
     Time: { type: string, format: date-time, description: 'RFC 3339, for display. Responses use UTC with milliseconds; a query may use any offset and precision' }
     SessionID: { type: string, pattern: '^[0-9a-f]{32}$' }
-    ArticleID: { type: string, minLength: 1, maxLength: 256, pattern: '^(?!\.{1,2}$)[^\x00-\x20\x7F-\x9F]([^\x00-\x1F\x7F-\x9F]*[^\x00-\x20\x7F-\x9F])?$', description: 'At most 256 bytes of UTF-8, without invisible characters' }
+    ArticleID: { type: string, minLength: 1, maxLength: 256, pattern: '^(?!\.{1,2}$)[^\x00-\x20\x7F-\x9F]([^\x00-\x1F\x7F-\x9F]*[^\x00-\x20\x7F-\x9F])?$', description: 'At most 256 bytes of UTF-8, without invisible characters or outer white space, and not `.` or `..`. Ids are compared in normal form C as of Unicode 15, so compose newer combining characters yourself' }
     Text: { type: [string, 'null'], pattern: '^[^\x00-\x1F\x7F-\x9F]*$', description: 'Text without control characters. Limits count bytes of UTF-8, and a character takes up to four' }
     Name: { type: [string, 'null'], minLength: 1 }
     ClaimID: { type: [string, 'null'], pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' }
@@ -1415,7 +1425,7 @@ components:
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
-        above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock' }
+        above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock, which it advances by at most 2^24 a minute' }
         reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'take: the reason, shown to the current holder; at most 256 bytes' }
         confirmed: { type: [boolean, 'null'], default: false, description: 'take: the user has confirmed the take-over although the holder may be active; claim in a session: a person has just requested the claim, which verifies the lock while the daemon is alone' }
         from: { type: [string, 'null'], description: 'take: the holder for whom the user confirmed, as a name or a member key. If another member holds the article by now, the request is refused with needsConfirmation again' }
@@ -1433,7 +1443,7 @@ components:
         context: { description: 'claim: any JSON of at most 1,024 bytes and 60 levels, which every member sees in the lock' }
         resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
         exclusive: { type: [boolean, 'null'], default: false, description: 'release: end only the claim or place in line of the exclusive `session`, even if that session has ended' }
-        lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection' }
+        lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection. The session''s next claim replaces the lease, and a restart of the daemon removes it' }
         changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
         cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: tells the daemon after a `yield` not to wait for this program to save' }
         sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
@@ -1490,7 +1500,7 @@ components:
       properties:
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: The name of the agent that uses the session; omit it if a person uses the session }
-        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting' }
+        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting. It shares no place in line either: a person''s `wait` or `ask` replaces an agent''s, and her `take` ends its claim' }
     LockAnswer:
       type: object
       required: [outcome, text, lock]

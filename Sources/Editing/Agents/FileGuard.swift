@@ -5,6 +5,11 @@ internal import PrivateFiles
 
 /// Claims a file for an agent that is about to edit it. The claim has a lease, because no process
 /// stays behind to hold it.
+///
+/// Calls with the same `session_id` and `--agent` belong to one agent. A claim passes between an
+/// agent and its sub-agents (`agent_id`), but not from one sub-agent to another. The MCP server and
+/// the guard recognize each other's claims if one process has started both, and `--agent` does not
+/// name them differently.
 public struct FileGuard: Sendable {
     private let client: DaemonClient
     private let home: HomeLocation

@@ -510,3 +510,17 @@ export interface SignInOptions {
  * Rejects only if a code is refused. If the browser blocks the exchange, the client tries again until the code expires.
  */
 export function signIn(options?: SignInOptions): Promise<Credentials>;
+
+// The types of 0.11.0 and 0.12.0 contradict each other in a few places. These forms need a change.
+//
+// Written for 0.11.0:
+// - A literal typed as the result of a creator, such as `ReturnType<typeof stopEditingArticle>`:
+//   type it as a `StandardAction`, or call the creator.
+// - An async function that returns a start or a stop from a variable, or has no return type: type
+//   the variable as a `StandardAction`, or the result as a `Promise<StandardAction>`.
+// - A mock typed as the result of `createByline`: type it as `Byline`, or add `permit` and
+//   `defineElements`.
+// - An answer whose type is derived from the client's `save`, as a spy's is: add `text`.
+//
+// Written for 0.12.0:
+// - `matchers` assigned to a type of your own that requires `isByline`: use `typeof matchers`.

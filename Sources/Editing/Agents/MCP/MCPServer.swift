@@ -3,6 +3,13 @@ internal import FoundationEssentials
 public import JSONRPC
 
 /// An MCP server through which one agent uses the newsroom's locks. It is a client of the daemon.
+///
+/// - A refusal is an ordinary result. If the server is killed, its locks end after 10 seconds.
+/// - An article that a colleague gives to the editor goes to the agent only if it has asked for it.
+/// - A file in another git worktree of a folder is the same article. After a rename, the agent
+///   claims the new name.
+/// - `byline check` without a token still answers for the machine as a whole, so that the agent can
+///   run the pre-push hook.
 public actor MCPServer {
     private let connection: Connection
     private let session: AgentSession

@@ -179,7 +179,7 @@ public enum Warnings {
         return warnings
     }
 
-    /// Returns warnings about members that exceed their quotas.
+    /// Returns warnings about members that have exceeded a quota within the last day.
     private static func quotas(in state: NewsroomState) -> [DaemonWarning] {
         let views = Views(state: state)
         return state.log.membersOverQuota.prefix(NewsroomAPILimits.namedMembers).map {
@@ -262,6 +262,7 @@ public enum Warnings {
     }
 
     /// Returns the warning about a member that signed two different entries with one version.
+    /// All members still converge.
     static func fork(by member: MemberID, in state: NewsroomState) -> String {
         let who = Views(state: state).holder(member)
         return

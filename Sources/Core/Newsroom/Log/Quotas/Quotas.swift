@@ -7,11 +7,13 @@ public enum Quota: String, Hashable, Sendable, CaseIterable {
     /// later.
     case entries
     /// The member's claims and other live entries, limited by `ReplicationLimits.entriesPerMember`.
+    /// This node does not see the rest.
     case claims
     /// The member's claims that this node acknowledged, limited by
-    /// `NewsroomLimits.promisesPerClaimant`.
+    /// `NewsroomLimits.promisesPerClaimant`. Further claims count, but are not acknowledged.
     case promises
     /// Articles that the member gave to this one unasked, limited by `NewsroomLimits.openGifts`.
+    /// They count until they are released. Further articles become free.
     case gifts
 }
 

@@ -1682,7 +1682,7 @@ components:
             - `unheard`: The daemon hears colleagues, but they do not hear it.
             - `syncing`: It is heard, but has not synced yet.
             - `noMajority`: Under the policy quorum, it reaches no majority.
-            - `suspectedPartition`: Several colleagues vanished together. Without logind, or if the network goes down first, a sleep is not announced, and counts as vanishing.
+            - `suspectedPartition`: Several colleagues vanished together. Two laptops that were closed within 10 s can look like that; if they did leave, restart the daemon. Without logind, or if the network goes down first, a sleep is not announced, and counts as vanishing.
             - `unreachable`: A colleague's daemon answers only mDNS. Behind a router that reflects mDNS, a daemon that has vanished seems to answer for up to two minutes.
             - `awaitingGateway`: The router of a known network ignores probes.
             - `hearsNobody`: Neither a colleague nor the router of a known network responds.

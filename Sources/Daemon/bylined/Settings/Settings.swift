@@ -4,7 +4,7 @@ internal import Foundation
 
 /// The daemon's settings. In order of precedence, they come from the command line, the environment,
 /// the file and the defaults. A repeatable option takes all its values from the first source that
-/// sets it.
+/// sets it. An empty variable is ignored.
 struct Settings {
     /// The command-line arguments.
     let typed: [String]

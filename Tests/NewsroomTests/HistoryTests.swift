@@ -50,8 +50,10 @@ private struct Pen {
         if let change { entries.append(change) }
     }
 
-    func tenures(_ policy: LockPolicy = .advisory) -> [PastTenure] {
-        History.tenures(of: entries, under: policy.rules)
+    func tenures(
+        _ policy: LockPolicy = .advisory, drops: [StampID: PastTenure.Drop] = [:]
+    ) -> [PastTenure] {
+        History.tenures(of: entries, under: policy.rules) { drops[$0.id] }
     }
 }
 
@@ -251,5 +253,49 @@ private func end(
         #expect(pen.tenures().map(\.end) == [unseen, nil], "the release came too late to be seen")
         pen.write(first, .released, at: 7, learned: 200)
         #expect(pen.tenures().map(\.end) == [end(.released, at: 200, learned: 200), nil])
+    }
+
+    @Test(arguments: [1, 9] as [UInt64])
+    func `a removed holder's tenure ends with the removal, whatever the next term`(term: UInt64) {
+        var pen = Pen()
+        let removed = pen.claim(1, stamp: 5, term: 4, since: 100)
+        var next = pen.claim(0, stamp: 9, term: term, since: 300)
+        pen.write(removed, learned: 101)
+        pen.write(next, learned: 301)
+        let drop = PastTenure.Drop(
+            .departed, at: WallTime(millisecondsSinceEpoch: 200), removal: LamportStamp(clamping: 7)
+        )
+        let departed = end(.departed, at: 200, learned: 200)
+        #expect(pen.tenures(drops: [removed.id: drop]).map(\.end) == [departed, nil])
+        next = next.released(at: WallTime(millisecondsSinceEpoch: 400))
+        pen.write(next, .released, at: 11, learned: 401)
+        let released = end(.released, at: 401, learned: 401)
+        #expect(pen.tenures(drops: [removed.id: drop]).map(\.end) == [departed, released])
+    }
+
+    @Test func `a lock that expired during a holiday ends seven days after its holder left`() {
+        let day: Int64 = 86_400_000
+        var pen = Pen()
+        var holiday = pen.claim(1, stamp: 5, term: 1, since: 100)
+        let later = pen.claim(0, stamp: 9, term: 8, since: 12 * day)
+        pen.write(holiday, learned: 101)
+        pen.write(later, learned: 12 * day)
+        holiday.loss = Claim.Loss(
+            reason: .expired, at: WallTime(millisecondsSinceEpoch: day), winnerSince: nil)
+        pen.write(holiday, .released, at: 21, inRunFrom: 20, learned: 20 * day)
+        #expect(pen.tenures().map(\.end) == [end(.expired, at: 8 * day, learned: 20 * day), nil])
+    }
+
+    @Test func `a claim that lost to an earlier release names its holder`() {
+        var pen = Pen()
+        let winner = pen.claim(0, stamp: 5, term: 3, since: 100)
+        var loser = pen.claim(1, stamp: 9, term: 1, since: 300)
+        pen.write(winner, learned: 101)
+        pen.write(winner, .released, at: 7, learned: 201)
+        pen.write(loser, learned: 400)
+        let heard = WallTime(millisecondsSinceEpoch: 401)
+        loser.loss = Claim.Loss(reason: .away, at: heard, winnerSince: winner.since)
+        pen.write(loser.released(at: heard), .released, at: 11, learned: 402)
+        #expect(pen.tenures().last?.end == end(.lost, by: winner, at: 402, learned: 402))
     }
 }

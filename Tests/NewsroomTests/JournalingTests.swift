@@ -93,20 +93,18 @@ import Wire
         #expect(journaled(released).map(\.claim.isHeld) == [false])
     }
 
-    @Test func `a claim counts as ended if its author is no member or no longer lists it`() throws {
-        let claim = try #require(heard(.held, version: 1, at: 5).first).claim
-        #expect(store.state.locking.mayStillBeHeld(claim))
+    @Test func `a claim counts as dropped if its author is no member or no longer lists it`() throws
+    {
+        let claim = try #require(heard(.held, version: 1, at: 5).first).claim.id
+        #expect(store.state.locking.drop(of: claim, on: article) == nil)
         _ = heard(.released, version: 3, at: 6)
-        let stranger = Claim(
-            article: article,
-            id: StampID(lamport: claim.id.lamport, member: founding.identities[7].member),
-            term: claim.term)
-        #expect(!store.state.locking.mayStillBeHeld(stranger), "it is no member")
-        let unheard = Claim(
-            article: try ArticleID("other"), id: claim.id, term: claim.term)
-        #expect(
-            !store.state.locking.mayStillBeHeld(unheard),
-            "its member's claims are held, and not this one")
+        let locking = store.state.locking
+        let stranger = StampID(lamport: claim.lamport, member: founding.identities[7].member)
+        #expect(locking.drop(of: stranger, on: article)?.way == .departed)
+        let other = try ArticleID("other")
+        #expect(locking.drop(of: claim, on: other)?.way == .unknown)
+        let newer = StampID(lamport: .max, member: claim.member)
+        #expect(locking.drop(of: newer, on: other) == nil, "the journal is ahead of this state")
     }
 
     private let link = LinkID(1)

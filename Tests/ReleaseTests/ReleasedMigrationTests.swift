@@ -28,7 +28,10 @@ import Testing
         let rebuilt = try DatabaseQueue(configuration: SQLiteLibrary.configuration)
         try DatabaseMigrator(frozen(release, database)).migrate(rebuilt)
         // The index of tenures is a cache, which no migration creates.
-        let cache = "type = 'trigger' OR tbl_name IN ('tenures', 'stale_articles')"
+        let cache = """
+            type = 'trigger' OR tbl_name IN
+                ('tenures', 'stale_articles', 'past_tenures', 'stale_claims', 'dropped_claims')
+            """
         for query in [
             "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND NOT (\(cache)) ORDER BY name",
             "SELECT identifier FROM grdb_migrations ORDER BY rowid",

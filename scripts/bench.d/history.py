@@ -23,6 +23,8 @@ EDITORS = 10
 ANSWER_LIMIT = 1000
 # The most that Sources/Web/board/loading.js asks for. Keep the two alike.
 BOARD_QUERY = {"limit": "300"}
+# How many tenures are added to a new and to a busy article.
+EDITS = 50
 REST_S = 3
 # A daemon that uses a smaller share of a core is at rest.
 REST_SHARE = 0.02
@@ -105,7 +107,7 @@ def measure(step: Step, daemon: Any) -> None:
           f"{memory_mib(daemon, 'VmHWM') - memory:+6.1f} MiB, {found:,} tenures{fault}", flush=True)
 
 
-def prepare(count: int) -> list[journal.Tenure]:
+def prepare(count: int, plan: Callable[..., list[journal.Tenure]] = journal.plan) -> list[journal.Tenure]:
     """Creates a newsroom whose other editors are away, and fills its founder's journal."""
     (daemon,) = newsroom.found(1)
     home = Path(daemon.socket).parent
@@ -117,7 +119,7 @@ def prepare(count: int) -> list[journal.Tenure]:
     wait_for_rest(daemon)
     print(f"{count:,} tenures; without them, the daemon has {memory_mib(daemon):.0f} MiB", flush=True)
     stop(daemon)
-    tenures = journal.plan(count, members, int(1000 * time.time()))
+    tenures = plan(count, members, int(1000 * time.time()))
     journal.fill(home, identifier, tenures)
     return tenures
 
@@ -142,13 +144,37 @@ def bench_size(count: int) -> None:
     stop(daemon)
 
 
+def edit(article: str, daemon: Any) -> int:
+    """Adds tenures to an article, each with a query for one row. Returns how many of those had it."""
+    found = 0
+    for _ in range(EDITS):
+        token = daemon.ask(f"/v1/locks/{article}/claim", {})["lock"]["token"]
+        daemon.ask(f"/v1/locks/{article}/release", {})
+        (tenure,) = daemon.ask(f"/v1/history?article={article}&limit=1")["tenures"]
+        found += tenure["token"] == token and tenure["end"]["way"] == "released"
+    return found
+
+
+def bench_busy_article(count: int) -> None:
+    print("one article has all tenures")
+    tenures = prepare(count, functools.partial(journal.plan_busy, "front-page"))
+    daemon = newsroom.Daemon(1)
+    wait_for_rest(daemon)
+    # A daemon that had seen those claims would have a clock above their stamps.
+    daemon.ask("/v1/locks/other/claim", {"above": (len(tenures) + 1) * len(journal.CHANGES)})
+    for name, article in (("warming up", "other"), ("a new article", "new"), ("the busy article", "front-page")):
+        measure(Step(name, functools.partial(edit, article), EDITS), daemon)
+    stop(daemon)
+
+
 def bench(chosen: argparse.Namespace) -> None:
     if chosen.tenures is not None and not 1 <= chosen.tenures <= max(SIZES):
         raise SystemExit(f"bench: --tenures must be from 1 to {max(SIZES)}, which fill the journal")
     print(f"{EDITORS} editors, {os.cpu_count()} CPUs; each step reads from a restarted daemon")
-    for count in [chosen.tenures] if chosen.tenures else SIZES:
+    sizes = [chosen.tenures] if chosen.tenures else SIZES
+    for run, count in [*((bench_size, size) for size in sizes), (bench_busy_article, sizes[0])]:
         try:
             newsroom.lab("up", "2")
-            bench_size(count)
+            run(count)
         finally:
             newsroom.lab("down")

@@ -52,6 +52,13 @@ def plan(count: int, members: list[bytes], now_ms: int) -> list[Tenure]:
     return tenures
 
 
+def plan_busy(article: str, count: int, members: list[bytes], now_ms: int) -> list[Tenure]:
+    """Like `plan`, but all tenures are of one article."""
+    return [
+        tenure._replace(article=article, term=term)
+        for term, tenure in enumerate(plan(count, members, now_ms), start=1)]
+
+
 def statement_class() -> Any:
     folder = Path(__file__).resolve().parents[2] / "Sources/Daemon/Wire"
     command = ["/usr/bin/protoc", "--descriptor_set_out=/dev/stdout", f"-I{folder}", "byline.proto"]

@@ -1744,7 +1744,7 @@ components:
           properties:
             revision: { type: [string, 'null'], description: 'The last save that the holder recorded in this tenure' }
             handover: { $ref: '#/components/schemas/HandoverReport' }
-            way: { type: string, examples: [released, given, takenOver, lost, succeeded, unknown] }
+            way: { type: string, examples: [released, given, takenOver, lost, succeeded, departed, expired, unknown], description: 'departed: the holder left, was removed or got a new key, and `at` is when this daemon learned of it; expired: the holder was away for more than seven days' }
             by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'given: the recipient; otherwise the member who got the article instead' }
             at: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
             learned: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }

@@ -85,4 +85,40 @@ struct HistoryCheck {
             verifying: change, of: members, in: simulation.founded.newsroom,
             under: simulation.options.policy, by: simulation.verifier)
     }
+
+    // MARK: Tenures
+
+    /// At rest, each node's open tenures are exactly its locks.
+    func expectOpenTenuresToBeLocks() {
+        for host in simulation.newsroomHosts {
+            guard let locking = host.process?.state.locking else { continue }
+            let open = Set(tenures(of: host).filter { $0.end == nil }.map(\.claim.id))
+            // order-free: the result is a set
+            let locks = Set(locking.lockTable.contests.keys.compactMap { locking.lock(of: $0) })
+            guard let odd = open.symmetricDifference(locks.map(\.claim.id)).min() else { continue }
+            let fault = open.contains(odd) ? "an open tenure but no lock" : "a lock but no tenure"
+            simulation.fail(.history, "on node \(host.index), the claim \(odd) is \(fault)")
+        }
+    }
+
+    /// Once all journals are synced, each end has a cause. Exempt is a holder who was restored from
+    /// a backup, which may lack her claim.
+    func expectKnownEnds() {
+        let restored = Set(simulation.hosts.filter(\.isTainted).map(\.member))
+        for host in simulation.newsroomHosts {
+            for tenure in tenures(of: host)
+            where tenure.end?.way == .unknown && !restored.contains(tenure.claim.member) {
+                simulation.fail(
+                    .history,
+                    "node \(host.index) cannot say how \(TraceText.name(tenure.claim)) ended")
+            }
+        }
+    }
+
+    private func tenures(of host: Host) -> [PastTenure] {
+        guard let state = host.process?.state else { return [] }
+        return History.tenures(of: host.journal?.entries ?? [], under: state.policy.rules) {
+            state.locking.drop(of: $0.id, on: $0.article)
+        }
+    }
 }

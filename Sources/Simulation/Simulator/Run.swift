@@ -31,8 +31,9 @@ public enum Run {
         var random = SplitMix64(seed: options.seed ^ 0x7275_6e)
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
-        if options.isWorkingWeek { (options.faults, options.hasHistory) = (.none, true) }
-        if options.isWorkingYear { options.faults = .none }
+        if options.isWorkingWeek || options.isWorkingYear {
+            (options.faults, options.hasHistory) = (.none, true)
+        }
         if options.hasWriters || options.hasAgents {
             (options.hasSessions, options.hasLines) = (true, true)
         }

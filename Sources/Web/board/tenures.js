@@ -39,6 +39,10 @@ function ending({ way, by }) {
         : t("It went to {name}, who had claimed it too.", { name });
     case "succeeded":
       return isOwn ? t("Then you had it.") : t("Then {name} had it.", { name });
+    case "departed":
+      return t("It ended when that machine left the newsroom.");
+    case "expired":
+      return t("It ended because that machine was away for more than seven days.");
     default:
       return t("How it ended is unknown.");
   }

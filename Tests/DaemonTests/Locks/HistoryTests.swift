@@ -168,6 +168,22 @@ extension PastTenure.Change {
         }
     }
 
+    @Test func `a removed holder's tenure ends with the removal`() async throws {
+        try await grace.hold("story")
+        try await office.agree()
+        await office.advance(by: .seconds(3))
+        try await ada.byline("remove Grace --yes")
+        let tenure = try #require(try await ada.history("story").first)
+        let end = try #require(tenure.end?.at)
+        #expect(tenure.end?.way == .departed && end.milliseconds > tenure.since.milliseconds)
+        #expect(try await ada.client.history(HistoryQuery(at: end)).tenures.isEmpty)
+        await office.advance(by: .seconds(3))
+        try await ada.restart()
+        try await ada.hold("story")
+        let tenures = try await ada.history("story")
+        #expect(tenures.map(\.end) == [tenure.end, nil])
+    }
+
     @Test func `the history finds an editor whose name has a dotted capital I`() async throws {
         let ipek = try await TestOffice("Ada").join("İpek")
         _ = try await ipek.http("POST /v1/locks/budget/claim", body: "{}")

@@ -83,8 +83,12 @@ extension EndWord {
     public static var lost: Self { named() }
     /// Another member held the article next, but this daemon does not know how it moved.
     public static var succeeded: Self { named() }
-    /// The end was not recorded, for example because the holder was removed or was away for longer
-    /// than the seven-day horizon.
+    /// The holder left the newsroom, was removed, or got a new key.
+    public static var departed: Self { named() }
+    /// The holder's machine was away for more than seven days.
+    public static var expired: Self { named() }
+    /// The end was not recorded, for example because the holder's machine was restored from a
+    /// backup.
     public static var unknown: Self { named() }
 }
 
@@ -265,6 +269,8 @@ extension PastTenure.End: CustomStringConvertible {
         case .takenOver: "taken over by \(by)"
         case .lost: "lost to \(by), who had claimed it too"
         case .succeeded: "then \(by) had it"
+        case .departed: "ended when that machine left the newsroom"
+        case .expired: "ended because that machine was away for more than seven days"
         case .unknown: "how it ended is unknown"
         default: way.rawValue
         }

@@ -15,7 +15,7 @@ extension LocalNewsroom {
         // Work on a copy, so that the query does not block the node's loop.
         let state = await node.read { $0 }
         let filter = try filter(for: queries, people: Views(state: state).people)
-        guard let index = tenureIndex(under: state.policy) else {
+        guard let index = tenureIndex(of: state) else {
             throw .unavailable(
                 "this daemon keeps no history: its journal could not be opened; run "
                     + "`byline status` for the cause")
@@ -39,13 +39,28 @@ extension LocalNewsroom {
 
     /// Indexes the journal's new changes, so that no query has to. A query reports what fails.
     public func indexHistory() async {
-        try? await tenureIndex(under: await node.read(\.policy))?.update()
+        try? await tenureIndex(of: await node.read { $0 })?.update()
     }
 
-    private func tenureIndex(under policy: LockPolicy) -> TenureIndex? {
-        journal.map {
-            TenureIndex(of: $0) { Newsroom.History.tenures(of: $0, under: policy.rules) }
-        }
+    /// The number of removed keys.
+    public var removals: Int {
+        get async { await node.read(\.roster.removed.count) }
+    }
+
+    /// Returns when the number of removed keys is no longer `count`, or the task is cancelled.
+    public func waitForRemoval(after count: Int) async {
+        _ = await node.first { $0.roster.removed.count == count ? nil : true }
+    }
+
+    private func tenureIndex(of state: NewsroomState) -> TenureIndex? {
+        guard let journal else { return nil }
+        let rules = state.policy.rules
+        return TenureIndex(
+            of: journal,
+            deriving: { changes, start, drops in
+                Newsroom.History.tenures(of: changes, under: rules, from: start) { drops[$0.id] }
+            },
+            drop: { claim, article in state.locking.drop(of: claim, on: article) })
     }
 
     private func filter(for queries: [HistoryQuery], people: People) throws(APIError)
@@ -120,19 +135,10 @@ struct HistoryAnswer {
         }
         let views = Views(state: state)
         var history = BylineClient.History(
-            tenures: page.tenures.map { view(ended($0), views, withEvidence: query.evidence) },
+            tenures: page.tenures.map { view($0, views, withEvidence: query.evidence) },
             isCut: page.isCut, begins: page.begins.map(views.timestamp))
         history.next = page.lastArticle.map(HistoryCursor.text)
         return history
-    }
-
-    /// Marks a tenure as ended if its claim disappeared without a release, because the claimant was
-    /// removed or dropped it.
-    private func ended(_ tenure: Newsroom.PastTenure) -> Newsroom.PastTenure {
-        guard tenure.end == nil, !state.locking.mayStillBeHeld(tenure.claim) else { return tenure }
-        var tenure = tenure
-        tenure.end = Newsroom.PastTenure.End(.unknown, by: nil, at: nil, learned: nil)
-        return tenure
     }
 
     private func require(

@@ -189,14 +189,16 @@ public final class Journal: Sendable {
         try await access { try self.changes(of: article?.data, in: $0) }
     }
 
-    func changes(of article: Data?, in db: Database) throws -> [JournalEntry] {
+    func changes(
+        of article: Data?, from stamp: Int64 = 0, in db: Database
+    ) throws -> [JournalEntry] {
         let statement = try db.cachedStatement(
             sql: """
                 SELECT certified, learned, content, signature FROM changes
-                WHERE \(article == nil ? "? IS NULL" : "article = ?")
+                WHERE \(article == nil ? "? IS NULL" : "article = ?") AND lamport >= ?
                 ORDER BY id DESC LIMIT \(StorageLimits.journalRead)
                 """)
-        var entries = try Array(Row.fetchCursor(statement, arguments: [article]).map(entry))
+        var entries = try Array(Row.fetchCursor(statement, arguments: [article, stamp]).map(entry))
         entries.reverse()
         return entries
     }

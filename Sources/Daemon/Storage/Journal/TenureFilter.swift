@@ -63,14 +63,14 @@ public struct TenurePage: Sendable {
 extension TenureIndex {
     func page(_ filter: TenureFilter, in db: Database) throws -> TenurePage {
         var page = TenurePage()
-        var source: SQL = "tenures WHERE \(filter.condition)"
+        var source: SQL = "past_tenures WHERE \(filter.condition)"
         var limit = Int(Int32.max)
         switch filter.extent {
         case .newest(let count): limit = count
         case .page where !filter.articles.isEmpty: break
         case .page(let start):
             source = """
-                tenures INDEXED BY tenures_by_article
+                past_tenures INDEXED BY past_tenures_by_article
                 WHERE \(filter.condition) AND article > \(Data(start))
                 """
             let last: SQLRequest<Data> = """
@@ -87,7 +87,7 @@ extension TenureIndex {
             """
         let rows = try request.fetchCursor(db)
         while let row = try rows.next() {
-            let cells = CheckedRow(row: row, table: "tenures", path: journal.path)
+            let cells = CheckedRow(row: row, table: "past_tenures", path: journal.path)
             let isFull = page.tenures.count == limit
             if try isFull || cells.number("is_cut", as: Int.self) == 1 { page.isCut = true }
             guard !isFull else { break }
@@ -98,7 +98,8 @@ extension TenureIndex {
             .map { WallTime(millisecondsSinceEpoch: $0) }
         if !filter.desks.isEmpty, page.tenures.isEmpty {
             page.desks = try String.fetchAll(
-                db, sql: "SELECT DISTINCT desk FROM tenures WHERE desk IS NOT NULL ORDER BY 1")
+                db,
+                sql: "SELECT DISTINCT desk FROM past_tenures WHERE desk IS NOT NULL ORDER BY 1")
         }
         return page
     }

@@ -10,11 +10,13 @@ extension TenureIndex {
     func insert(_ tenure: PastTenure, isCut: Bool, into db: Database) throws {
         let (claim, end) = (tenure.claim, tenure.end)
         let stamps = Set(tenure.changes.map(\.claim.id.lamport.value)).sorted()
+        let isReleased = tenure.changes.contains { $0.claim.id == claim.id && !$0.claim.isHeld }
         let start: [(any DatabaseValueConvertible)?] = [
             claim.article.data, Int64(tenure.first.lamport.value), claim.member.key.data,
             claim.desk?.description, tenure.since.millisecondsSinceEpoch,
             end?.at?.millisecondsSinceEpoch ?? Int64.max, tenure.learned.millisecondsSinceEpoch,
             isCut, stamps.map { String($0) }.joined(separator: " "), Data(ClaimCodec.encode(claim)),
+            Int64(claim.id.lamport.value), Int64(tenure.reach.value), isReleased,
         ]
         let ending: [(any DatabaseValueConvertible)?] = [
             end?.way.rawValue, end?.learned?.millisecondsSinceEpoch, end?.by?.member.key.data,
@@ -22,7 +24,7 @@ extension TenureIndex {
             end?.revision?.description, end?.handover.map { Data($0.storedBytes) },
         ]
         let marks = databaseQuestionMarks(count: start.count + ending.count)
-        try db.cachedStatement(sql: "INSERT INTO tenures VALUES (\(marks))")
+        try db.cachedStatement(sql: "INSERT INTO past_tenures VALUES (\(marks))")
             .execute(arguments: StatementArguments(start + ending))
     }
 
@@ -42,7 +44,7 @@ extension TenureIndex {
         }
         return PastTenure(
             claim: claim, first: first, learned: try cells.time("learned") ?? .unknown,
-            changes: changes, end: try end(cells))
+            changes: changes, end: try end(cells), reach: try cells.stamp("reach"))
     }
 
     private func end(_ cells: CheckedRow) throws -> PastTenure.End? {

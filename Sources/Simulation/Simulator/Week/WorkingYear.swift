@@ -36,6 +36,7 @@ final class WorkingYear {
             office.gather(includingHolidays: false)
             if isQuorate { agenda.popFirst()?() }
             simulation.observe(.settled)
+            HistoryCheck(simulation: simulation).expectOpenTenuresToBeLocks()
             office.close()
             copyOrRestoreDisk()
             office.pass(days: pause)
@@ -50,7 +51,9 @@ final class WorkingYear {
             office.pass(days: days)
             office.finish()
             simulation.observe(.settled)
+            HistoryCheck(simulation: simulation).expectOpenTenuresToBeLocks()
         }
+        HistoryCheck(simulation: simulation).expectKnownEnds()
         checkTurnover()
         checkSizes()
     }

@@ -1,4 +1,4 @@
-internal import Replication
+public import Replication
 
 extension LockLayer {
     /// Journals an entry if it changes what is known about its claim. A claim that is merely
@@ -16,12 +16,24 @@ extension LockLayer {
         if let change { out.journal.append(change) }
     }
 
-    /// Returns whether a claim without an end in the journal may still be held, as far as this node
-    /// knows. No end is recorded when the claimant is removed, or when an older daemon drops a
-    /// claim after the horizon.
-    public func mayStillBeHeld(_ claim: Claim) -> Bool {
-        guard roster.members[claim.member] != nil else { return false }
-        guard log.replica.namespaces[claim.member]?.current != nil else { return true }
-        return lockTable.claim(of: claim.article, by: claim.member)?.id == claim.id
+    /// Returns how a claim without a release in the journal has ended. Returns nil if it is the
+    /// lock, or if this node cannot tell yet.
+    public func drop(of claim: StampID, on article: ArticleID) -> PastTenure.Drop? {
+        guard roster.includes(claim.member) else {
+            let removal = roster.removed[claim.member].flatMap { facts.facts[$0.removal] }
+            return PastTenure.Drop(.departed, at: now.wall, removal: removal?.lamport)
+        }
+        // The journal may be newer than this state.
+        guard claim.lamport <= node.clock.now, lockTable.lock(of: article)?.id != claim else {
+            return nil
+        }
+        if log.replica.namespaces[claim.member]?.current == nil {
+            let heard = peers[claim.member]?.heardWall
+            if let expiry = heard?.deadline(after: NewsroomLimits.horizon), expiry < now.wall {
+                return PastTenure.Drop(.expired, at: expiry)
+            }
+            guard peers.detector.hasSynced else { return nil }
+        }
+        return PastTenure.Drop(.unknown, at: now.wall)
     }
 }

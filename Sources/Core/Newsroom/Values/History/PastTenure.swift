@@ -12,10 +12,17 @@ public struct PastTenure: Hashable, Sendable {
     public let changes: [JournalEntry]
     /// The tenure's end, or nil if none is known.
     public var end: End?
+    /// The highest stamp of another member's claim that can change this tenure.
+    package let reach: LamportStamp
+
+    /// How many claims with lower stamps are searched for the winner over a released claim.
+    package static let earlierRivals = 16
 
     package init(
-        claim: Claim, first: StampID, learned: WallTime, changes: [JournalEntry], end: End?
+        claim: Claim, first: StampID, learned: WallTime, changes: [JournalEntry], end: End?,
+        reach: LamportStamp
     ) {
+        self.reach = reach
         self.claim = claim
         self.first = first
         self.learned = learned
@@ -73,8 +80,25 @@ public struct PastTenure: Hashable, Sendable {
         /// Another member held the article next. This node does not know whether by release or by
         /// take-over.
         case succeeded
+        /// The holder left the newsroom, was removed, or got a new key.
+        case departed
+        /// The holder was away beyond the horizon.
+        case expired
         /// Nothing is known about how the tenure ended.
         case unknown
+    }
+
+    /// The end of a claim that its holder did not release in time.
+    public struct Drop: Hashable, Sendable {
+        package let way: Way
+        /// The latest time at which the claim can have ended, by this node's wall clock.
+        package var at: WallTime
+        /// The stamp of the holder's removal, if that was the cause.
+        package let removal: LamportStamp?
+
+        package init(_ way: Way, at: WallTime, removal: LamportStamp? = nil) {
+            (self.way, self.at, self.removal) = (way, at, removal)
+        }
     }
 
     /// Returns whether the tenure includes a time, according to the members' wall clocks.

@@ -12,17 +12,19 @@ private func key(_ number: UInt8) -> MemberID {
 
 private func contender(
     _ member: UInt8, term: UInt64, at stamp: UInt64, names: [(UInt8, UInt64)] = [],
-    released: Bool = false, established: Bool = false
+    released: Bool = false, established: Bool = false, cutOff: Bool = false,
+    takeover: Bool = false, ended: Bool = false
 ) throws -> Contender {
-    let claim = Claim(
+    var claim = Claim(
         article: try ArticleID("a"),
         id: StampID(lamport: LamportStamp(clamping: stamp), member: key(member)),
         term: Term(clamping: term),
         supersedes: names.map {
             StampID(lamport: LamportStamp(clamping: $0.1), member: key($0.0))
         },
-        status: released ? .released : .held)
-    return Contender(claim: claim, isEstablished: established)
+        status: released ? .released : .held, isTakeover: takeover)
+    claim.wasCutOff = cutOff ? true : nil
+    return Contender(claim: claim, isEstablished: established, isEnded: ended)
 }
 
 private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
@@ -87,8 +89,79 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
 }
 
 @Suite struct SettlingTests {
-    private func settle(_ mine: Contender, _ rivals: Contender...) -> Settlement {
-        AdvisoryPolicy.settle(mine.claim, among: [mine] + rivals)
+    private func settle(
+        _ mine: Contender, _ rivals: Contender..., knowing node: HolderKnowledge = .init()
+    ) -> Settlement {
+        AdvisoryPolicy.settle(mine, among: ([mine] + rivals).map(\.effective), knowing: node)
+    }
+
+    private func renewal(of mine: Contender) -> Settlement {
+        .claimAgain(naming: [mine.claim.id], mark: .tieWinnerRenews)
+    }
+
+    @Test func `ended: a listed claim is withdrawn, although it decides`() throws {
+        #expect(settle(try contender(1, term: 1, at: 5, ended: true)) == .withdraw(to: nil, .ended))
+    }
+
+    @Test func `answered: a claim that was made cut off yields to the connected holder`() throws {
+        let mine = try contender(1, term: 2, at: 8, names: [(1, 5)], cutOff: true)
+        let holder = try contender(2, term: 2, at: 9, names: [(2, 6), (1, 5)])
+        #expect(settle(mine, holder) == .withdraw(to: holder.claim, .tie, mark: .cutOffClaimYields))
+        let connected = try contender(1, term: 2, at: 8, names: [(1, 5)])
+        #expect(settle(connected, holder) == renewal(of: connected))
+    }
+
+    @Test func `threatened: a copied key does not claim again`() throws {
+        let (mine, rival) = (try contender(1, term: 2, at: 5), try contender(2, term: 2, at: 9))
+        #expect(settle(mine, rival, knowing: HolderKnowledge(isCloned: true)) == .keep)
+    }
+
+    @Test func `forgotten: a holder who may have missed a rival claims again`() throws {
+        let mine = try contender(1, term: 1, at: 5)
+        #expect(
+            settle(mine, knowing: HolderKnowledge(mayHaveMissedRival: true))
+                == .claimAgain(naming: [mine.claim.id], mark: .forgottenRivalOutranked))
+    }
+
+    @Test func `unaware: an informed holder supersedes a claim that did not know of her`() throws {
+        let node = HolderKnowledge(isInformed: true)
+        let mine = try contender(1, term: 2, at: 5)
+        for rival in [
+            try contender(2, term: 3, at: 9), try contender(2, term: 2, at: 4, cutOff: true),
+        ] {
+            let both = [mine.claim.id, rival.claim.id]
+            #expect(
+                settle(mine, rival, knowing: node)
+                    == .claimAgain(naming: both, mark: .uninformedWinnerSuperseded))
+        }
+        for rival in [
+            try contender(2, term: 3, at: 9, established: true),
+            try contender(2, term: 3, at: 9, takeover: true),
+            try contender(2, term: LamportStamp.max.value, at: 9),
+        ] {
+            #expect(settle(mine, rival, knowing: node) == .withdraw(to: rival.claim, .away))
+        }
+    }
+
+    @Test func `missed: a tenure that ended before her claim does not end it`() throws {
+        let node = HolderKnowledge(claimedBeforeMeetingDecider: true)
+        let mine = try contender(1, term: 2, at: 5)
+        let finished = try contender(2, term: 3, at: 4, released: true)
+        let both = [mine.claim.id, finished.claim.id]
+        #expect(
+            settle(mine, finished, knowing: node)
+                == .claimAgain(naming: both, mark: .missedTenureSuperseded))
+        #expect(settle(mine, finished) == .withdraw(to: finished.claim, .away))
+        let taker = try contender(2, term: 3, at: 9, names: [(1, 5)], released: true)
+        #expect(settle(mine, taker, knowing: node) == .withdraw(to: taker.claim, .takenOver))
+    }
+
+    @Test func `revived: a holder loses to a listed claim only if somebody named hers`() throws {
+        let mine = try contender(1, term: 1, at: 5)
+        let listed = try contender(2, term: 3, at: 4, ended: true)
+        #expect(settle(mine, listed) == .claimAgain(naming: [mine.claim.id, listed.claim.id]))
+        let taker = try contender(3, term: 2, at: 7, names: [(1, 5)], released: true)
+        #expect(settle(mine, listed, taker) == .withdraw(to: listed.effective.claim, .away))
     }
 
     @Test func `a claim without a rival is kept`() throws {
@@ -112,14 +185,14 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
     {
         let mine = try contender(1, term: 2, at: 5)
         #expect(
-            settle(mine, try contender(2, term: 2, at: 9)) == .claimAgain(naming: [mine.claim.id]))
+            settle(mine, try contender(2, term: 2, at: 9)) == renewal(of: mine))
         #expect(
             settle(mine, try contender(2, term: 2, at: 9, released: true))
-                == .claimAgain(naming: [mine.claim.id]))
+                == renewal(of: mine))
         #expect(
-            settle(mine, try contender(2, term: 1, at: 9)) == .claimAgain(naming: [mine.claim.id]))
+            settle(mine, try contender(2, term: 1, at: 9)) == renewal(of: mine))
         #expect(
-            settle(mine, try contender(2, term: 1, at: 5)) == .claimAgain(naming: [mine.claim.id]))
+            settle(mine, try contender(2, term: 1, at: 5)) == renewal(of: mine))
         #expect(settle(mine, try contender(2, term: 1, at: 4)) == .keep)
         let taker = try contender(1, term: 2, at: 5, names: [(2, 9)])
         #expect(settle(taker, try contender(2, term: 1, at: 9)) == .keep)
@@ -136,16 +209,16 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         let lower = try contender(1, term: end, at: 1)
         #expect(
             settle(lower, try contender(2, term: end, at: end))
-                == .claimAgain(naming: [lower.claim.id]))
+                == renewal(of: lower))
         let rising = try contender(1, term: 4, at: end)
         #expect(
             settle(rising, try contender(2, term: 4, at: end))
-                == .claimAgain(naming: [rising.claim.id]))
+                == renewal(of: rising))
         let risen = try contender(1, term: 5, at: end)
         #expect(settle(risen, try contender(2, term: 4, at: end)) == .keep)
         #expect(
             settle(risen, try contender(2, term: 5, at: end))
-                == .claimAgain(naming: [risen.claim.id]))
+                == renewal(of: risen))
     }
 }
 

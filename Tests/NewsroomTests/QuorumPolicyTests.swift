@@ -51,8 +51,10 @@ private func contender(
 
 @Suite struct QuorumSettlingTests {
     private func settle(_ mine: Contender, _ rivals: Contender...) -> Settlement {
-        let settlement = QuorumPolicy.settle(mine.claim, among: [mine] + rivals)
-        #expect(QuorumPolicy.settle(mine.claim, among: rivals.reversed() + [mine]) == settlement)
+        let node = HolderKnowledge()
+        let settlement = QuorumPolicy.settle(mine, among: [mine] + rivals, knowing: node)
+        let reversed = rivals.reversed() + [mine]
+        #expect(QuorumPolicy.settle(mine, among: reversed, knowing: node) == settlement)
         return settlement
     }
 

@@ -18,8 +18,8 @@ extension PlantedBug {
             rules.deciding = { PlantedBug.newest($0).min { $0.claim.id < $1.claim.id } }
         case .withdrawalForgotten, .restampForgotten:
             let settle = rules.settle
-            rules.settle = { mine, contenders in
-                let settlement = settle(mine, contenders)
+            rules.settle = { own, contenders, node in
+                let settlement = settle(own, contenders, node)
                 return switch (self, settlement) {
                 case (.withdrawalForgotten, .withdraw), (.restampForgotten, .claimAgain): .keep
                 default: settlement

@@ -91,17 +91,4 @@ extension LockLayer {
         guard !needsMajority, let change = verification.takeChange() else { return }
         out.write([.memory(.departure(change))])
     }
-
-    /// Returns whether `winner` is a finished tenure that this node missed while away, before its
-    /// editor claimed the article again. Nobody else wants the article then, so the editor keeps
-    /// it. Otherwise a colleague's claim from the evening would end a lock claimed the next
-    /// morning.
-    func isMissedTenure(_ winner: Claim, before mine: Claim, _ contest: Contest) -> Bool {
-        guard policy == .advisory, !winner.isHeld, winner.offer == nil, !peers.isCloned(member),
-            winner.term.next > winner.term, let claimed = verification.claimTimes[mine.article],
-            peers.arrival(of: winner.member).map({ $0 > claimed }) ?? true
-        else { return false }
-        // order-free: any of them
-        return !contest.contenders.values.contains { $0.claim.supersedes.contains(mine.id) }
-    }
 }

@@ -1,4 +1,4 @@
-public import Replication
+internal import Replication
 
 extension LockLayer {
     /// Journals an entry if it changes what is known about its claim. A claim that is merely

@@ -204,50 +204,6 @@ extension LockLayer {
         log.publish([entry], recording: [.ownClaim(mine, written: now.wall)], &out)
     }
 
-    /// Applies the lock rules to each changed article: withdraws, claims again or acknowledges.
-    package mutating func settle(_ articles: some Sequence<ArticleID>, _ out: inout Outbox) {
-        let acknowledges = !membership.isOutsider && !peers.cloneWatch.isYielding
-        for article in Set(articles).sorted() {
-            settleClaim(of: article, &out)
-            if acknowledges { rules.acknowledge(&self, article, &out) }
-        }
-    }
-
-    private mutating func settleClaim(of article: ArticleID, _ out: inout Outbox) {
-        guard let contest = lockTable.contests[article],
-            let mine = contest.contenders[member]?.claim, mine.isHeld
-        else { return }
-        if isEndedByDeparture(mine) { return lose(mine, to: nil, .ended, &out) }
-        // A pending claim's target may turn out to be an orphan with unsaved changes.
-        if !mine.isTakeover, let lock = contest.lock?.claim, lock.member != member,
-            lock.isUnsaved, contest.pending.contains(mine)
-        {
-            return lose(mine, to: lock, .outvoted, &out)
-        }
-        if let holder = connectedHolder(against: mine, in: contest) {
-            node.mark(.cutOffClaimYields)
-            return lose(mine, to: holder, .tie, &out)
-        }
-        // order-free: only minima and `contains` tests
-        switch rules.settle(mine, contest.contenders.values.map(\.effective)) {
-        case .keep:
-            guard mayHaveMissedRival(of: mine) else { return }
-            node.mark(.forgottenRivalOutranked)
-            claimAgain(mine, naming: [mine.id], &out)
-        case .withdraw(let winner, _)
-        where isUnaware(winner, of: mine, contest) || isMissedTenure(winner, before: mine, contest):
-            node.mark(winner.isHeld ? .uninformedWinnerSuperseded : .missedTenureSuperseded)
-            claimAgain(mine, naming: [mine.id, winner.id], &out)
-        case .withdraw(let winner, _) where isRevived(winner, against: mine, contest):
-            claimAgain(mine, naming: [mine.id, winner.id], &out)
-        case .withdraw(let winner, let reason): lose(mine, to: winner, reason, &out)
-        case .claimAgain(let names):
-            guard !peers.isCloned(member) else { return }
-            if !needsMajority { node.mark(.tieWinnerRenews) }
-            claimAgain(mine, naming: names, &out)
-        }
-    }
-
     /// Replaces this member's claim with one at the next term and with a new stamp.
     mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
         let article = mine.article

@@ -8,7 +8,7 @@ public struct LockRules: Sendable {
     /// Returns the claims that are waiting for a majority, in order of precedence.
     let pending: @Sendable ([Contender]) -> [Claim]
     /// Returns the action that the owner of a held claim must take, given all contenders.
-    package var settle: @Sendable (Claim, [Contender]) -> Settlement
+    package var settle: @Sendable (Contender, [Contender], HolderKnowledge) -> Settlement
     /// Returns the claims that a new claim supersedes, given those that its caller named.
     let supersededClaims: @Sendable (LockLayer, ArticleID, [StampID]) -> [StampID]
     package var judge: @Sendable (LockLayer, Claim, Configuration?) -> AckDecision
@@ -33,7 +33,7 @@ extension AdvisoryPolicy {
         counting: { contender in contender },
         deciding: { contenders in deciding(contenders) },
         pending: { _ in [] },
-        settle: { mine, contenders in settle(mine, among: contenders) },
+        settle: { own, contenders, node in settle(own, among: contenders, knowing: node) },
         supersededClaims: { _, _, requested in requested },
         judge: { state, claim, _ in
             state.lockTable.promises[claim.article]?[claim.term] == nil
@@ -49,7 +49,7 @@ extension QuorumPolicy {
         counting: certified,
         deciding: { contenders in deciding(contenders) },
         pending: pending,
-        settle: { mine, contenders in settle(mine, among: contenders) },
+        settle: { own, contenders, node in settle(own, among: contenders, knowing: node) },
         supersededClaims: { state, article, requested in
             state.supersededUnderQuorum(article, requested)
         },

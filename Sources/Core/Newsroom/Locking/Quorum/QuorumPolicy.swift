@@ -23,13 +23,33 @@ public enum QuorumPolicy {
         AdvisoryPolicy.deciding(contenders.compactMap(certified))
     }
 
-    /// Returns the action that the owner of the held claim `mine`, pending or certified, must take,
-    /// given all contenders.
-    public static func settle(
-        _ mine: Claim, among contenders: some Sequence<Contender>
+    /// Returns what the owner of a held claim, pending or certified, must do.
+    ///
+    /// - Parameter contenders: each member's claim as it counts for the lock, `own` included.
+    package static func settle(
+        _ own: Contender, among contenders: [Contender], knowing node: HolderKnowledge
     ) -> Settlement {
+        let mine = own.claim
+        if own.isEnded { return .withdraw(to: nil, .ended) }
+        // A pending claim's target may turn out to be an orphan with unsaved changes.
+        if isPending(own), !mine.isTakeover, let lock = deciding(contenders)?.claim, lock.isHeld,
+            lock.isUnsaved
+        {
+            return .withdraw(to: lock, .outvoted)
+        }
+        switch rank(own, among: contenders) {
+        case .keep where node.mayHaveMissedRival:
+            return .claimAgain(naming: [mine.id], mark: .forgottenRivalOutranked)
+        case .claimAgain where node.isCloned: return .keep
+        case let settlement: return settlement
+        }
+    }
+
+    /// Settles a claim by the terms and certificates alone.
+    private static func rank(_ own: Contender, among contenders: [Contender]) -> Settlement {
+        let mine = own.claim
         let decider = deciding(contenders)?.claim
-        if contenders.contains(where: { $0.claim.id == mine.id && $0.isEstablished }) {
+        if own.isEstablished {
             guard let decider, decider.id != mine.id, decider.term >= mine.term else {
                 return .keep
             }
@@ -44,7 +64,7 @@ public enum QuorumPolicy {
             let isUnnamed = decider.isHeld && !mine.supersedes.contains(decider.id)
             if isUnnamed || decider.term >= mine.term { return .withdraw(to: decider, .outvoted) }
         }
-        let rivals = contenders.map(\.self).filter { $0.claim.member != mine.member }
+        let rivals = contenders.filter { $0.claim.member != mine.member }
         let winner = rivals.filter { isPending($0) && takesPrecedence($0.claim, mine) }
             .min { takesPrecedence($0.claim, $1.claim) }
         if let winner { return .withdraw(to: winner.claim, .outvoted) }

@@ -40,18 +40,6 @@ extension LockLayer {
         return !claim.isHeld || log.obeysEndedLists(claim.member)
     }
 
-    /// Returns whether `winner` had ended before anybody knew of `mine`, which then claims again
-    /// instead of losing to a claim that nobody holds.
-    func isRevived(_ winner: Claim, against mine: Claim, _ contest: Contest) -> Bool {
-        guard !needsMajority, contest.contenders[winner.member]?.isEnded == true,
-            winner.term.next > winner.term
-        else { return false }
-        // order-free: any of them
-        return !contest.contenders.values.contains {
-            $0.claim.member != member && $0.claim.supersedes.contains(mine.id)
-        }
-    }
-
     /// Returns the id of a new claim. A false list could name ids that do not exist yet.
     mutating func unlistedClaimID() -> StampID {
         var id = StampID(lamport: node.clock.tick(), member: member)

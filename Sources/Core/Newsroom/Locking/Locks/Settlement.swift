@@ -1,0 +1,65 @@
+internal import Replication
+
+/// The action that a holder or claimant takes after the claims of its article change. `mark` names
+/// a rare case, for the simulator and the log.
+package enum Settlement: Hashable, Sendable {
+    /// Keep the claim unchanged.
+    case keep
+    /// Release the claim, and notify the editor of the winner, if there is one.
+    case withdraw(to: Claim?, LossReason, mark: RareBranch? = nil)
+    /// The claim is still valid, but a rival claim conflicts with it. Claim again at the next term.
+    case claimAgain(naming: [StampID], mark: RareBranch? = nil)
+}
+
+/// What a node knows about one of its held claims, besides the claims of that article.
+package struct HolderKnowledge: Hashable, Sendable {
+    /// The node is synced, and has listened long enough to learn what it missed while it heard
+    /// nobody.
+    var isInformed = false
+    /// The claim was made in this run, before the node first heard the deciding claim's author.
+    var claimedBeforeMeetingDecider = false
+    /// A member who has not acknowledged the claim has deleted releases with higher stamps.
+    var mayHaveMissedRival = false
+    /// Two machines run with this key. If both claimed again, they would chase each other.
+    var isCloned = false
+}
+
+extension LockLayer {
+    /// Applies the lock rules to each changed article: withdraws, claims again or acknowledges.
+    package mutating func settle(_ articles: some Sequence<ArticleID>, _ out: inout Outbox) {
+        let acknowledges = !membership.isOutsider && !peers.cloneWatch.isYielding
+        for article in Set(articles).sorted() {
+            settleClaim(of: article, &out)
+            if acknowledges { rules.acknowledge(&self, article, &out) }
+        }
+    }
+
+    private mutating func settleClaim(of article: ArticleID, _ out: inout Outbox) {
+        guard let contest = lockTable.contests[article], let own = contest.contenders[member],
+            own.claim.isHeld
+        else { return }
+        let mine = own.claim
+        // order-free: the rules use only minima and `contains` tests
+        let contenders = contest.contenders.values.map(\.effective)
+        switch rules.settle(own, contenders, knowledge(of: mine, in: contest)) {
+        case .keep: return
+        case .withdraw(let winner, let reason, let mark):
+            if let mark { node.mark(mark) }
+            lose(mine, to: winner, reason, &out)
+        case .claimAgain(let names, let mark):
+            if let mark { node.mark(mark) }
+            claimAgain(mine, naming: names, &out)
+        }
+    }
+
+    private func knowledge(of mine: Claim, in contest: Contest) -> HolderKnowledge {
+        let met = contest.deciding.flatMap { peers.arrival(of: $0.claim.member) }
+        let claimed = verification.claimTimes[mine.article]
+        return HolderKnowledge(
+            isInformed: peers.detector.isVerified && peers.isConnectedOrAlone
+                && peers.detector.hasListened(at: moment),
+            claimedBeforeMeetingDecider: claimed.map { time in met.map { $0 > time } ?? true }
+                ?? false,
+            mayHaveMissedRival: mayHaveMissedRival(of: mine), isCloned: peers.isCloned(member))
+    }
+}

@@ -11,7 +11,7 @@ import Wire
 @testable import NewsroomAPI
 @testable import bylined
 
-@Suite(.long) struct DoorInviteTests {
+@Suite(.long, .timeLimit(.minutes(3))) struct DoorInviteTests {
     @Test func `after a crash, a daemon knows its door's unused invite from all others`()
         async throws
     {

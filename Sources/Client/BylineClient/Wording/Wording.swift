@@ -90,13 +90,18 @@ package struct Wording: Sendable {
         }
     }
 
+    /// Returns how many characters of a text do not fit into `limit` bytes.
+    package static func excess(of text: String, over limit: Int) -> Int {
+        var bytes = 0
+        return text.unicodeScalars.count {
+            bytes += UTF8.width($0)
+            return bytes > limit
+        }
+    }
+
     /// Tells an editor how much to cut from a request's field; nil if it fits into `limit` bytes.
     package func excess(of text: String, in field: String, over limit: Int) -> String? {
-        var (bytes, count) = (0, 0)
-        for scalar in text.unicodeScalars {
-            bytes += UTF8.width(scalar)
-            if bytes > limit { count += 1 }
-        }
+        let count = Self.excess(of: text, over: limit)
         guard count > 0 else { return nil }
         let fact =
             switch field {

@@ -25,11 +25,10 @@ struct AlwaysOnWatcher {
 
     /// Runs this command again as the member's account, and then updates the unit as root.
     func performCommand() async throws {
-        let program = Files.target(of: "/proc/self/exe") ?? "byline"
         setenv("BYLINE_HOME", home.state, 1)
         setenv("HOME", home.state, 1)
         let status = await ChildProcess.run(
-            Self.asAccount + [program] + CommandLine.arguments.dropFirst(),
+            Self.asAccount + [Files.ownProgram] + CommandLine.arguments.dropFirst(),
             with: InheritedDescriptors())
         guard status == 0 else { throw ExitCode(status) }
         try await update()

@@ -86,13 +86,11 @@ struct FolderWatchCommand: AsyncParsableCommand {
     private func startGuardian(_ location: HomeLocation) -> Int32 {
         var ends: [Int32] = [-1, -1]
         guard
-            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0,
-            let program = try? FileManager.default.destinationOfSymbolicLink(
-                atPath: "/proc/self/exe")
+            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
         else { return -1 }
         defer { close(ends[0]) }
         let script = #"trap '' INT TERM HUP; read -r _ || exec "$0" "$@""#
-        let command = ["/bin/sh", "-c", script, program, "folder", "watch", "--clean-up"]
+        let command = ["/bin/sh", "-c", script, Files.ownProgram, "folder", "watch", "--clean-up"]
         _ = try? ChildProcess(
             command + (location.named.map { ["--home", $0] } ?? []), [ends[0]: STDIN_FILENO])
         return ends[1]

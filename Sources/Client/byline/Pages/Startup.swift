@@ -9,7 +9,6 @@ struct Startup {
     let home: HomeLocation
 
     private var options: [String] { home.named.map { ["--home", $0] } ?? [] }
-    private var program: String { Files.target(of: "/proc/self/exe") ?? "byline" }
 
     /// Returns a link to the board, or to the set-up page while that has something to say.
     /// Returns nil if the daemon runs without its board.
@@ -69,7 +68,8 @@ struct Startup {
         if home.hasUnit {
             _ = await UserUnit.control("start", UserUnit.watcher)
         } else {
-            _ = await HelperProgram.run(["setsid", "--fork", program, "folder", "watch"] + options)
+            _ = await HelperProgram.run(
+                ["setsid", "--fork", Files.ownProgram, "folder", "watch"] + options)
         }
     }
 
@@ -82,7 +82,8 @@ struct Startup {
     private func writeAutostartEntry() throws {
         let environment = ProcessInfo.processInfo.environment
         let settings = environment["XDG_CONFIG_HOME"] ?? FolderSetup.userHome + "/.config"
-        let command = ([program, "page", "start", "{}"] + options).map(Self.quotedForDesktop)
+        let command = ([Files.ownProgram, "page", "start", "{}"] + options)
+            .map(Self.quotedForDesktop)
         let entry = """
             [Desktop Entry]
             Type=Application

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import DocumentIO
 internal import EditorActions
 internal import FoundationEssentials
 internal import Glibc
@@ -79,9 +80,7 @@ enum DaemonProgram {
 
     /// The `bylined` installed beside this program, or else the first in the search path.
     private static var path: String {
-        let own =
-            (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
-        let beside = URL(fileURLWithPath: own).deletingLastPathComponent().path + "/bylined"
+        let beside = Path.join(Path.split(Files.ownProgram).directory, "bylined")
         return FileManager.default.isExecutableFile(atPath: beside) ? beside : "bylined"
     }
 

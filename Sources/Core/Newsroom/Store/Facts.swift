@@ -70,6 +70,7 @@ extension NewsroomState {
             log.forgetQuotas(of: other)
             locking.forget(member: other, &out)
         }
+        log.forgetDormantClaimsOfNonMembers()
         out.touchedMembers.formUnion(roster.orderedIDs)
         for other in log.replica.namespaces.keys.sorted()
         where !roster.includes(other) {

@@ -316,18 +316,17 @@ public struct LocalNewsroom: Sendable {
     func text(
         _ field: String, _ value: String?, _ limit: Int
     ) throws(APIError) -> Text? {
-        guard let value, !value.isEmpty else { return nil }
+        guard let value = value?.normalFormC, !value.isEmpty else { return nil }
         do {
-            return try Text(value.normalFormC, limit: limit)
+            return try Text(value, limit: limit)
         } catch {
             var message = "the \(field) \(error)"
-            if case .tooLong(let bytes, _) = error {
-                let fitting = value.normalFormC.unicodeScalars.count * limit / bytes
+            if case .tooLong = error {
+                let fitting = value.unicodeScalars.count - Wording.excess(of: value, over: limit)
                 message += "; shorten it to about \(fitting) characters"
             }
             var problem = APIError.badRequest(message, field: field)
-            problem.editorText = Wording.editor.excess(
-                of: value.normalFormC, in: field, over: limit)
+            problem.editorText = Wording.editor.excess(of: value, in: field, over: limit)
             throw problem
         }
     }

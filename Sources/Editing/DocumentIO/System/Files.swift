@@ -133,6 +133,9 @@ package enum Files {
         return String(decoding: buffer[..<count].map(UInt8.init(bitPattern:)), as: UTF8.self)
     }
 
+    /// The path of this program.
+    package static var ownProgram: String { target(of: "/proc/self/exe") ?? "byline" }
+
     /// Writes all bytes; false with `errno` set if that fails.
     package static func write(_ bytes: UnsafeRawBufferPointer, to file: Int32) -> Bool {
         var rest = bytes

@@ -46,7 +46,7 @@ enum ComparisonProgram: String {
 
     /// Finds the package beside the installed program, or in the checkout in which it was built.
     private static func directory() throws(Problem) -> String {
-        let programs = Path.split(Files.target(of: "/proc/self/exe") ?? "").directory
+        let programs = Path.split(Files.ownProgram).directory
         let installed = Path.join(Path.split(programs).directory, "share/byline/comparison")
         let checkouts = Path.ancestors(from: programs).map(Path.split)
             .filter { $0.name.hasPrefix(".build") }

@@ -57,9 +57,9 @@ package struct TextPair {
         if let (conflict, rival) = source {
             // The window outlives this process, so another one holds the article for it.
             let home = conflict.home.named.map { ["--home", $0] } ?? []
-            let program = Files.target(of: "/proc/self/exe") ?? "byline"
             let resolver =
-                [program, "compare", "--resolver"] + home + ["--", conflict.article, rival.key]
+                [Files.ownProgram, "compare", "--resolver"] + home
+                + ["--", conflict.article, rival.key]
             options += [
                 "--resolver", String(decoding: try APICoding.encode(resolver), as: UTF8.self),
             ]

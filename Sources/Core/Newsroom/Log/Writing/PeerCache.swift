@@ -94,12 +94,6 @@ extension LogLayer {
     /// Persists the changed entries, and when the present peers were last heard.
     package mutating func savePeerCache(refreshing: Bool = true, _ out: inout Outbox) {
         guard !isDiskRefusing else { return }
-        // A removed member's dormant claims are not in the replica, so nothing else deletes them.
-        // order-free: changes a dictionary and a set
-        for claim in peerCache.dormant.values.joined() where !roster.includes(claim.member) {
-            peerCache.dormant[claim.article]?.removeAll { $0.member == claim.member }
-            peerCache.markChanged([.claim(claim.article)], of: claim.member)
-        }
         let records =
             peerCache.takeEntries(of: replica, at: moment)
             + peerCache.takeLastSeen(of: peers.detector.peers, refreshing: refreshing)
@@ -132,11 +126,18 @@ extension LogLayer {
         return noting(keys, of: author, &out)
     }
 
+    /// Deletes the dormant claims of removed members, which are not in the replica.
+    package mutating func forgetDormantClaimsOfNonMembers() {
+        // order-free: changes a dictionary and a set
+        for claim in peerCache.dormant.values.joined() where !roster.includes(claim.member) {
+            peerCache.dormant[claim.article]?.removeAll { $0.member == claim.member }
+            peerCache.markChanged([.claim(claim.article)], of: claim.member)
+        }
+    }
+
     /// Returns the held claims of an article that were left out at the start, and may still exist.
     package func dormantClaims(of article: ArticleID) -> [Claim] {
-        (peerCache.dormant[article] ?? []).filter {
-            roster.includes($0.member) && replica.namespaces[$0.member]?.current == nil
-        }
+        (peerCache.dormant[article] ?? []).filter { replica.namespaces[$0.member]?.current == nil }
     }
 
     /// The articles that may have dormant claims.

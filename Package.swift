@@ -271,7 +271,7 @@ let testTargets: [Target] = [
     tests("ClientTests", on: apiSupport + ["Newsroom", "Replication"]),
     tests("CommandTests", on: ["byline", argumentParser]),
     tests("ManualTests", on: apiSupport),
-    tests("WebTests", on: ["TestSupport"], exclude: ["redux"]),
+    tests("WebTests", on: ["TestSupport", "Web"], exclude: ["redux"]),
     tests("SeatsTests", on: ["BylineClient", "Seats", logging]),
     tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),

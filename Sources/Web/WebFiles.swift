@@ -2,8 +2,10 @@
 public enum WebFiles {
     /// The text of each file that the daemon serves, by its name.
     public static var all: [String: String] {
-        var files = ["byline-redux.js": ReduxModule.text]
-        files["byline-socket.js"] = EmbeddedFiles.texts["redux/socket.js"]
+        var files = [
+            "byline-redux.js": JoinedModule.redux.text,
+            "byline-socket.js": JoinedModule.socket.text,
+        ]
         for (path, text) in EmbeddedFiles.texts where path.hasPrefix("board/") {
             files[String(path.dropFirst("board/".count))] = text
         }

@@ -1,6 +1,6 @@
 // Byline for Redux apps. GuardACMS.md and ReduxApps.md are the manual, and byline-redux.d.ts has the types.
 //
-// The daemon serves this file and those in src as one module. ReduxModule.swift joins them, and states
+// The daemon serves this file and those in src as one module. JoinedModule.swift joins them, and states
 // the rules that they must follow. Keep each export below on one line.
 
 export { emitAction, events, matchers, startEditingArticle, stopEditingArticle } from "./src/actions.js";

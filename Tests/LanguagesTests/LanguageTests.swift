@@ -44,6 +44,7 @@ import Testing
         let text = words.t("{name} has it.", ["name": "שרה\u{2069}\u{202E}"])
         #expect(text == "\u{2068}שרה\u{FFFD}\u{FFFD}\u{2069} has it.")
         #expect(text.safeForEditor == text)
+        #expect("\u{200F}\(text)\u{200E}".safeForEditor == text, "direction marks are dropped")
     }
 
     @Test func `a program gets English clauses whatever the editor's language is`() {

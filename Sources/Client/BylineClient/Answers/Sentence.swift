@@ -19,12 +19,14 @@ extension String {
     }
 
     /// Like ``withoutControls``, but keeps isolates that come in pairs, as a translated sentence
-    /// has them around a name. A pair cannot reorder the text outside it.
+    /// has them around a name. A pair cannot reorder the text outside it. Direction marks are
+    /// dropped: programs put them into right-to-left text unasked, and an isolate does their work.
     package var safeForEditor: String {
         guard !isPrintableASCII else { return self }
-        var scalars = Array(withoutControls.unicodeScalars)
+        let unmarked = unicodeScalars.filter { !Self.directionMarks.contains($0.value) }
+        var scalars = Array(String(unmarked).withoutControls.unicodeScalars)
         var starts: [Int] = []
-        for (index, scalar) in unicodeScalars.enumerated() {
+        for (index, scalar) in unmarked.enumerated() {
             if scalar == "\u{2068}" { starts.append(index) }
             guard scalar == "\u{2069}", let start = starts.popLast() else { continue }
             scalars[start] = "\u{2068}"
@@ -51,15 +53,17 @@ extension String {
         }
     }
 
+    private static let directionMarks: Set<UInt32> = [0x200E, 0x200F, 0x061C]
+
     private static func isHarmless(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.properties.generalCategory {
         case .control, .lineSeparator, .paragraphSeparator, .surrogate: return false
         default: break
         }
         switch scalar.value {
-        // Directional embeddings, overrides, isolates and marks.
-        case 0x202A...0x202E, 0x2066...0x2069, 0x200E, 0x200F, 0x061C: return false
-        default: return true
+        // Directional embeddings, overrides and isolates.
+        case 0x202A...0x202E, 0x2066...0x2069: return false
+        default: return !directionMarks.contains(scalar.value)
         }
     }
 }

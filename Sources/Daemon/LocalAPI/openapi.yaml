@@ -1656,6 +1656,7 @@ components:
         text: { type: string, description: 'The result, or the consequences that need confirmation' }
         member: { $ref: '#/components/schemas/Holder', description: 'The affected member. To confirm, send its key' }
         invitation: { $ref: '#/components/schemas/Invitation', description: 'rekey, once completed: the invite code for the editor' }
+        sideEffects: { type: array, items: { type: string }, description: 'needsConfirmation: the clauses of `text` about the majority, and about other members and invites. Since 0.14.0' }
     Status:
       type: object
       required: [newsroom, name, policy, self, peers, members, cutOff, discovery, stateDigest, pending, lamport, version, instance, pid, port, board, warnings, counters]

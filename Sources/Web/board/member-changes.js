@@ -12,7 +12,7 @@ import * as words from "./words.js";
 
 /**
  * Without `confirmed`, the daemon only says what the change would do, or refuses it.
- * @type {(one: Person, verb: string, body?: object) => Promise<{text: string}>}
+ * @type {(one: Person, verb: string, body?: object) => Promise<{text: string, sideEffects?: string[]}>}
  */
 const change = ({ member }, verb, body = {}) => request(`/v1/members/${verb}`, { member, ...body });
 
@@ -57,18 +57,14 @@ function removalFacts({ member, role }, { members }) {
   ].filter(Boolean);
 }
 
-/** The daemon's clauses that the page words itself. If their wording changes, they are merely shown twice. */
-const coveredClause = /^(released immediately:|its seats go too:|only removing the member undoes this$)/;
-
 /**
- * @param {string} text the daemon's, which alone has the side effects. Its first clause repeats the change.
  * @param {(string | false)[]} facts
+ * @param {string[]} sideEffects only the daemon knows them, and words them in English
  */
-function consequencesView(text, facts) {
-  const others = text.split("; ").filter((clause, index) => index > 0 && !coveredClause.test(clause));
+function consequencesView(facts, sideEffects) {
   const items = [
     ...facts.map((fact) => make("li", { text: fact })),
-    ...others.map((clause) => make("li", { lang: "en", text: words.sentence(clause) })),
+    ...sideEffects.map((clause) => make("li", { lang: "en", text: words.sentence(clause) })),
   ];
   return items.length > 0 && make("ul", { class: "finding consequences" }, ...items);
 }
@@ -100,10 +96,14 @@ export function openChange(one, verb, board) {
     say(board().daemon.policy === "quorum" ? words.withSummary(outcome, text) : outcome);
   };
   sheet.load(t("Loading…"), async () => {
-    const { text } = await change(one, verb);
+    const { sideEffects = [] } = await change(one, verb);
     const facts = isRemoval ? removalFacts(one, board()) : [t("Only removing the member undoes this.")];
     sheet.fill(
-      [paragraph(plan), consequencesView(text, facts), isRemoval && field(t("Reason, which all members see"), "reason")],
+      [
+        paragraph(plan),
+        consequencesView(facts, sideEffects),
+        isRemoval && field(t("Reason, which all members see"), "reason"),
+      ],
       [{ label: isRemoval ? t("Remove permanently") : t("Make admin"), style: "danger", run: confirm }],
     );
   });

@@ -20,6 +20,9 @@ public struct MemberAnswer: StatusReply {
     public let member: Holder
     /// The invite with which the editor rejoins after the member's key was revoked.
     public let invitation: Invitation?
+    /// The clauses of ``text`` about the majority, and about other members and invites. Only a
+    /// request for confirmation has them.
+    public package(set) var sideEffects: [String]?
 
     /// Creates a response. Its text may quote other members, so control characters are replaced.
     public init(

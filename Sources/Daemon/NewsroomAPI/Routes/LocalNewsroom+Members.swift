@@ -116,14 +116,19 @@ extension LocalNewsroom {
         let command = try command(state)
         let effects = await runOffLoop { Views(state: state).sideEffects(of: change, of: member) }
         guard request.confirmed == true else {
-            var text = views.consequences(of: change, of: member) + effects
+            let others = [views.majority(after: change, of: member), effects].compactMap(\.self)
+            var clauses = [views.consequences(of: change, of: member)] + others
             if request.reason != nil {
-                text += "; your reason stays on every member's machine for good"
+                clauses.append("your reason stays on every member's machine for good")
             }
-            return MemberAnswer(.needsConfirmation, text, member: views.holder(member))
+            var answer = MemberAnswer(
+                .needsConfirmation, clauses.joined(separator: "; "), member: views.holder(member))
+            answer.sideEffects = others.map(\.withoutControls)
+            return answer
         }
         let answer = try await perform(command, for: change, of: member)
-        return MemberAnswer(answer.outcome, answer.text + effects, member: answer.member)
+        let text = [answer.text, effects].compactMap(\.self).joined(separator: "; ")
+        return MemberAnswer(answer.outcome, text, member: answer.member)
     }
 
     private func perform(

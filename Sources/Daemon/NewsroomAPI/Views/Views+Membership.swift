@@ -92,28 +92,30 @@ extension Views {
             if change == .rekeying {
                 return """
                     the key of \(who) would be revoked permanently, and you would get a code \
-                    with which its editor rejoins under a new key\(locks)\(majority(without: id))
+                    with which its editor rejoins under a new key\(locks)
                     """
             }
             return "\(who) would be removed from the newsroom permanently, and could join "
-                + "again only with a new code\(locks)\(majority(without: id))"
+                + "again only with a new code\(locks)"
         }
     }
 
-    /// Describes the majority after a member is removed, such as "; a majority would then be 3 of 4
-    /// members", or warns that none would remain. Empty if claims need no majority.
-    private func majority(without id: MemberID) -> String {
-        guard let current = state.facts.voters.current?.configuration else { return "" }
+    /// Describes the majority after a member is removed, such as "a majority would then be 3 of 4
+    /// members", or warns that none would remain. Returns nil if no majority changes.
+    func majority(after change: RosterChange, of id: MemberID) -> String? {
+        guard [.removal, .rekeying, .departure].contains(change),
+            let current = state.facts.voters.current?.configuration
+        else { return nil }
         let left = Set(state.roster.orderedIDs).subtracting([id])
         guard current.hasMajority(in: left) else {
             return """
-                ; the remaining members would not be a majority of the \(current.voters.count) \
+                the remaining members would not be a majority of the \(current.voters.count) \
                 voters, so nobody could claim an article until someone runs `byline recover` \
                 with the newsroom's recovery code
                 """
         }
         return blockedClaims(without: id)
-            ?? "; a majority would then be \(left.count / 2 + 1) of \(left.count) members"
+            ?? "a majority would then be \(left.count / 2 + 1) of \(left.count) members"
     }
 
     /// Returns a warning that claims will block until absent voters return, or nil if they will
@@ -129,7 +131,7 @@ extension Views {
         let who =
             missing == absent.count
             ? names.joined(separator: " and ") : "\(missing) of \(names.joined(separator: ", "))"
-        return "; all new claims will block until \(who) \(missing == 1 ? "is" : "are") back, "
+        return "all new claims will block until \(who) \(missing == 1 ? "is" : "are") back, "
             + "because this change needs \(current.majority) of the \(current.voters.count) "
             + "current voters and only \(voters.count - absent.count) can agree now"
     }
@@ -147,7 +149,7 @@ extension Views {
     /// Describes the result of a completed change.
     func outcome(of change: RosterChange, of id: MemberID) -> String {
         let who = holder(id)
-        let blocked = blockedClaims(without: id) ?? ""
+        let blocked = blockedClaims(without: id).map { "; \($0)" } ?? ""
         switch change {
         case .promotion, .recovery: return "\(who) \(who.isSelf ? "are" : "is") an admin now"
         case .removal:

@@ -30,8 +30,8 @@ extension Views {
             }
     }
 
-    /// Names what else a change does, as a further clause. Empty if it does nothing else.
-    func sideEffects(of change: RosterChange, of target: MemberID) -> String {
+    /// Names what else a change does, as a clause. Returns nil if it does nothing else.
+    func sideEffects(of change: RosterChange, of target: MemberID) -> String? {
         let clauses = state.membership.sideEffects(of: change, of: target).map { effect in
             switch effect {
             case .admits(let id): "makes \(holder(id)) a member"
@@ -41,10 +41,10 @@ extension Views {
             case .ends(let invite): "ends the invite \(invite.shown)"
             }
         }
-        guard !clauses.isEmpty else { return "" }
+        guard !clauses.isEmpty else { return nil }
         let named = clauses.prefix(NewsroomAPILimits.namedSideEffects)
         let rest = clauses.count - named.count
-        return "; this also " + named.joined(separator: ", ")
+        return "this also " + named.joined(separator: ", ")
             + (rest > 0 ? ", and makes \(rest) more such changes" : "")
     }
 

@@ -131,6 +131,32 @@ import Wire
         #expect(try handover(to: cy, in: cluster)?.note?.description == "cleared by legal")
     }
 
+    @Test(arguments: policies)
+    func `a list ends one claim, and not its holder's next one`(founded: TestNewsroom) throws {
+        let cluster = office(founded)
+        try edit(ada, note: "cleared by legal", in: cluster)
+        try edit(bo, in: cluster)
+        depart(bo, by: .leave, in: cluster)
+        try edit(ada, note: "checked again", in: cluster)
+        #expect(try handover(to: cy, in: cluster)?.note?.description == "checked again")
+        #expect(cluster[ada].losses.isEmpty)
+    }
+
+    @Test(arguments: policies)
+    func `the next holder is not told of older unsaved changes`(founded: TestNewsroom) throws {
+        let cluster = office(founded)
+        cluster[ada].claim(article)
+        cluster.run(.seconds(1))
+        cluster[ada].ask(.reportChanges(article, ChangeReport(.unsaved)))
+        cluster[ada].ask(.release(article))
+        cluster.run(.seconds(1))
+        #expect(try handover(to: bo, in: cluster)?.changes != nil)
+        cluster[bo].ask(.release(article))
+        cluster.run(.seconds(1))
+        depart(bo, by: .leave, in: cluster)
+        #expect(try handover(to: cy, in: cluster) == nil)
+    }
+
     @Test func `an older daemon's lock is not shown as released`() throws {
         let cluster = Cluster(5, isStarted: false)
         cluster[fred].host.software = "0.13.0"

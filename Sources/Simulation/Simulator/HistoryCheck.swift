@@ -88,10 +88,13 @@ struct HistoryCheck {
 
     // MARK: Tenures
 
-    /// At rest, each node's open tenures are exactly its locks.
+    /// At rest, each node's open tenures are exactly its locks. Exempt is a node that has met nobody
+    /// since its database was restored: its journal is newer, and it cannot tell what has ended.
     func expectOpenTenuresToBeLocks() {
         for host in simulation.newsroomHosts {
-            guard let locking = host.process?.state.locking else { continue }
+            guard let state = host.process?.state else { continue }
+            if host.isTainted, !state.peers.detector.hasSynced { continue }
+            let locking = state.locking
             let open = Set(tenures(of: host).filter { $0.end == nil }.map(\.claim.id))
             // order-free: the result is a set
             let locks = Set(locking.lockTable.contests.keys.compactMap { locking.lock(of: $0) })
@@ -101,13 +104,16 @@ struct HistoryCheck {
         }
     }
 
-    /// Once all journals are synced, each end has a cause. Exempt is a holder who was restored from
-    /// a backup, which may lack her claim.
+    /// Once all journals are synced, each end within their retention has a cause. Exempt is a
+    /// holder who was restored from a backup, which may lack her claim.
     func expectKnownEnds() {
         let restored = Set(simulation.hosts.filter(\.isTainted).map(\.member))
         for host in simulation.newsroomHosts {
+            guard let now = host.process?.state.now.wall else { continue }
             for tenure in tenures(of: host)
-            where tenure.end?.way == .unknown && !restored.contains(tenure.claim.member) {
+            where tenure.end?.way == .unknown && !restored.contains(tenure.claim.member)
+                && now.isWithin(HostJournal.retention, after: tenure.learned)
+            {
                 simulation.fail(
                     .history,
                     "node \(host.index) cannot say how \(TraceText.name(tenure.claim)) ended")

@@ -45,6 +45,7 @@ final class WorkingYear {
         }
         office.pass(days: 1)
         office.gather(includingHolidays: true)
+        HistoryCheck(simulation: simulation).expectKnownEnds()
         for item in agenda { item() }
         for days in [99, 1] {
             office.close()
@@ -53,7 +54,6 @@ final class WorkingYear {
             simulation.observe(.settled)
             HistoryCheck(simulation: simulation).expectOpenTenuresToBeLocks()
         }
-        HistoryCheck(simulation: simulation).expectKnownEnds()
         checkTurnover()
         checkSizes()
     }

@@ -69,6 +69,22 @@ import Testing
         #expect(cluster[2].losses.first?.article == article)
     }
 
+    @Test func `a laptop that slept for a month brings back no lock that was released meanwhile`()
+        throws
+    {
+        let article = try ArticleID("weather")
+        cluster[0].claim(article)
+        cluster.run(.seconds(2))
+        cluster.closeLid(2)
+        cluster[0].ask(.release(article))
+        cluster.run(.seconds(2))
+        for index in [0, 1] { cluster.stop(index) }
+        cluster.leap(.days(30))
+        cluster.start(1)
+        cluster.run(.seconds(10))
+        #expect([1, 2].allSatisfy { cluster[$0].lock(article) == nil })
+    }
+
     @Test func `a notice survives restarts until it is marked as seen`() throws {
         cluster.leaveNoticesUnseen()
         closeTheLid(for: .days(8))

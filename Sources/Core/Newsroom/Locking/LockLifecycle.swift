@@ -95,8 +95,14 @@ extension LockLayer {
     }
 
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
+    ///
+    /// It also forgets its colleagues' entries. Fred may have released a lock since, and gone on
+    /// holiday. The others have then forgotten his release, and would take the lock from this node.
     package mutating func startOver(after slept: Span, _ out: inout Outbox) {
         node.mark(.sleptBeyondHorizon)
+        for other in log.replica.namespaces.keys.sorted() where other != member {
+            index(log.makeDormant(other, &out), of: other, &out)
+        }
         for article in heldArticles.sorted() { endTenure(of: article) }
         let released = expire(ownClaims, absentSince: now.wall.deadline(after: slept * -1), &out)
         out.write(waitQueue.forgetOwn())

@@ -14,8 +14,8 @@ struct PeerCache: Hashable, Sendable {
     private var storedAsLeft: [MemberID: Bool] = [:]
     /// Members whose entries come only from the disk, because no sync has happened yet.
     private(set) var lastKnown: Set<MemberID> = []
-    /// The held claims of members that had been silent beyond the horizon at the start. They are
-    /// not in the replica, but a colleague who has not restarted may bring them back.
+    /// The held claims of members that had been silent beyond the horizon at a start or a wake.
+    /// They are not in the replica, but a colleague who has not restarted may bring them back.
     var dormant: [ArticleID: [Claim]] = [:]
     private var hasPresenceChanged = false
     private var lastWrite = Moment.distantPast
@@ -24,6 +24,12 @@ struct PeerCache: Hashable, Sendable {
         stored[member] = instance
         changed[member] = nil
         lastKnown.insert(member)
+    }
+
+    /// Leaves a member's entries on disk as they are, until new ones arrive.
+    mutating func stopTracking(_ member: MemberID) {
+        (changed[member], stored[member]) = (nil, nil)
+        lastKnown.remove(member)
     }
 
     mutating func clearLastKnown() { if !lastKnown.isEmpty { lastKnown = [] } }
@@ -124,6 +130,14 @@ extension LogLayer {
         }
         defer { peerCache.restore(author, at: log.instance) }
         return noting(keys, of: author, &out)
+    }
+
+    /// Forgets a peer's entries, as a start after the horizon would. Returns their keys.
+    package mutating func makeDormant(_ other: MemberID, _ out: inout Outbox) -> Set<EntryKey> {
+        let entries = replica.namespaces[other]?.current?.entries(above: .zero) ?? []
+        let keys = forgetEntries(of: other, &out)
+        peerCache.stopTracking(other)
+        return keys.union(restore(entries, of: other, isRecent: false, &out))
     }
 
     /// Deletes the dormant claims of removed members, which are not in the replica.

@@ -39,7 +39,10 @@ import Testing
         #expect(
             says(
                 Newsroom.PastTenure.Way.self,
-                [EndWord.released, .given, .takenOver, .lost, .succeeded, .unknown]))
+                [
+                    EndWord.released, .given, .takenOver, .lost, .succeeded, .departed, .expired,
+                    .unknown,
+                ]))
         #expect(
             says(
                 Newsroom.SessionPlacement.self,

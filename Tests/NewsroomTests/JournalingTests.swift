@@ -103,8 +103,6 @@ import Wire
         #expect(locking.drop(of: stranger, on: article)?.way == .departed)
         let other = try ArticleID("other")
         #expect(locking.drop(of: claim, on: other)?.way == .unknown)
-        let newer = StampID(lamport: .max, member: claim.member)
-        #expect(locking.drop(of: newer, on: other) == nil, "the journal is ahead of this state")
     }
 
     private let link = LinkID(1)

@@ -162,7 +162,8 @@ def bench_busy_article(count: int) -> None:
     wait_for_rest(daemon)
     # A daemon that had seen those claims would have a clock above their stamps.
     daemon.ask("/v1/locks/other/claim", {"above": (len(tenures) + 1) * len(journal.CHANGES)})
-    for name, article in (("warming up", "other"), ("a new article", "new"), ("the busy article", "front-page")):
+    articles = {"warming up": "other", "a new article": "new", "the busy article": "front-page"}
+    for name, article in articles.items():
         measure(Step(name, functools.partial(edit, article), EDITS), daemon)
     stop(daemon)
 

@@ -23,10 +23,7 @@ extension LockLayer {
             let removal = roster.removed[claim.member].flatMap { facts.facts[$0.removal] }
             return PastTenure.Drop(.departed, at: now.wall, removal: removal?.lamport)
         }
-        // The journal may be newer than this state.
-        guard claim.lamport <= node.clock.now, lockTable.lock(of: article)?.id != claim else {
-            return nil
-        }
+        guard lockTable.lock(of: article)?.id != claim else { return nil }
         if log.replica.namespaces[claim.member]?.current == nil {
             let heard = peers[claim.member]?.heardWall
             if let expiry = heard?.deadline(after: NewsroomLimits.horizon), expiry < now.wall {

@@ -88,8 +88,8 @@ struct HistoryCheck {
 
     // MARK: Tenures
 
-    /// At rest, each node's open tenures are exactly its locks. Exempt is a node that has met nobody
-    /// since its database was restored: its journal is newer, and it cannot tell what has ended.
+    /// At rest, each node's open tenures are exactly its locks. Exempt is a node that has met
+    /// nobody since its database was restored: it cannot tell which claims of its journal ended.
     func expectOpenTenuresToBeLocks() {
         for host in simulation.newsroomHosts {
             guard let state = host.process?.state else { continue }

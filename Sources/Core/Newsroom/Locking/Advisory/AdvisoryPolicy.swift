@@ -98,8 +98,8 @@ public enum AdvisoryPolicy {
             && !mine.supersedes.contains(rival.id)
     }
 
-    /// Returns whether the deciding claim was made without knowing that `mine` was held. A take-over
-    /// knew, and a claim that a majority has acknowledged wins in any case.
+    /// Returns whether the deciding claim was made without knowing that `mine` was held.
+    /// A take-over knew, and a claim that a majority has acknowledged wins in any case.
     private static func isUnaware(
         _ decider: Contender, of mine: Claim, among contenders: [Contender]
     ) -> Bool {

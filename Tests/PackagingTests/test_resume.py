@@ -1,4 +1,4 @@
-"""The counts of `scripts/test` and its `--resume`, with small parts in a repository of their own."""
+"""The counts of `scripts/test`, its `--resume` and `--parts`, with small parts in a repository of their own."""
 
 import shutil
 import subprocess
@@ -11,7 +11,7 @@ source "$0/scripts/lib.sh"
 source "$0/scripts/test.d/parts.sh"
 cd "$root"
 LAB_NAME=resume$$
-begin_parts "$1" "$2"
+begin_parts "$1" "$2" "$3"
 step() { echo "$1" >>.build/ran && echo 'lint: skipped tsc: no node' && [[ $1 != "$FAILING" ]]; }
 run_part build step build
 start_part 'Lab/first one' step first
@@ -38,10 +38,10 @@ class Resume(Scratch):
         settings = ["-c", "user.name=Ada", "-c", "user.email=ada@example.org", "-c", "commit.gpgsign=false"]
         subprocess.run(["git", *settings, *arguments], cwd=self.scratch, check=True, capture_output=True)
 
-    def parts_run(self, tier="all", resumes="1", failing="", meanwhile=""):
+    def parts_run(self, tier="all", resumes="1", failing="", meanwhile="", pattern=""):
         ran = self.scratch / ".build/ran"
         ran.write_text("")
-        command = ("bash", "-c", RUNNER, self.scratch, tier, resumes)
+        command = ("bash", "-c", RUNNER, self.scratch, tier, resumes, pattern)
         self.result = run(*command, FAILING=failing, MEANWHILE=meanwhile)
         return ran.read_text().split()
 
@@ -65,6 +65,16 @@ class Resume(Scratch):
             for resumes in ("", "1"):
                 self.parts_run(resumes=resumes, meanwhile="part third cat .build/output")
                 self.assertEqual((self.result.returncode, self.result.stdout), (0, counts), output)
+
+    def test_chosen_parts_run_alone_and_count_for_a_resumed_run(self):
+        self.assertEqual(self.parts_run(pattern="^Lab/.* one|third"), ["build", "first"])
+        self.assertIn("left out: the parts that do not match", self.result.stderr)
+        self.assertEqual(self.parts_run(), ["build", "second"])
+
+    def test_a_pattern_that_chooses_nothing_fails(self):
+        for pattern in ("third", "("):
+            self.parts_run(pattern=pattern)
+            self.assert_fails(self.result, 64, "no part of this tier matches")
 
     def test_a_failure_cancels_an_earlier_pass(self):
         self.parts_run()

@@ -8,9 +8,9 @@ clean_commit() {
     [[ $changes ]] || git rev-parse --quiet --verify HEAD || true
 }
 
-# begin_parts TIER RESUMES: RESUMES is empty to run every part.
+# begin_parts TIER RESUMES PATTERN: the last two are empty to run every part.
 begin_parts() {
-    resumes=$2
+    resumes=$2 pattern=$3
     commit=$(clean_commit)
     [[ $commit || ! $resumes ]] \
         || die '--resume needs a git checkout without uncommitted changes: commit them, or omit --resume' 64
@@ -19,7 +19,7 @@ begin_parts() {
     logs=$(mktemp -d)
     failures=$root/.build/failures/$(date +%Y%m%d-%H%M%S)
     started_jobs=()
-    touch "$logs"/{passed,failed,unrun,skipped,causes}
+    touch "$logs"/{passed,failed,unrun,skipped,causes,chosen}
     trap clean_up EXIT
     trap 'exit 130' INT TERM
 }
@@ -74,9 +74,13 @@ record_pass() {
     install -D -m 644 -t "$passes" "$1"
 }
 
-# part NAME COMMAND...: runs a part, unless this run resumes one in which it has passed.
+is_chosen() { [[ $1 =~ $pattern ]]; }
+
+# part NAME COMMAND...: runs a chosen part, unless this run resumes one in which it has passed.
 part() {
     local earlier=$passes/${1//\//.}
+    is_chosen "$1" || return 0
+    echo "$1" >>"$logs/chosen"
     if [[ $resumes && -f $earlier ]]; then
         count_success "$1" "$earlier" 'passed earlier'
         record_skips "$earlier"
@@ -128,6 +132,10 @@ list_skips() {
 summarize() {
     list_skips >&2
     [[ -z $1 ]] || say "left out: $1"
+    if [[ $pattern ]]; then
+        [[ -s $logs/chosen ]] || die "no part of this tier matches '$pattern': correct --parts, or omit it" 64
+        say "left out: the parts that do not match '$pattern'"
+    fi
     # A reader who has only the end of the output still learns why the run has failed.
     cat "$logs/causes" >&2
     say "finished after $SECONDS s"

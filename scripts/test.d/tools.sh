@@ -61,8 +61,8 @@ attempt_installation() {
     fi
 }
 
-# install_tools NAME COMMAND...
-install_tools() { part "$1" attempt_installation "$@"; }
+# install_tools NAME COMMAND...: every run must learn again which tools are missing.
+install_tools() { run_part "$1" attempt_installation "$@"; }
 
 are_installed() { [[ $(last_line_of "$1") == installed ]]; }
 

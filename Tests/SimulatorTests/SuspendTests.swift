@@ -85,6 +85,22 @@ import Testing
         #expect([1, 2].allSatisfy { cluster[$0].lock(article) == nil })
     }
 
+    @Test func `a second long sleep replaces the dormant claims of the first`() throws {
+        let articles = try [ArticleID("weather"), ArticleID("sport")]
+        for article in articles {
+            cluster[0].claim(article)
+            cluster.run(.seconds(2))
+            cluster.closeLid(2)
+            for index in [0, 1] { cluster.stop(index) }
+            cluster.leap(.days(30))
+            cluster.run(.seconds(10))
+            let dormant = articles.flatMap { cluster[2].state.log.dormantClaims(of: $0) }
+            #expect(dormant.map(\.article) == [article])
+            for index in [0, 1] { cluster.start(index) }
+            cluster.run(.seconds(30))
+        }
+    }
+
     @Test func `a notice survives restarts until it is marked as seen`() throws {
         cluster.leaveNoticesUnseen()
         closeTheLid(for: .days(8))

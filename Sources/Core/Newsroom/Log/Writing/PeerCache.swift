@@ -114,13 +114,7 @@ extension LogLayer {
         var trial = Namespace<EntryKey, NewsroomPayload>()
         for entry in entries { _ = trial.merge(entry) }
         guard isRecent, !membership.isOutsider, let log = trial.current else {
-            var held: [Claim] = []
-            for case .claim(let claim) in entries.map(\.payload.body)
-            where claim.isHeld && roster.includes(author) && !membership.isOutsider {
-                held.append(claim)
-                peerCache.dormant[claim.article, default: []].append(claim)
-            }
-            if held.isEmpty { out.write([.memory(.forgetPeerEntries(author))]) }
+            keepDormantClaims(among: entries, of: author, &out)
             return []
         }
         var keys: Set<EntryKey> = []
@@ -137,7 +131,23 @@ extension LogLayer {
         let entries = replica.namespaces[other]?.current?.entries(above: .zero) ?? []
         let keys = forgetEntries(of: other, &out)
         peerCache.stopTracking(other)
-        return keys.union(restore(entries, of: other, isRecent: false, &out))
+        // These entries are newer than the claims of an earlier absence.
+        peerCache.dormant = peerCache.dormant.mapValues { $0.filter { $0.member != other } }
+        keepDormantClaims(among: entries, of: other, &out)
+        return keys
+    }
+
+    /// Remembers the held claims. If there is none, it deletes the member's entries from the disk.
+    private mutating func keepDormantClaims(
+        among entries: [NewsroomEntry], of author: MemberID, _ out: inout Outbox
+    ) {
+        var holdsAny = false
+        for case .claim(let claim) in entries.map(\.payload.body)
+        where claim.isHeld && roster.includes(author) && !membership.isOutsider {
+            holdsAny = true
+            peerCache.dormant[claim.article, default: []].append(claim)
+        }
+        if !holdsAny { out.write([.memory(.forgetPeerEntries(author))]) }
     }
 
     /// Deletes the dormant claims of removed members, which are not in the replica.

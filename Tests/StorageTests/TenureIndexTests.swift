@@ -82,7 +82,7 @@ import Wire
                 return History.tenures(of: changes, under: policy.rules, from: start) {
                     drops[$0.id]
                 }
-            }, drop: drop)
+            }, readLocks: { drop })
     }
 
     private func all(in index: TenureIndex) async throws -> [PastTenure] {
@@ -195,6 +195,27 @@ import Wire
         #expect(try await journal.access { try !$0.tableExists("tenures") })
         journal.append(try tenure(10, by: editors[1]), at: now)
         #expect(try await all(in: index).count == 3)
+    }
+
+    @Test func `a claim that is newer than the copy of the locks gets no end`() async throws {
+        let journal = try open()
+        defer { journal.close() }
+        let claim = try tenure(1, by: editors[0])[0]
+        let overtaken = TenureIndex(
+            of: journal,
+            deriving: { changes, start, drops in
+                History.tenures(of: changes, under: LockPolicy.advisory.rules, from: start) {
+                    drops[$0.id]
+                }
+            },
+            readLocks: { [now] in
+                journal.append([claim], at: now)
+                return { _, _ in PastTenure.Drop(.unknown, at: time(1)) }
+            })
+        try await overtaken.update()
+        let removed = index(of: journal, drop: { _, _ in PastTenure.Drop(.departed, at: time(9)) })
+        let end = try await all(in: removed).first?.end
+        #expect(end == PastTenure.End(.departed, by: nil, at: time(9), learned: time(9)))
     }
 
     private func compare(

@@ -36,6 +36,9 @@ public actor NodeActor {
     public nonisolated let presenceChanges: AsyncStream<Void>
     private let presenceChanged: AsyncStream<Void>.Continuation
     private var peersHere = 0
+    /// Yields when the roster has changed. It supports one reader.
+    public nonisolated let rosterChanges: AsyncStream<Void>
+    private let rosterChanged: AsyncStream<Void>.Continuation
 
     let store: Store<NewsroomReducer>
     private let records: any RecordStore
@@ -83,6 +86,8 @@ public actor NodeActor {
         self.eventLoop = eventLoop
         self.clock = clock
         (presenceChanges, presenceChanged) = AsyncStream.makeStream(
+            bufferingPolicy: .bufferingNewest(1))
+        (rosterChanges, rosterChanged) = AsyncStream.makeStream(
             bufferingPolicy: .bufferingNewest(1))
         self.records = records
         self.journal = journal
@@ -268,11 +273,12 @@ public actor NodeActor {
         }
     }
 
-    /// Passes the current members to the transport when the roster changes.
+    /// Reports a changed roster to the transport, and through ``rosterChanges``.
     private func followRoster(_ digest: Bytes32) {
         guard digest != rosterDigest, let transport else { return }
         rosterDigest = digest
         transport.update(members: Set(store.state.roster.orderedIDs))
+        rosterChanged.yield()
     }
 
     // MARK: Output

@@ -3,6 +3,10 @@ import Crypto
 import Foundation
 import TestSupport
 import Testing
+import Vocabulary
+
+@testable import NewsroomAPI
+@testable import Storage
 
 extension TestDaemon {
     fileprivate func history(_ options: String) async throws -> [PastTenure] {
@@ -182,6 +186,25 @@ extension PastTenure.Change {
         try await ada.hold("story")
         let tenures = try await ada.history("story")
         #expect(tenures.map(\.end) == [tenure.end, nil])
+    }
+
+    @Test func `a removal is dated without a query`() async throws {
+        let run = try #require(ada.run)
+        let index = try #require(run.newsroom.tenureIndex(under: .advisory))
+        let upkeep = Task { await run.newsroom.indexHistoryAtRosterChanges() }
+        defer { upkeep.cancel() }
+        try await grace.hold("story")
+        try await office.agree()
+        try await ada.byline("remove Grace --yes")
+        try await eventually("the index has the end", within: .generous) {
+            try await run.journal.access {
+                try !index.drops(of: Data("story".utf8), from: 0, in: $0).isEmpty
+            }
+        }
+        await office.advance(by: .seconds(60))
+        let tenure = try #require(try await ada.history("story").first)
+        let end = try #require(tenure.end?.at)
+        #expect(end.milliseconds - tenure.since.milliseconds < 60_000)
     }
 
     @Test func `the history finds an editor whose name has a dotted capital I`() async throws {

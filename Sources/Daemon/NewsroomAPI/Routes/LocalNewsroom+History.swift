@@ -15,7 +15,7 @@ extension LocalNewsroom {
         // Work on a copy, so that the query does not block the node's loop.
         let state = await node.read { $0 }
         let filter = try filter(for: queries, people: Views(state: state).people)
-        guard let index = tenureIndex(of: state) else {
+        guard let index = tenureIndex(under: state.policy) else {
             throw .unavailable(
                 "this daemon keeps no history: its journal could not be opened; run "
                     + "`byline status` for the cause")
@@ -39,28 +39,27 @@ extension LocalNewsroom {
 
     /// Indexes the journal's new changes, so that no query has to. A query reports what fails.
     public func indexHistory() async {
-        try? await tenureIndex(of: await node.read { $0 })?.update()
+        try? await tenureIndex(under: await node.read(\.policy))?.update()
     }
 
-    /// The number of removed keys.
-    public var removals: Int {
-        get async { await node.read(\.roster.removed.count) }
+    /// Indexes the history at each change of the roster, until the task is cancelled. The index
+    /// dates the end of a removed member's tenures when it finds them.
+    public func indexHistoryAtRosterChanges() async {
+        for await _ in node.rosterChanges { await indexHistory() }
     }
 
-    /// Returns when the number of removed keys is no longer `count`, or the task is cancelled.
-    public func waitForRemoval(after count: Int) async {
-        _ = await node.first { $0.roster.removed.count == count ? nil : true }
-    }
-
-    private func tenureIndex(of state: NewsroomState) -> TenureIndex? {
+    func tenureIndex(under policy: LockPolicy) -> TenureIndex? {
         guard let journal else { return nil }
-        let rules = state.policy.rules
+        let rules = policy.rules
         return TenureIndex(
             of: journal,
             deriving: { changes, start, drops in
                 Newsroom.History.tenures(of: changes, under: rules, from: start) { drops[$0.id] }
             },
-            drop: { claim, article in state.locking.drop(of: claim, on: article) })
+            readLocks: { [node] in
+                let state = await node.read { $0 }
+                return { claim, article in state.locking.drop(of: claim, on: article) }
+            })
     }
 
     private func filter(for queries: [HistoryQuery], people: People) throws(APIError)

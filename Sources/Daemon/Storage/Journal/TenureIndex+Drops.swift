@@ -7,8 +7,20 @@ internal import Replication
 // the index keeps the time at which it first found each claim ended.
 
 extension TenureIndex {
+    /// A copy of the locks. It knows the journal's changes up to the row `newestChange`.
+    struct LockSnapshot {
+        let newestChange: Int64?
+        let findDrop: FindDrop
+    }
+
+    /// Reads the journal first, because a change reaches it after the locks.
+    func snapshotOfLocks() async throws(StorageError) -> LockSnapshot {
+        let newest = try await journal.access { try $0.number("SELECT max(id) FROM changes", []) }
+        return LockSnapshot(newestChange: newest, findDrop: await readLocks())
+    }
+
     /// Compares the unreleased tenures with the locks, and marks the claims that differ as stale.
-    func recordDrops(_ only: ArticleID?, in db: Database) throws {
+    func recordDrops(_ only: ArticleID?, _ locks: LockSnapshot, in db: Database) throws {
         let unreleased = try db.cachedStatement(
             sql: """
                 SELECT t.article, t.last AS lamport, t.member, d.way
@@ -20,11 +32,15 @@ extension TenureIndex {
         for row in try Row.fetchAll(unreleased, arguments: [only?.data]) {
             let cells = CheckedRow(row: row, table: "past_tenures", path: journal.path)
             let (claim, article) = (try cells.claimID(), try cells.article("article"))
-            let drop = findDrop(claim, article)
+            let drop = locks.findDrop(claim, article)
             guard (drop == nil) != cells.isNull("way") else { continue }
             let key: StatementArguments = [
                 article.data, Int64(claim.lamport.value), claim.member.key.data,
             ]
+            // A claim that has arrived since the snapshot is missing from it, but has not ended.
+            let lastChange = try db.number(
+                "SELECT max(id) FROM changes WHERE (article, lamport, member) = (?, ?, ?)", key)
+            guard lastChange ?? 0 <= locks.newestChange ?? 0 else { continue }
             try db.execute(
                 sql: "INSERT OR IGNORE INTO stale_claims VALUES (?, ?, ?)", arguments: key)
             guard var drop else {

@@ -22,13 +22,16 @@ public struct TenureIndex: Sendable {
 
     let journal: Journal
     private let derive: Derive
-    let findDrop: FindDrop
+    let readLocks: @Sendable () async -> FindDrop
 
-    /// Creates a view of a journal's index.
-    public init(of journal: Journal, deriving derive: @escaping Derive, drop: @escaping FindDrop) {
+    /// Creates a view of a journal's index. `readLocks` takes a copy of the current locks.
+    public init(
+        of journal: Journal, deriving derive: @escaping Derive,
+        readLocks: @escaping @Sendable () async -> FindDrop
+    ) {
         self.journal = journal
         self.derive = derive
-        findDrop = drop
+        self.readLocks = readLocks
     }
 
     // `lamport` and `last` are the stamps of the tenure's first and last claim, and `stamps` lists
@@ -88,10 +91,12 @@ public struct TenureIndex: Sendable {
     public func update(_ article: ArticleID? = nil) async throws(StorageError) {
         var isCurrent = false
         while !isCurrent {
+            let locks = try await snapshotOfLocks()
             isCurrent = try await journal.access { db in
                 var isCurrent = false
                 try db.inTransaction(.deferred) {
-                    isCurrent = try refresh(article, upTo: StorageLimits.indexedAtOnce, in: db)
+                    isCurrent = try refresh(
+                        article, locks, upTo: StorageLimits.indexedAtOnce, in: db)
                     return .commit
                 }
                 return isCurrent
@@ -104,10 +109,11 @@ public struct TenureIndex: Sendable {
         // On a full disk, the index is completed only for this query.
         let articles: [ArticleID?] = filter.articles.isEmpty ? [nil] : filter.articles
         for article in articles { try? await update(article) }
+        let locks = try await snapshotOfLocks()
         return try await journal.access { db in
             var page = TenurePage()
             try db.inTransaction(.deferred) {
-                for article in articles { _ = try refresh(article, upTo: .max, in: db) }
+                for article in articles { _ = try refresh(article, locks, upTo: .max, in: db) }
                 page = try self.page(filter, in: db)
                 return .rollback
             }
@@ -116,11 +122,13 @@ public struct TenureIndex: Sendable {
     }
 
     /// Updates the index until `limit` changes are read. Returns whether nothing is left to do.
-    private func refresh(_ only: ArticleID?, upTo limit: Int, in db: Database) throws -> Bool {
+    private func refresh(
+        _ only: ArticleID?, _ locks: LockSnapshot, upTo limit: Int, in db: Database
+    ) throws -> Bool {
         if try db.tableExists("tenures") { try db.execute(sql: Self.formerTables) }
         if try !db.tableExists("past_tenures") { try db.execute(sql: Self.tables) }
         guard try deriveStale(only, upTo: limit, in: db) else { return false }
-        try recordDrops(only, in: db)
+        try recordDrops(only, locks, in: db)
         return try deriveStale(only, upTo: limit, in: db)
     }
 

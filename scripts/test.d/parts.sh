@@ -112,6 +112,7 @@ run_part() {
 
 # start_part NAME COMMAND...: starts a part with a lab of its own, once fewer than two such parts a core run.
 start_part() {
+    is_chosen "$1" || return 0
     while (($(jobs -rp | grep -cxF "$(printf '%s\n' "${started_jobs[@]}")") >= 2 * $(nproc))); do wait -n || true; done
     LAB_NAME=${LAB_NAME}n${#started_jobs[@]} part "$@" &
     started_jobs+=($!)

@@ -1,4 +1,4 @@
-"""The counts of `scripts/test`, its `--resume` and `--parts`, with small parts in a repository of their own."""
+"""The counts of `scripts/test`, its `--resume` and `--parts`, with small parts in a scratch repository."""
 
 import shutil
 import subprocess

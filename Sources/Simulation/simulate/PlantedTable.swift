@@ -4,11 +4,11 @@ import Simulator
 /// The seeds at which a full search last found the rarer bugs. `fast` starts there. If a code
 /// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
-    .restampForgotten: 21, .quorumUnnamedTenure: 268, .quorumOpenPromiseIgnored: 187,
-    .instanceNotCompared: 32, .relaysRunOpened: 47,
-    .relaysOmissionBelieved: 584, .relayedEntriesDropped: 181,
-    .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 542,
-    .orphanJudgedFromOwnHearingOnly: 580, .suspendUnnoticed: 11,
+    .restampForgotten: 24, .quorumUnnamedTenure: 326, .quorumOpenPromiseIgnored: 284,
+    .instanceNotCompared: 34, .relaysRunOpened: 47,
+    .relaysOmissionBelieved: 593, .relayedEntriesDropped: 206,
+    .ceilingNotReserved: 137, .quorumWordBeforeItsDisk: 800,
+    .orphanJudgedFromOwnHearingOnly: 673, .suspendUnnoticed: 11,
     .cutOffShownAsHeld: 14, .removalKeepsNothing: 45,
 ]
 

@@ -92,12 +92,16 @@ struct ReleasedHomes {
     /// The options of a daemon on such a home: its history may be years old.
     static let daemonOptions = ["--history-days", "3650"]
 
-    /// Locks expire seven days after their daemon last ran, so this sets that time to now. It exits
-    /// without closing the database, which leaves the write-ahead log as the killed daemon did.
+    /// Locks expire seven days after their daemon last ran, or was last heard, so this sets those
+    /// times to now. It exits without closing the database, which leaves the write-ahead log as the
+    /// killed daemon did.
     private static let markAlive = """
         import os, sqlite3, sys, time
         database = sqlite3.connect(sys.argv[1], isolation_level=None)
-        database.execute("UPDATE meta SET last_alive = ?", [int(time.time() * 1000)])
+        now = int(time.time() * 1000)
+        database.execute("UPDATE meta SET last_alive = ?", [now])
+        if database.execute("PRAGMA table_info(last_seen)").fetchall():
+            database.execute("UPDATE last_seen SET at = ?", [now])
         os._exit(0)
         """
 

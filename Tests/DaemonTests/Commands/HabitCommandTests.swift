@@ -1,6 +1,7 @@
 import APITestSupport
 import BylineClient
 import Foundation
+import NewsroomAPI
 import TestSupport
 import Testing
 
@@ -88,6 +89,8 @@ import Testing
             _ = try await ada.client.claimAll(batch)
             _ = try await ada.request { try await $0.releaseAll(batch) }
         }
+        // As the daemon's upkeep would. A query that has to index all this may reach its deadline.
+        await ada.run?.newsroom.indexHistory()
         var query = HistoryQuery()
         query.page = HistoryQuery.firstPage
         #expect(try await ada.client.history(query).next != nil)

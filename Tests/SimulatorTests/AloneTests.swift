@@ -225,6 +225,25 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
     }
 
+    @Test func `a lock claimed between hearing a colleague and syncing with her is kept`() throws {
+        let cluster = Cluster.office(3)
+        cluster.goHome(0)
+        for revision in ["1", "2"] { try cluster[1].save(revision, of: article) }
+        cluster.goHome(2)
+        cluster.closeLid(1)
+        cluster.arrive(0)
+        cluster.block(streams: true)
+        cluster.wake(1)
+        cluster.run(.milliseconds(2_500))
+        try #require(cluster[0].state.peers.membersHere.count == 2)
+        cluster[0].claim(article)
+        try #require(cluster[0].lock(article)?.claim.term == Term.zero.next, "she is not synced")
+        cluster.heal()
+        cluster.run(.seconds(10))
+        #expect(cluster[0].maySave(article, from: "2"))
+        #expect(cluster[0].losses.isEmpty)
+    }
+
     @Test func `a claim can ask for a token above a given one, unless that is too far ahead`()
         throws
     {

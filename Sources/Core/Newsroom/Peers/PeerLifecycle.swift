@@ -91,6 +91,7 @@ extension PeerLayer {
 
     /// Records that this node has all entries that a peer has.
     package mutating func recordSync(with peer: MemberID) {
+        monitor.recordSync(with: peer, at: moment)
         if !detector.ownSeats.contains(peer) { detector.recordSync() }
     }
 

@@ -16,7 +16,7 @@ package struct HolderKnowledge: Hashable, Sendable {
     /// The node is synced, and has listened long enough to learn what it missed while it heard
     /// nobody.
     var isInformed = false
-    /// The claim was made in this run, before the node first heard the deciding claim's author.
+    /// The claim was made in this run, before the first sync with the deciding claim's author.
     var claimedBeforeMeetingDecider = false
     /// A member who has not acknowledged the claim has deleted releases with higher stamps.
     var mayHaveMissedRival = false
@@ -53,7 +53,7 @@ extension LockLayer {
     }
 
     private func knowledge(of mine: Claim, in contest: Contest) -> HolderKnowledge {
-        let met = contest.deciding.flatMap { peers.arrival(of: $0.claim.member) }
+        let met = contest.deciding.flatMap { peers.firstSync(with: $0.claim.member) }
         let claimed = verification.claimTimes[mine.article]
         return HolderKnowledge(
             isInformed: peers.detector.isVerified && peers.isConnectedOrAlone

@@ -13,8 +13,8 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     private(set) var sleepAnnounced: Moment?
     /// The time of the newest sign of life from any peer.
     private(set) var lastHeard: Moment?
-    /// When each peer was first heard since `awakeSince`.
-    private(set) var arrivals: [MemberID: Moment] = [:]
+    /// When the node first synced with each peer since `awakeSince`.
+    private(set) var firstSyncs: [MemberID: Moment] = [:]
     /// When the last beacon arrived that echoes nothing known. Its sender may not hear this node.
     private var lastUnprovenBeacon = Moment.distantPast
     /// Whether several peers fell silent together; nil while a peer is heard.
@@ -39,7 +39,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         cutOffSince = now
         awakeSince = now
         sleepAnnounced = nil
-        arrivals = [:]
+        firstSyncs = [:]
         acknowledgements = Acknowledgements()
         changeNetwork(at: now)
     }
@@ -54,8 +54,8 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         suspectsPartition = nil
     }
 
-    mutating func recordArrival(of peer: MemberID, at time: Moment) {
-        arrivals[peer] = arrivals[peer] ?? time
+    mutating func recordSync(with peer: MemberID, at time: Moment) {
+        if firstSyncs[peer] == nil { firstSyncs[peer] = time }
     }
 
     mutating func recordUnprovenBeacon(at now: Moment) { lastUnprovenBeacon = now }

@@ -224,8 +224,8 @@ extension PeerLayer {
         connectivity == .connected && moment - monitor.since >= NewsroomLimits.orphanGrace
     }
 
-    /// Returns when a member last came into contact with this node.
-    package func arrival(of other: MemberID) -> Moment? { monitor.arrivals[other] }
+    /// Returns when this node first had all of a member's entries, since it started or woke.
+    package func firstSync(with other: MemberID) -> Moment? { monitor.firstSyncs[other] }
 
     /// Whether this node is connected or alone.
     ///

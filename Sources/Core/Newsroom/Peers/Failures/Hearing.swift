@@ -103,7 +103,6 @@ extension PeerLayer {
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         let isArrival = changes.members.contains(other)
         if !detector.ownSeats.contains(other) { monitor.recordContact(at: heard) }
-        if isArrival { monitor.recordArrival(of: other, at: heard) }
         if isArrival { format1Peers.remove(other) }
         return changes
     }

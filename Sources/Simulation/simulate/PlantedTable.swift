@@ -1,7 +1,7 @@
 import Newsroom
 import Simulator
 
-/// The seeds at which a full search last found the rarer bugs. `fast` starts there. If a code
+/// The seeds at which a search last found the rarer bugs. `fast` starts there. If a code
 /// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
     .restampForgotten: 24, .quorumUnnamedTenure: 326, .quorumOpenPromiseIgnored: 284,

@@ -105,6 +105,14 @@ import Wire
         #expect(locking.drop(of: claim, on: other)?.way == .unknown)
     }
 
+    @Test func `before a sync, only a recorded end stands`() {
+        let claim = StampID(
+            lamport: LamportStamp(clamping: 9), member: founding.identities[1].member)
+        let locking = store.state.locking
+        #expect(locking.drop(of: claim, on: article) == nil)
+        #expect(locking.drop(of: claim, on: article, isRecorded: true)?.way == .unknown)
+    }
+
     private let link = LinkID(1)
     private let endpoint = Endpoint(host: "10.0.0.2", port: 7_947)
 

@@ -72,7 +72,7 @@ import Wire
 
     private func index(
         of journal: Journal, under policy: LockPolicy = .advisory,
-        drop: @escaping TenureIndex.FindDrop = { _, _ in nil },
+        drop: @escaping TenureIndex.FindDrop = { _, _, _ in nil },
         read: @escaping @Sendable (Int) -> Void = { _ in }
     ) -> TenureIndex {
         TenureIndex(
@@ -131,7 +131,7 @@ import Wire
                     ? PastTenure.Drop(.unknown, at: time(Int(stamp) + 15)) : nil
             }
             let indexed = try await all(
-                in: index(of: journal, under: policy, drop: { claim, _ in drop(claim) }))
+                in: index(of: journal, under: policy, drop: { claim, _, _ in drop(claim) }))
             let isEqual =
                 indexed == History.tenures(of: entries, under: policy.rules) { drop($0.id) }
             try #require(isEqual, "after \(entries.count) changes")
@@ -189,7 +189,7 @@ import Wire
         }
         try journal.append([tenure(1, by: editors[0])[0]] + tenure(9, by: editors[1]), at: now)
         let removed = PastTenure.Drop(.departed, at: time(99), removal: LamportStamp(clamping: 5))
-        let index = index(of: journal, drop: { _, _ in removed })
+        let index = index(of: journal, drop: { _, _, _ in removed })
         let end = try await all(in: index).first?.end
         #expect(end == PastTenure.End(.departed, by: nil, at: time(9), learned: time(9)))
         #expect(try await journal.access { try !$0.tableExists("tenures") })
@@ -210,12 +210,26 @@ import Wire
             },
             readLocks: { [now] in
                 journal.append([claim], at: now)
-                return { _, _ in PastTenure.Drop(.unknown, at: time(1)) }
+                return { _, _, _ in PastTenure.Drop(.unknown, at: time(1)) }
             })
         try await overtaken.update()
-        let removed = index(of: journal, drop: { _, _ in PastTenure.Drop(.departed, at: time(9)) })
+        let removed = index(
+            of: journal, drop: { _, _, _ in PastTenure.Drop(.departed, at: time(9)) })
         let end = try await all(in: removed).first?.end
         #expect(end == PastTenure.End(.departed, by: nil, at: time(9), learned: time(9)))
+    }
+
+    @Test func `a recorded end keeps its time while the locks cannot tell`() async throws {
+        let journal = try open()
+        defer { journal.close() }
+        journal.append([try tenure(1, by: editors[0])[0]], at: now)
+        let unsynced = index(
+            of: journal,
+            drop: { _, _, isRecorded in isRecorded ? PastTenure.Drop(.unknown, at: time(9)) : nil })
+        #expect(try await all(in: unsynced).map(\.end) == [nil])
+        let synced = index(of: journal, drop: { _, _, _ in PastTenure.Drop(.unknown, at: time(5)) })
+        try await synced.update()
+        #expect(try await all(in: unsynced).first?.end?.at == time(5))
     }
 
     private func compare(

@@ -188,6 +188,18 @@ extension PastTenure.Change {
         #expect(tenures.map(\.end) == [tenure.end, nil])
     }
 
+    @Test func `a colleague's claim from just before a crash gets no end`() async throws {
+        await office.advance(by: .seconds(3))
+        try await grace.claim("first")
+        try await grace.claim("story")
+        try #require(try await ada.history("story").count == 1)
+        await ada.crash()
+        await office.cut([ada], from: [grace])
+        try await ada.start()
+        try #require(try await ada.lock(of: "story") == nil, "only the journal has the claim")
+        #expect(try await ada.history("story").map(\.end) == [nil])
+    }
+
     @Test func `a removal is dated without a query`() async throws {
         let run = try #require(ada.run)
         let index = try #require(run.newsroom.tenureIndex(under: .advisory))

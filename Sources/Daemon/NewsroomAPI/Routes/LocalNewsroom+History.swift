@@ -58,7 +58,7 @@ extension LocalNewsroom {
             },
             readLocks: { [node] in
                 let state = await node.read { $0 }
-                return { claim, article in state.locking.drop(of: claim, on: article) }
+                return { state.locking.drop(of: $0, on: $1, isRecorded: $2) }
             })
     }
 

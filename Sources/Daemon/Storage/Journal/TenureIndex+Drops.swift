@@ -32,8 +32,9 @@ extension TenureIndex {
         for row in try Row.fetchAll(unreleased, arguments: [only?.data]) {
             let cells = CheckedRow(row: row, table: "past_tenures", path: journal.path)
             let (claim, article) = (try cells.claimID(), try cells.article("article"))
-            let drop = locks.findDrop(claim, article)
-            guard (drop == nil) != cells.isNull("way") else { continue }
+            let isRecorded = !cells.isNull("way")
+            let drop = locks.findDrop(claim, article, isRecorded)
+            guard (drop != nil) != isRecorded else { continue }
             let key: StatementArguments = [
                 article.data, Int64(claim.lamport.value), claim.member.key.data,
             ]

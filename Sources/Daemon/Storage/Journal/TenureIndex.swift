@@ -18,7 +18,9 @@ public struct TenureIndex: Sendable {
     public typealias Derive =
         @Sendable ([JournalEntry], LamportStamp, [StampID: PastTenure.Drop]) -> [PastTenure]
     /// Returns how a claim without a release has ended; nil if it may still be held.
-    public typealias FindDrop = @Sendable (StampID, ArticleID) -> PastTenure.Drop?
+    /// `isRecorded` says whether the index has an end for it already.
+    public typealias FindDrop =
+        @Sendable (StampID, ArticleID, _ isRecorded: Bool) -> PastTenure.Drop?
 
     let journal: Journal
     private let derive: Derive

@@ -17,20 +17,24 @@ extension LockLayer {
     }
 
     /// Returns how a claim without a release in the journal has ended. Returns nil if it is the
-    /// lock, or if this node cannot tell yet.
-    public func drop(of claim: StampID, on article: ArticleID) -> PastTenure.Drop? {
+    /// lock, or if this node cannot tell yet and has not recorded an end before.
+    public func drop(
+        of claim: StampID, on article: ArticleID, isRecorded: Bool = false
+    ) -> PastTenure.Drop? {
         guard roster.includes(claim.member) else {
             let removal = roster.removed[claim.member].flatMap { facts.facts[$0.removal] }
             return PastTenure.Drop(.departed, at: now.wall, removal: removal?.lamport)
         }
         guard lockTable.lock(of: article)?.id != claim else { return nil }
+        // After a crash, a peer's stored entries may lack a claim that the journal has.
+        var canTell = !log.isLastKnown(claim.member)
         if log.replica.namespaces[claim.member]?.current == nil {
             let heard = peers[claim.member]?.heardWall
             if let expiry = heard?.deadline(after: NewsroomLimits.horizon), expiry < now.wall {
                 return PastTenure.Drop(.expired, at: expiry)
             }
-            guard peers.detector.hasSynced else { return nil }
+            canTell = peers.detector.hasSynced
         }
-        return PastTenure.Drop(.unknown, at: now.wall)
+        return canTell || isRecorded ? PastTenure.Drop(.unknown, at: now.wall) : nil
     }
 }

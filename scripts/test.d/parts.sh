@@ -104,7 +104,8 @@ run_part() {
         # Swift Testing marks so what has begun, passed or been skipped.
         { grep -vE '^(◇|✔|➜)' "$log" || true; } | sed "s|^|$name: |" >&2
         say "$name: FAILED after $((SECONDS - start)) s"
-        { grep -m 3 -A 5 -E 'recorded an issue|^(FAIL|ERROR|AssertionError): ' "$log" || tail -n 12 "$log"; } \
+        local first_errors='recorded an issue|^(FAIL|ERROR|AssertionError): |simulate .*--seed '
+        { grep -m 3 -A 5 -E "$first_errors" "$log" || tail -n 12 "$log"; } \
             | cut -c 1-600 | sed "s|^|$name: |" >>"$logs/causes"
     fi
     record_skips "$log"

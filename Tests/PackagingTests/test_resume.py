@@ -76,6 +76,12 @@ class Resume(Scratch):
             self.parts_run(pattern=pattern)
             self.assert_fails(self.result, 64, "no part of this tier matches")
 
+    def test_the_summary_names_a_failed_seed_that_a_long_report_follows(self):
+        replay = "to replay: simulate --seed 714 --mixed"
+        self.parts_run(meanwhile=f"part seeds sh -c 'echo {replay}; seq 100; false'")
+        summary = self.result.stderr.partition("seeds: FAILED")[2]
+        self.assertIn(replay, summary)
+
     def test_a_failure_cancels_an_earlier_pass(self):
         self.parts_run()
         self.assertEqual(self.parts_run(resumes="", failing="first"), EVERYTHING)

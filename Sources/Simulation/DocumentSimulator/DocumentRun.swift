@@ -75,6 +75,8 @@ package struct DocumentRun: Sendable {
     package let result: Result
     /// For each rival at rest whose true base that machine has kept: whether it can be merged.
     package let offers: [Bool]
+    /// The invariants that were not checked to the end.
+    package let exemptions: [DocumentInvariant]
     package let violation: (invariant: DocumentInvariant, text: String)?
 
     /// Plays the steps, lets the office come to rest, and checks the invariants.
@@ -92,6 +94,7 @@ package struct DocumentRun: Sendable {
         office.comeToRest()
         violation = office.violation
         offers = office.record.offers
+        exemptions = office.exemptions
     }
 
     /// Removes steps for as long as the scenario violates the same invariant.

@@ -108,7 +108,9 @@ extension Scenario {
         let programs = (0..<pick([2, 2, 2, 3])).map { _ in
             pick([Program.vim, .vim, .nano, .emacs, .libreOffice])
         }
-        let edits = pick([[Act.type], [.type, .type, .revert]])
+        // An undone edit exempts a run from five invariants.
+        let undoesEdits = pick([false, false, false, false, true])
+        let edits: [Act] = undoesEdits ? [.type, .type, .revert] : [.type]
         var steps: [Step] = []
         func perform(_ acts: [Act], on machine: Int) {
             steps += acts.enumerated().map { Step(machine, $1, after: $0 == 0 ? 22_000 : 2_000) }

@@ -15,6 +15,8 @@ public struct Outcome: Sendable {
     public let actions: UInt64
     /// The rare branches that the nodes took.
     package let rareBranches: Set<RareBranch>
+    /// The invariants that were not checked in full.
+    public let exemptions: [Invariant]
     /// The acts and faults of the run. Nil for a working week or year.
     public let script: Script?
 }
@@ -76,6 +78,7 @@ public enum Run {
             seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
             milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions,
             rareBranches: simulation.rareBranches,
+            exemptions: Invariant.allCases.filter(simulation.isExempt),
             script: steps.isEmpty ? nil : Script(steps: steps))
     }
 
@@ -129,7 +132,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
-            EffectOrder(), Revivals(),
+            EffectOrder(), Revivals(), Winners(), MissedWrites(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
         ]
     }

@@ -43,23 +43,31 @@ struct DocumentsCommand: ParsableCommand {
     func run() throws {
         if planted { return try findPlantedBugs() }
         var offers: [Bool] = []
-        let failures = (seed..<seed + seeds).count { !passes($0, adding: &offers) }
+        var exemptions: [String: Int] = [:]
+        var failures = 0
+        for seed in seed..<seed + seeds {
+            let run = play(seed)
+            offers += run.offers
+            for invariant in run.exemptions { exemptions[invariant.rawValue, default: 0] += 1 }
+            if run.violation != nil { failures += 1 }
+        }
         Output.lines([
+            Figures.exemptions(exemptions, of: DocumentInvariant.allCases.map(\.rawValue)),
             "\(seeds) seeds, \(failures) failed; \(offers.count { $0 }) of \(offers.count) "
-                + "texts with a kept base can be merged"
+                + "texts with a kept base can be merged",
         ])
         if failures > 0 { throw ExitCode(1) }
     }
 
-    private func passes(_ seed: UInt64, adding offers: inout [Bool]) -> Bool {
+    /// Plays a seed, and prints its violation.
+    private func play(_ seed: UInt64) -> DocumentRun {
         var scenario = conflicts ? Scenario(conflictSeed: seed) : Scenario(seed: seed)
         if shrink { scenario = DocumentRun.shrink(scenario) }
         let run = DocumentRun(scenario, trace: trace ? { Output.lines([$0]) } : nil)
-        offers += run.offers
-        guard let (invariant, text) = run.violation else { return true }
+        guard let (invariant, text) = run.violation else { return run }
         Output.lines(
             ["seed \(seed): \(invariant.rawValue) \(text)"] + (shrink ? ["\(scenario)"] : []))
-        return false
+        return run
     }
 
     private func findPlantedBugs() throws {

@@ -18,4 +18,17 @@ enum Figures {
     }
 
     static func short(_ value: Double?) -> String { value.map { short($0) } ?? "-" }
+
+    /// Says for each invariant in how many seeds it was exempt.
+    static func exemptions(_ seeds: [String: Int], of invariants: [String]) -> String {
+        "exempt seeds: " + invariants.map { "\($0) \(seeds[$0] ?? 0)" }.joined(separator: ", ")
+    }
+
+    /// Describes some times by their median, their maximum, and how many are within a second.
+    static func spread(_ milliseconds: [Int64]) -> String {
+        let times = milliseconds.sorted()
+        guard let longest = times.last else { return "-" }
+        return "\(times[times.count / 2]) ms (median), at most \(longest) ms; "
+            + "\(times.count { $0 <= 1_000 }) of \(times.count) within 1 s"
+    }
 }

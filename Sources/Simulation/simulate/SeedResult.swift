@@ -16,6 +16,8 @@ struct SeedResult: Codable {
     var actions: UInt64 = 0
     /// The rare branches that the run took.
     var branches: [String] = []
+    /// The invariants that were not checked in full.
+    var exemptions: [String] = []
 }
 
 extension SeedResult {
@@ -29,7 +31,8 @@ extension SeedResult {
                     invariant: $0.invariant.rawValue, what: "at \($0.milliseconds) ms: \($0.what)")
             },
             milliseconds: outcome.milliseconds, actions: outcome.actions,
-            branches: outcome.rareBranches.map(\.rawValue).sorted())
+            branches: outcome.rareBranches.map(\.rawValue).sorted(),
+            exemptions: outcome.exemptions.map(\.rawValue))
     }
 
     func line(_ runs: RunOptions) -> String {

@@ -25,7 +25,8 @@ struct Simulate: ParsableCommand {
               64 invalid usage
             """,
         subcommands: [
-            SeedsCommand.self, ScaleCommand.self, DocumentsCommand.self, WorkerCommand.self,
+            SeedsCommand.self, ScaleCommand.self, DocumentsCommand.self, ConflictsCommand.self,
+            WorkerCommand.self,
         ],
         defaultSubcommand: SeedsCommand.self)
 }

@@ -1,4 +1,5 @@
 internal import Newsroom
+internal import Simulator
 
 struct Summary {
     private struct Report: Encodable {
@@ -22,6 +23,8 @@ struct Summary {
         let actions: UInt64
         /// The number of seeds that took each rare branch.
         let branches: [String: Int]
+        /// The number of seeds in which each invariant was exempt.
+        let exemptions: [String: Int]
     }
 
     let runs: RunOptions
@@ -39,6 +42,7 @@ struct Summary {
     private(set) var actions: UInt64 = 0
     /// The number of seeds that took each rare branch.
     private(set) var branches: [String: Int] = [:]
+    private(set) var exemptions: [String: Int] = [:]
 
     /// The rare branches that no seed took.
     var unreached: [String] { RareBranch.allCases.map(\.rawValue).filter { branches[$0] == nil } }
@@ -58,6 +62,7 @@ struct Summary {
         milliseconds += result.milliseconds
         actions += result.actions
         for name in result.branches { branches[name, default: 0] += 1 }
+        for name in result.exemptions { exemptions[name, default: 0] += 1 }
         if result.failure != nil {
             failures.append(result)
             if !json && !listsAll { Output.lines([result.line(runs)]) }
@@ -82,13 +87,15 @@ struct Summary {
                     failures: failures.sorted { $0.seed < $1.seed }.map(reportRun),
                     runs: listsAll ? ordered.map(reportRun) : nil, simulatedSeconds: seconds,
                     wallSeconds: wall, simulatedSecondsPerSecond: speed,
-                    cpuSeconds: Figures.cpuSeconds, actions: actions, branches: branches))
+                    cpuSeconds: Figures.cpuSeconds, actions: actions, branches: branches,
+                    exemptions: exemptions))
         }
         Output.lines(
             ordered.map { $0.line(runs) } + [
+                Figures.exemptions(exemptions, of: Invariant.allCases.map(\.rawValue)),
                 "\(count) seeds, \(failures.count) failed, \(Figures.short(seconds)) s simulated "
                     + "in \(Figures.short(wall)) s, \(Figures.short(speed)) simulated seconds per "
-                    + "second, \(actions) actions"
+                    + "second, \(actions) actions",
             ])
     }
 

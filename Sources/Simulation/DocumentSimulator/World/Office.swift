@@ -70,12 +70,14 @@ final class Office {
         trace?("\(Int(now / .milliseconds(1))) \(machine) \(text())")
     }
 
+    /// These checks identify a save by its text, which a return to an earlier text defeats.
+    var exemptions: [DocumentInvariant] {
+        guard record.hasReverted else { return [] }
+        return [.savedIsTrue, .noTextIsLost, .noFalseAlarm, .oneWriter, .conflictStays]
+    }
+
     func fail(_ invariant: DocumentInvariant, _ text: String) {
-        // These checks identify a save by its text, which a return to an earlier text defeats.
-        let needsDistinctTexts = [
-            .savedIsTrue, .noTextIsLost, .noFalseAlarm, .oneWriter, .conflictStays,
-        ].contains(invariant)
-        guard violation == nil, !(needsDistinctTexts && record.hasReverted) else { return }
+        guard violation == nil, !exemptions.contains(invariant) else { return }
         violation = (invariant, "at \(Int(now / .milliseconds(1))) ms: \(text)")
         trace?("\(invariant.rawValue) \(text)")
     }

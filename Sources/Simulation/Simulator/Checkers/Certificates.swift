@@ -42,7 +42,7 @@ final class Certificates: Checker {
     private func certified(_ claim: Claim, _ simulation: Simulation) {
         // No majority protocol tolerates a node that lost its promises with its disk or broke them,
         // so the rest of such a run is exempt.
-        guard simulation.hosts.allSatisfy({ !$0.isTainted && !$0.hasMisbehaved }) else { return }
+        guard !simulation.isExempt(from: .certificates) else { return }
         let others = certified[claim.article] ?? [:]
         if let before = others[claim.term] {
             if before.id != claim.id {

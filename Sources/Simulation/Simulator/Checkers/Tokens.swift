@@ -108,7 +108,7 @@ final class Tokens: Checker {
         for article in state.locking.lockTable.contests.keys.sorted() {
             guard let contest = state.locking.lockTable.contests[article],
                 let lock = contest.lock?.claim,
-                !simulation.hosts.contains(where: \.isTainted)
+                !simulation.isExempt(from: .tokens)
             else { continue }
             // order-free: sorted below
             let rivals = contest.contenders.values.map(\.claim).filter {

@@ -36,7 +36,7 @@ final class Voters: Checker {
             }
             // A voter that lost its disk or broke its promises may have accepted two successors.
             if known != following.id,
-                simulation.hosts.allSatisfy({ !$0.isTainted && !$0.hasMisbehaved })
+                !simulation.isExempt(from: .voters)
             {
                 simulation.fail(
                     .voters, "node \(host.index) has a conflicting voter configuration")

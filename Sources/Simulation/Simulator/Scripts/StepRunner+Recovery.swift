@@ -18,7 +18,7 @@ extension StepRunner {
         simulation.recoverVoters()
         simulation.run(.seconds(5))
         // State lost through a restored or cloned disk cannot be expected to converge this soon.
-        if !simulation.hosts.contains(where: \.isTainted) { simulation.observe(.converged) }
+        if !simulation.isExempt(from: .liveness) { simulation.observe(.converged) }
         simulation.run(.seconds(25))
         simulation.observe(.finished)
         if options.hasHistory { HistoryCheck(simulation: simulation).run() }

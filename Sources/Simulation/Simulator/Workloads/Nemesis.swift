@@ -31,12 +31,16 @@ final class Nemesis {
             ]
         }
         if kinds.contains(.disk) { faults += [Nemesis.fillDisk] }
+        if kinds.contains(.byzantine) {
+            faults += [Nemesis.garbage, Nemesis.garbage, Nemesis.forge]
+        }
+        // Copied disks and liars exempt a run from many invariants. Unless they were asked for by
+        // name, four seeds in five have none.
+        guard kinds != .all || Int.random(in: 0..<5, using: &random) == 0 else { return }
         if kinds.contains(.identity) {
             faults += [Nemesis.restoreDisk, Nemesis.restoreDisk, Nemesis.clone]
         }
-        if kinds.contains(.byzantine) {
-            faults += [Nemesis.corrupt, Nemesis.garbage, Nemesis.garbage, Nemesis.forge]
-        }
+        if kinds.contains(.byzantine) { faults += [Nemesis.corrupt] }
     }
 
     func begin() {

@@ -27,6 +27,16 @@ final class Connection {
         var lastArrival = Instant(microseconds: 0)
         /// The segments that the network could not deliver to this end yet.
         var stalled: [Segment] = []
+        /// When the first of them was lost.
+        var stalledSince = Instant(microseconds: 0)
+
+        /// Returns when the sender next repeats the stalled segments. Its timeout begins at 200 ms,
+        /// and doubles with each loss (RFC 6298), until it would give the link up.
+        func nextRetransmission(after now: Instant) -> Instant {
+            let times =
+                [200, 600, 1_400, 3_000, 6_200].map(Delay.milliseconds) + [SimulatorLimits.silence]
+            return times.map { stalledSince + $0 }.first { $0 > now } ?? now + .milliseconds(1)
+        }
     }
 
     private var ends: [End]

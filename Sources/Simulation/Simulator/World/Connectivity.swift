@@ -17,7 +17,7 @@ struct Connectivity {
     private var routers: [Int: String] = [:]
     /// The firewalls that reject all packets of a machine.
     var firewalls: [Int: Firewall] = [:]
-    /// When a path was last cut or restored, or a machine slept or woke.
+    /// When a path was last cut or restored, a machine slept or woke, or a link resumes.
     var lastChange = Instant(microseconds: 0)
 
     mutating func grow(to count: Int) {

@@ -181,6 +181,7 @@ extension Simulation {
         guard end.isOpen else { return }
         let isConnected = connectivity.carriesStreams(end.host, connection[side.other].host)
         guard isConnected, end.stalled.isEmpty else {
+            if end.stalled.isEmpty { connection[side].stalledSince = now }
             connection[side].stalled.append(segment)
             return
         }
@@ -284,7 +285,9 @@ extension Simulation {
 
     private func flush(_ connection: Connection, _ side: Connection.Side) {
         guard !connection[side].stalled.isEmpty else { return }
-        later(.milliseconds(1)) { [weak self] in
+        let resumption = connection[side].nextRetransmission(after: now)
+        connectivity.lastChange = max(connectivity.lastChange, resumption)
+        later(resumption - now) { [weak self] in
             guard let self else { return }
             let end = connection[side]
             guard connectivity.carriesStreams(end.host, connection[side.other].host) else { return }

@@ -104,6 +104,10 @@ public enum Invariant: String, Sendable, CaseIterable {
     case removals = "I15"
     /// Neither time nor a departure revives a claim.
     case revivals = "I16"
+    /// Under `advisory`, the right editor wins a conflict, whatever the order of delivery.
+    case winners = "I17"
+    /// A holder who cannot fetch a write that she has missed permits no save.
+    case missedWrites = "I18"
     /// "Saved" is reported only for a save that happened.
     case reportedSaves = "saves"
     /// On a healthy network an editor is not kept from saving her article.

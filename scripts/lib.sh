@@ -81,7 +81,8 @@ need_conda_packages() {
 # swiftpm build|test OPTION...: every script builds through this. They rely on the files that the native build
 # system writes, and a newer Swift has another default. That one is reported not to link Foundation statically,
 # and to write no *.xctest. Drop the option once `scripts/test --all` passes without it.
-swiftpm() { swift "$1" --build-system native "${@:2}"; }
+# Without fixed hashing, SwiftPM lists a package's traits in any order, and then compiles the package again.
+swiftpm() { SWIFT_DETERMINISTIC_HASHING=1 swift "$1" --build-system native "${@:2}"; }
 
 # SwiftPM leaves C's assertions in release builds: with BoringSSL's, to verify a signature takes 1.07
 # million instructions instead of 0.65.

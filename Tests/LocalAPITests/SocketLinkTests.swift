@@ -12,7 +12,9 @@ import Testing
     private var target: String? { try? FileManager.default.destinationOfSymbolicLink(atPath: path) }
 
     init() throws {
-        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        try FileManager.default.createDirectory(
+            atPath: folder, withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
     }
 
     deinit { try? FileManager.default.removeItem(atPath: folder) }
@@ -59,7 +61,8 @@ import Testing
         #expect(SocketLink(for: try home("first", named: folder), logger: logger) == nil)
         #expect(target == nil)
         try FileManager.default.createDirectory(
-            atPath: folder + "/byline", withIntermediateDirectories: true)
+            atPath: folder + "/byline", withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700])
         try "kept".write(toFile: path, atomically: true, encoding: .utf8)
         #expect(SocketLink(for: try home("first"), logger: logger) == nil)
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "kept")

@@ -48,8 +48,7 @@ import Wire
         let home = try TestHome(created: false)
         let error = StorageError.noNewsroom(home: home.path)
         #expect(throws: error) { try Home.open(at: home.path) }
-        try FileManager.default.createDirectory(
-            atPath: home.path, withIntermediateDirectories: true)
+        try makePrivateDirectory(home.path)
         #expect(throws: error) { try Home.open(at: home.path) }
         #expect(error.description.contains("`byline init` or `byline join`"))
         #expect(error.description.contains(home.path))
@@ -77,8 +76,7 @@ import Wire
         _ leftOver: String
     ) throws {
         let home = try TestHome(created: false)
-        try FileManager.default.createDirectory(
-            atPath: home.path, withIntermediateDirectories: true)
+        try makePrivateDirectory(home.path)
         switch leftOver {
         case "unfinished key":
             try Data([1, 2, 3]).write(to: URL(fileURLWithPath: home.key + ".new"))

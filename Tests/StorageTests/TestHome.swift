@@ -24,8 +24,7 @@ final class TestHome {
             + "/byline-storage-\(UUID().uuidString)"
         path = directory + "/" + name
         identity = Identity()
-        try FileManager.default.createDirectory(
-            atPath: directory, withIntermediateDirectories: true)
+        try makePrivateDirectory(directory)
         founded = Founding.found(
             name: try Text("The Daily", limit: 128), policy: .advisory,
             names: Names(
@@ -42,8 +41,8 @@ final class TestHome {
         path = directory + "/home"
         identity = other.identity
         founded = other.founded
-        try FileManager.default.createDirectory(
-            atPath: path, withIntermediateDirectories: true)
+        try makePrivateDirectory(directory)
+        try makePrivateDirectory(path)
     }
 
     deinit {
@@ -89,6 +88,12 @@ final class TestHome {
     func mode(_ path: String) throws -> Int? {
         try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int
     }
+}
+
+/// Creates a directory that the daemon accepts under any umask.
+func makePrivateDirectory(_ path: String) throws {
+    try FileManager.default.createDirectory(
+        atPath: path, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
 }
 
 /// A claim of any member.

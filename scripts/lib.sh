@@ -24,6 +24,8 @@ swift_sources() {
 # swift_directory: prints the directory that has the toolchain's bin and lib.
 swift_directory() { realpath "$(command -v swift)" | sed 's|/bin/[^/]*$||'; }
 
+may_make_namespaces() { unshare --net --mount --uts true 2>/dev/null; }
+
 # as_root COMMAND...: runs it as root. With NONINTERACTIVE set, as in background jobs, sudo is not tried.
 as_root() {
     if [[ $EUID == 0 ]]; then
@@ -33,6 +35,16 @@ as_root() {
     else
         die "needs root to install ${missing[*]}: run scripts/$program as root once"
     fi
+}
+
+# quiet_apt ARGUMENT...: runs apt-get as root, and shows its output only if it fails.
+quiet_apt() {
+    local output
+    # A missing right is not an error of apt-get, and has its own message.
+    as_root true || exit
+    output=$(as_root env DEBIAN_FRONTEND=noninteractive apt-get -qy "$@" 2>&1 </dev/null) && return
+    printf '%s\n' "$output" >&2
+    die "apt-get $1 failed: correct the error above, then try again"
 }
 
 # need_packages PACKAGE...: installs the Debian packages that are not there yet.
@@ -46,8 +58,8 @@ need_packages() {
     done
     ((${#missing[@]})) || return 0
     say "installing ${missing[*]}"
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get update -q >&2
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends "${missing[@]}" >&2
+    quiet_apt update
+    quiet_apt install --no-install-recommends "${missing[@]}"
 }
 
 # need_python_packages DIRECTORY REQUIREMENT...: creates a virtual environment with these PyPI packages,
@@ -92,8 +104,7 @@ release=(-c release -Xcc -DNDEBUG)
 quick_malloc=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.top_pad=16777216
 
 # build_wrapped DIRECTORY OPTION...: builds in that scratch directory with scripts/swiftc and scripts/clang,
-# and without what debuggers need. Always checks that each target declares what it imports: to SwiftPM a
-# build without the check is another one, for which it compiles some modules again.
+# and without what debuggers need.
 build_wrapped() {
     local libraries toolchain=$1/toolchain
     libraries=$(swiftc -print-target-info | sed -n 's|.*"runtimeResourcePath": "\(.*\)/swift".*|\1|p') || return
@@ -101,12 +112,15 @@ build_wrapped() {
     mkdir -p "$toolchain/bin" && cp -u "$root/scripts/"{swiftc,clang} "$toolchain/bin" || return
     ln -sfn "$libraries" "$toolchain/lib" || return
     GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
-        swiftpm build "${release[@]}" --scratch-path "$1" -debug-info-format none \
-        --explicit-target-dependency-import-check error "${@:2}"
+        swiftpm build "${release[@]}" --scratch-path "$1" -debug-info-format none "${@:2}"
 }
 
 # build_tested OPTION...: makes the test build, which has LabTests and optimises what simulations need.
-build_tested() { BYLINE_SLOW_TESTS=1 build_wrapped "$root/.build" "$@"; }
+# It checks that each target declares its imports. That includes the libraries' targets, so the plain build
+# omits the check: a library's next release must not break the demo.
+build_tested() {
+    BYLINE_SLOW_TESTS=1 build_wrapped "$root/.build" --explicit-target-dependency-import-check error "$@"
+}
 
 # build_plain OPTION...: makes the plain build, which takes the least time: no Swift module is optimised.
 build_plain() { build_wrapped "$root/.build/plain" "$@"; }

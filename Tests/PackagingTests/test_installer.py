@@ -47,7 +47,9 @@ def path_without(directory, *names):
 
 class Scratch(unittest.TestCase):
     def setUp(self):
-        self.scratch = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="byline-")))
+        directory = tempfile.TemporaryDirectory(prefix="byline-")
+        self.addCleanup(directory.cleanup)
+        self.scratch = pathlib.Path(directory.name)
 
     def assert_fails(self, result, status, *words):
         self.assertEqual(result.returncode, status, result)
@@ -58,7 +60,9 @@ class Scratch(unittest.TestCase):
 class Installer(Scratch):
     @classmethod
     def setUpClass(cls):
-        cls.tree = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="byline-")))
+        directory = tempfile.TemporaryDirectory(prefix="byline-")
+        cls.addClassCleanup(directory.cleanup)
+        cls.tree = pathlib.Path(directory.name)
         subprocess.run([ROOT / "scripts/package.d/stage", os.environ["BYLINE_BIN"], cls.tree], check=True)
 
     def install(self, *options, **variables):
@@ -197,6 +201,28 @@ class Portability(Scratch):
 
 
 class Bootstrap(Scratch):
+    def install_for_demo(self, apt_status):
+        """Imitates a container that has no packages and allows no namespaces."""
+        for name, script in {
+            "apt-get": f"echo apt speaks; exit {apt_status}",
+            "dpkg-query": "exit 1",
+            "unshare": "exit 1",
+            "sudo": 'exec "$@"',
+        }.items():
+            (self.scratch / name).write_text(f"#!/bin/sh\n{script}\n")
+            (self.scratch / name).chmod(0o755)
+        path = f"{self.scratch}:{os.environ['PATH']}"
+        return run(ROOT / "scripts/bootstrap", "--demo", PATH=path, NONINTERACTIVE="")
+
+    def test_it_installs_only_the_packages_of_the_demo_and_hides_the_output_of_apt(self):
+        result = self.install_for_demo(apt_status=0)
+        self.assertEqual(result.returncode, 0, result)
+        self.assertIn("libsqlite3-dev", result.stderr)
+        self.assertNotRegex(result.stdout + result.stderr, "strace|protobuf|avahi-daemon|apt speaks")
+
+    def test_it_shows_the_output_of_apt_if_that_fails(self):
+        self.assert_fails(self.install_for_demo(apt_status=100), 1, "apt speaks", "apt-get update failed")
+
     def test_it_accepts_an_untried_swift_and_says_so(self):
         path = path_without(self.scratch / "path", "dpkg", "apt", "swift")
         swift = self.scratch / "path/swift"

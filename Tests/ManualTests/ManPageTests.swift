@@ -51,7 +51,7 @@ import Testing
         _ program: String, _ arguments: [String]
     ) async throws -> (said: Data, errors: Data) {
         let environment = ProcessInfo.processInfo.environment
-            .merging(["MANWIDTH": "80", "LC_ALL": "C.UTF-8"]) { $1 }
+            .merging(["LC_ALL": "C.UTF-8"]) { $1 }
         let outcome = try await Command([program] + arguments, environment: environment).result()
         #expect(outcome.status == 0, "\(program): \(outcome.errors)")
         return (Data(outcome.output.utf8), Data(outcome.errors.utf8))
@@ -111,9 +111,9 @@ import Testing
                     #expect(lines.contains { $0.contains(label) }, "\(label) of \(program)")
                 }
             }
-            let read = try await run(
-                "man",
-                ["--warnings", "-l", "\(directory.path)/man\(section)/\(program).\(section)"])
+            // In Ubuntu's container images, `man` only prints a notice.
+            let file = "\(directory.path)/man\(section)/\(program).\(section)"
+            let read = try await run("groff", ["-man", "-Kutf8", "-Tutf8", "-wmac", file])
             #expect(read.errors.isEmpty, "\(String(decoding: read.errors, as: UTF8.self))")
             #expect(read.said.count > 3_000)
         }

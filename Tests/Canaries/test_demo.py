@@ -46,8 +46,11 @@ class Demo:
     """A demo whose user has her own home, newsroom and settings in one directory."""
 
     def __init__(self, test):
-        self.directory = Path(test.enterContext(tempfile.TemporaryDirectory()))
-        self.output = Path(test.enterContext(tempfile.TemporaryDirectory()), "output")
+        home, logs = tempfile.TemporaryDirectory(), tempfile.TemporaryDirectory()
+        test.addCleanup(home.cleanup)
+        test.addCleanup(logs.cleanup)
+        self.directory = Path(home.name)
+        self.output = Path(logs.name, "output")
         places = ("HOME", "TMPDIR", "BYLINE_HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR")
         environment = os.environ | dict.fromkeys(places, str(self.directory))
         environment |= {"BYLINE_NO_BOARD": "true", "PATIENCE": "3"}

@@ -94,7 +94,9 @@ def encoded(content):
 
 class MergeTestCase(unittest.TestCase):
     def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.folder = pathlib.Path(directory.name)
         self.paths = [self.folder / name for name in ("base", "file", "other")]
         self.output = self.folder / "merged"
 

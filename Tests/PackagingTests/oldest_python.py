@@ -6,16 +6,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
-
-def enter_context(test, manager):
-    value = manager.__enter__()
-    test.addCleanup(manager.__exit__, None, None, None)
-    return value
-
-
 assert sys.version_info[:2] == (3, 10), sys.version
 for source in (ROOT / "Sources").rglob("*.py"):
     compile(source.read_bytes(), source, "exec")
-# The tests, unlike the product, use this method of Python 3.11.
-unittest.TestCase.enterContext = enter_context
 unittest.main(module=None, argv=["unittest", "discover", "--verbose", "-s", f"{ROOT}/Tests/ComparisonTests"])

@@ -11,6 +11,7 @@ it prints how long the merge of an article of 5,000 words takes.
 """
 
 import argparse
+import contextlib
 import importlib.util
 import json
 import pathlib
@@ -111,8 +112,10 @@ def try_seeds(writer, seeds, scattered=False, foreign=False):
 class WriterMergeTests(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        scratch = cls.enterClassContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
-        cls.writer = cls.enterClassContext(Writer(pathlib.Path(scratch)))
+        stack = contextlib.ExitStack()
+        cls.addClassCleanup(stack.close)
+        scratch = stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
+        cls.writer = stack.enter_context(Writer(pathlib.Path(scratch)))
 
     def test_random_pairs(self):
         counts = try_seeds(self.writer, range(4))

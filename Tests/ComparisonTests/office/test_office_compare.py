@@ -125,8 +125,10 @@ def footnote(text):
     "needs LibreOffice, Xvfb and ImageMagick, which scripts/test installs")
 class OfficeCompareTests(unittest.TestCase):
     def setUp(self):
-        scratch = self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
-        self.screen = self.enterContext(Screen(scratch))
+        stack = contextlib.ExitStack()
+        self.addCleanup(stack.close)
+        scratch = stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
+        self.screen = stack.enter_context(Screen(scratch))
         self.home = self.screen.home
         self.folder = self.home / "Articles"
         self.folder.mkdir()

@@ -161,9 +161,11 @@ def type_at_random(document, generator):
 class WriterTests(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        scratch = cls.enterClassContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
+        stack = contextlib.ExitStack()
+        cls.addClassCleanup(stack.close)
+        scratch = stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
         cls.folder = pathlib.Path(scratch)
-        cls.desktop = cls.enterClassContext(writer(cls.folder))
+        cls.desktop = stack.enter_context(writer(cls.folder))
         document = cls.open("private:factory/swriter")
         write_article(document)
         for extension in FILTERS:

@@ -29,8 +29,10 @@ def linked(*blocks):
 @unittest.skipUnless(shutil.which("lowriter"), "needs LibreOffice Writer, which scripts/test installs")
 class ResaveTests(unittest.TestCase):
     def setUp(self):
-        self.scratch = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.enterContext(mock.patch.object(tempfile, "tempdir", str(self.scratch)))
+        stack = contextlib.ExitStack()
+        self.addCleanup(stack.close)
+        self.scratch = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        stack.enter_context(mock.patch.object(tempfile, "tempdir", str(self.scratch)))
 
     def tearDown(self):
         self.assertEqual(list(self.scratch.iterdir()), [])

@@ -123,7 +123,7 @@ def scripts(ada, grace):
     grace.byline("take", budget, "--yes")
     ada.sees(sarah, article=budget)
     since = datetime.datetime.fromisoformat(ada.lock(budget)["since"])
-    time = f"{since.astimezone(datetime.UTC) + datetime.timedelta(hours=5, minutes=45):%H.%M}"
+    time = f"{since.astimezone(datetime.timezone.utc) + datetime.timedelta(hours=5, minutes=45):%H.%M}"
     page.sees(".card", f"took over at {time}")
     page.sees(row(budget), f"since {time}")
     words = [budget, sarah, "took over"]

@@ -50,8 +50,7 @@ class Notifications:
         try:
             return patiently(what, lambda: next(filter(matches, reversed(self.shown)), None))
         except AssertionError as failure:
-            failure.add_note(f"shown: {self.shown}")
-            raise
+            raise AssertionError(f"{failure}; shown: {self.shown}") from failure
 
     def press(self, notification, label):
         arguments = GLib.Variant("(us)", (notification.id, notification.keys_by_label[label]))

@@ -143,10 +143,8 @@ class Page:
             return eventually(what, probe, PATIENCE_SECONDS)
         except AssertionError as failure:
             self.photograph("page", "BYLINE_FAILURES")
-            failure.add_note(
-                f"errors: {self.errors}; the page says: {self.run('() => document.body.innerText')}"
-            )
-            raise
+            text = self.run("() => document.body.innerText")
+            raise AssertionError(f"{failure}; errors: {self.errors}; the page says: {text}") from failure
 
     def sees(self, selector, *parts):
         """Returns the text of the first such element that has all the parts."""

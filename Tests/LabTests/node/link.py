@@ -15,7 +15,7 @@ ALPN = "byline/1"
 
 def _context(key):
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "node")])
-    day = datetime.datetime.fromtimestamp(0, datetime.UTC)
+    day = datetime.datetime.fromtimestamp(0, datetime.timezone.utc)
     certificate = x509.CertificateBuilder(name, name, key.private.public_key(), 1, day, day)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.minimum_version = ssl.TLSVersion.TLSv1_3

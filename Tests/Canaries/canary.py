@@ -45,6 +45,13 @@ def needs(*paths):
     return unittest.skipIf(missing and os.environ.get("CI") != "true", reason)
 
 
+def needs_node():
+    """Like `needs`, for Node 18 or later."""
+    version = subprocess.check_output(["node", "--version"], text=True) if shutil.which("node") else "v0"
+    is_too_old = int(version[1:].split(".")[0]) < 18
+    return unittest.skipIf(is_too_old and os.environ.get("CI") != "true", "needs Node 18 or later")
+
+
 def free_port():
     with socket.create_server(("127.0.0.1", 0)) as server:
         return server.getsockname()[1]

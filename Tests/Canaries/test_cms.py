@@ -4,7 +4,7 @@ import json
 import shutil
 import urllib.parse
 
-from canary import Canary, free_port, needs, sees_listener
+from canary import Canary, free_port, needs, needs_node, sees_listener
 from harness import start
 from seats import BAR, CMS, write
 
@@ -12,7 +12,8 @@ REDUX = "/usr/share/nodejs/redux/dist/redux.js"
 POLICY = """<meta http-equiv="Content-Security-Policy" content="connect-src 'self'">"""
 
 
-@needs("/usr/bin/chromium", "/usr/bin/node", REDUX)
+@needs("/usr/bin/chromium", REDUX)
+@needs_node()
 class ExampleCMS(Canary):
     def tearDown(self):
         for page in self.pages:

@@ -9,9 +9,7 @@ import Testing
         .appendingPathComponent("../../scripts/check-surface").standardized.path
 
     private static let parts =
-        ["commands", "api", "swift"] + (hasNode ? ["javascript"] : [])
-
-    private static let hasNode = (try? Command.run("node", "--version")) != nil
+        ["commands", "api", "swift"] + (NodeJS.runsTests() ? ["javascript"] : [])
 
     private func check(_ arguments: [String]) async throws -> Command.Outcome {
         // The Swift modules are beside the tests, also when the shipped programs are tested.

@@ -5,25 +5,21 @@ import Web
 
 /// Runs the JavaScript tests of `byline-redux.js`.
 @Suite(.timeLimit(.minutes(5))) struct ReduxModuleTests {
-    private static let node = ["/usr/bin/node", "/usr/bin/nodejs"].first {
-        FileManager.default.isExecutableFile(atPath: $0)
-    }
-
     @Test(
         "the tests of byline-redux pass, with the real Redux",
-        .enabled(
-            if: node != nil && FileManager.default.fileExists(atPath: "/usr/share/nodejs/redux"),
-            "needs Debian's nodejs and node-redux"))
+        .enabled(if: NodeJS.runsTests(needing: ["redux"]), "needs Node 18 or later and node-redux"))
     func module() async throws {
-        let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+        let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .appendingPathComponent("redux").path
+        let tests = try FileManager.default.contentsOfDirectory(atPath: folder)
+            .filter { $0.hasSuffix(".test.mjs") }.map { "\(folder)/\($0)" }
+        try #require(!tests.isEmpty)
         // `timeout` also terminates the process of each test file.
-        let run = try await Command(["timeout", "240", try #require(Self.node), "--test", tests])
-            .result()
+        let run = try await Command(["timeout", "240", "node", "--test"] + tests).result()
         #expect(run.status == 0, "\(run.output)\(run.errors)")
     }
 
-    @Test(.enabled(if: node != nil, "needs Debian's nodejs"))
+    @Test(.enabled(if: NodeJS.runsTests(), "needs Node 18 or later"))
     func `the two served files are all that a socket needs`() async throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
@@ -35,7 +31,7 @@ import Web
             console.log(Object.keys(socket).join(" "), socket.io().emit("typed").active);
             """
         for (name, text) in files { try Data(text.utf8).write(to: folder.appending(path: name)) }
-        let run = try await Command([try #require(Self.node), folder.path + "/app.js"]).result()
+        let run = try await Command(["node", folder.path + "/app.js"]).result()
         #expect(run.output == "Manager Socket connect default io true\n", "\(run.errors)")
     }
 }

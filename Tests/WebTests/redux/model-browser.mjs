@@ -23,7 +23,8 @@ function simulateTime() {
   const timers = new Set();
   let now = performance.now();
   Date.now = () => Math.round(navigationStart + now);
-  performance.now = () => now;
+  // Node 18 does not allow an assignment.
+  Object.defineProperty(performance, "now", { value: () => now });
   globalThis.clearTimeout = (timer) => timers.delete(timer);
   globalThis.setTimeout = (run, delay = 0) => {
     const timer = { run, at: now + Math.max(1, delay) };

@@ -6,7 +6,7 @@ packages_of() {
     local group
     for group; do
         case $group in
-            quick) echo shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils ;;
+            quick) echo gettext shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils ;;
             default | long) packages_of quick && echo chromium vim xdg-utils python3-gi ;;
             all)
                 packages_of default
@@ -47,6 +47,12 @@ install_release_systems() {
     scripts/lab firewall --install && scripts/lab guest --install && scripts/debian13 --install
 }
 
+# An earlier run may have installed a version that is no longer the newest.
+install_newest_node() { rm -rf .build/newest && need_conda_packages .build/newest nodejs; }
+
+# Whether to run the tests that need Node 18, the first version with fetch. In CI they run, and fail without it.
+runs_node_tests() { [[ ${CI:-} == true ]] || node -e 'process.exit(+(parseInt(process.versions.node) < 18))' 2>/dev/null; }
+
 # attempt_installation NAME COMMAND...: only in CI is the command's failure an error.
 attempt_installation() {
     local remedy='run scripts/bootstrap --tests; --lab and --all need root'
@@ -85,4 +91,6 @@ install_tier_tools() {
     [[ $1 == all ]] || return 0
     install_tools 'systems for a release' install_release_systems
     install_tools 'oldest libraries' need_conda_packages .build/oldest sqlite=3.37.0 python=3.10
+    install_tools 'newest Node' install_newest_node
+    install_tools 'minimal Debian 12' scripts/debian12 --install
 }

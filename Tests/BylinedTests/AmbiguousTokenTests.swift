@@ -26,8 +26,7 @@ import Testing
                 host.process?.state.locking.pending(of: article).first?.claim.id.lamport)
         }
         try #require(tokens[0] == tokens[1])
-        // After a shorter cut, the links deliver the claim as pending, and the loser retries.
-        simulation.run(.seconds(4))
+        simulation.run(.seconds(1))
         simulation.connectivity.heal()
         simulation.connectivityChanged()
         simulation.run(.seconds(10))

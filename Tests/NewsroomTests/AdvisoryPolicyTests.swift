@@ -13,7 +13,7 @@ private func key(_ number: UInt8) -> MemberID {
 private func contender(
     _ member: UInt8, term: UInt64, at stamp: UInt64, names: [(UInt8, UInt64)] = [],
     released: Bool = false, established: Bool = false, cutOff: Bool = false,
-    takeover: Bool = false, ended: Bool = false
+    takeover: Bool = false, ended: Bool = false, tenure: Claim.Tenure? = nil, saved: Bool = false
 ) throws -> Contender {
     var claim = Claim(
         article: try ArticleID("a"),
@@ -24,7 +24,17 @@ private func contender(
         },
         status: released ? .released : .held, isTakeover: takeover)
     claim.wasCutOff = cutOff ? true : nil
+    (claim.isEstablished, claim.tenure) = (established, tenure)
+    if saved { claim.changes = Changes(.saved, since: .unknown) }
     return Contender(claim: claim, isEstablished: established, isEnded: ended)
+}
+
+private func tenure(
+    term: UInt64, at stamp: UInt64, established: UInt64? = nil, passed: [Contender] = []
+) -> Claim.Tenure {
+    Claim.Tenure(
+        term: Term(clamping: term), lamport: LamportStamp(clamping: stamp),
+        established: established.map { Term(clamping: $0) }, passed: passed.map(\.claim.id))
 }
 
 private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
@@ -103,12 +113,41 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(settle(try contender(1, term: 1, at: 5, ended: true)) == .withdraw(to: nil, .ended))
     }
 
-    @Test func `answered: a claim that was made cut off yields to the connected holder`() throws {
-        let mine = try contender(1, term: 2, at: 8, names: [(1, 5)], cutOff: true)
-        let holder = try contender(2, term: 2, at: 9, names: [(2, 6), (1, 5)])
-        #expect(settle(mine, holder) == .withdraw(to: holder.claim, .tie, mark: .cutOffClaimYields))
-        let connected = try contender(1, term: 2, at: 8, names: [(1, 5)])
-        #expect(settle(connected, holder) == renewal(of: connected))
+    @Test func `a contested claim that decides is not renewed`() throws {
+        let (mine, rival) = (try contender(1, term: 2, at: 5), try contender(2, term: 2, at: 9))
+        #expect(settle(mine, rival, knowing: HolderKnowledge(isContested: true)) == .keep)
+    }
+
+    @Test func `a renewal keeps the standing of its established first claim`() throws {
+        let cy = try contender(1, term: 1, at: 5)
+        let ada = try contender(
+            2, term: 2, at: 12, names: [(2, 9)], tenure: tenure(term: 1, at: 9, established: 1))
+        #expect(
+            settle(cy, ada, knowing: HolderKnowledge(isInformed: true))
+                == .withdraw(to: ada.claim, .tie))
+    }
+
+    @Test func `successor: a take-over beats a renewal of the tenure that it has passed`() throws {
+        let first = try contender(2, term: 1, at: 3)
+        let ada = try contender(2, term: 4, at: 12, tenure: tenure(term: 1, at: 3, established: 1))
+        let origin = tenure(term: 2, at: 7, passed: [first])
+        let bo = try contender(1, term: 2, at: 7, takeover: true, tenure: origin)
+        #expect(
+            settle(bo, ada)
+                == .claimAgain(
+                    naming: [bo.claim.id, ada.claim.id], skipsTerm: true, mark: .successorRenews))
+        #expect(
+            settle(try contender(1, term: 2, at: 7, tenure: origin), ada)
+                == .withdraw(to: ada.claim, .tie))
+    }
+
+    @Test func `vacant: a marked release is harmless, unless it reports a save`() throws {
+        let mine = try contender(1, term: 1, at: 5, cutOff: true)
+        let idle = try contender(2, term: 3, at: 9, released: true, cutOff: true)
+        #expect(
+            settle(mine, idle) == .claimAgain(naming: [mine.claim.id], mark: .vacantArticleKept))
+        let saved = try contender(2, term: 3, at: 9, released: true, cutOff: true, saved: true)
+        #expect(settle(mine, saved) == .withdraw(to: saved.claim, .away))
     }
 
     @Test func `threatened: a copied key does not claim again`() throws {
@@ -123,7 +162,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
                 == .claimAgain(naming: [mine.claim.id], mark: .forgottenRivalOutranked))
     }
 
-    @Test func `unaware: an informed holder supersedes a claim that did not know of her`() throws {
+    @Test func `senior: an informed holder supersedes a claim that did not know of her`() throws {
         let node = HolderKnowledge(isInformed: true)
         let mine = try contender(1, term: 2, at: 5)
         for rival in [
@@ -132,7 +171,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
             let both = [mine.claim.id, rival.claim.id]
             #expect(
                 settle(mine, rival, knowing: node)
-                    == .claimAgain(naming: both, mark: .uninformedWinnerSuperseded))
+                    == .claimAgain(naming: both, skipsTerm: true, mark: .seniorRenews))
         }
         for rival in [
             try contender(2, term: 3, at: 9, established: true),
@@ -143,16 +182,16 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         }
     }
 
-    @Test func `missed: a tenure that ended before her claim does not end it`() throws {
+    @Test func `vacant: a tenure that ended before her claim does not end it`() throws {
         let node = HolderKnowledge(claimedBeforeMeetingDecider: true)
         let mine = try contender(1, term: 2, at: 5)
         let finished = try contender(2, term: 3, at: 4, released: true)
-        let both = [mine.claim.id, finished.claim.id]
         #expect(
             settle(mine, finished, knowing: node)
-                == .claimAgain(naming: both, mark: .missedTenureSuperseded))
+                == .claimAgain(naming: [mine.claim.id], mark: .vacantArticleKept))
         #expect(settle(mine, finished) == .withdraw(to: finished.claim, .away))
-        let taker = try contender(2, term: 3, at: 9, names: [(1, 5)], released: true)
+        let taker = try contender(
+            2, term: 3, at: 9, names: [(1, 5)], released: true, takeover: true)
         #expect(settle(mine, taker, knowing: node) == .withdraw(to: taker.claim, .takenOver))
     }
 
@@ -173,7 +212,9 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         let earlier = try contender(2, term: 2, at: 4)
         let settled = try contender(2, term: 2, at: 9, established: true)
         let later = try contender(2, term: 3, at: 9)
-        let taker = try contender(2, term: 3, at: 9, names: [(1, 5)])
+        let taker = try contender(2, term: 3, at: 9, names: [(1, 5)], takeover: true)
+        let ofOrphan = try contender(2, term: 3, at: 9, names: [(1, 5)])
+        #expect(settle(mine, ofOrphan) == .withdraw(to: ofOrphan.claim, .away))
         #expect(settle(mine, earlier) == .withdraw(to: earlier.claim, .tie))
         #expect(settle(mine, settled) == .withdraw(to: settled.claim, .tie))
         #expect(settle(mine, later) == .withdraw(to: later.claim, .away))

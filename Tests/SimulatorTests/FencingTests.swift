@@ -125,8 +125,7 @@ import Testing
         cluster.partition([0, 1], [2, 3, 4])
         cluster[0].claim(article)
         cluster[2].claim(article)
-        // After a shorter cut, the links deliver the claim as pending, and the minority retries.
-        cluster.run(.seconds(4))
+        cluster.run(.seconds(1))
         let minority = try #require(cluster[0].state.locking.pending(of: article).first?.claim.id)
         let lock = try #require(cluster[3].lock(article))
         let token = lock.claim.id.lamport

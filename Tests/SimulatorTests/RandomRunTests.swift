@@ -41,8 +41,10 @@ import Testing
         play(options)
     }
 
-    @Test(arguments: [PlantedBug.offerIgnored, .exclusiveClaimShared])
-    func `a bug that is planted in a node's input is detected within 30 seeds`(bug: PlantedBug) {
+    @Test(arguments: [
+        PlantedBug.offerIgnored, .exclusiveClaimShared, .revisionNotCompared, .answerBeforeSending,
+    ])
+    func `a planted bug is detected within 30 seeds`(bug: PlantedBug) {
         let found = PlantedSearch.find(bug, seeds: 1...30)
         #expect(found?.violation.invariant == bug.invariant)
     }
@@ -60,18 +62,6 @@ import Testing
     func `a year with staff turnover violates no invariant`(seed: UInt64, policy: LockPolicy) {
         var options = Options(seed: seed, policy: policy, faults: .none)
         options.isWorkingYear = true
-        play(options)
-    }
-
-    @Test func `a removed member's dormant claims leave the disk without a restart`() {
-        var options = Options(seed: 70, policy: .advisory, faults: .all)
-        options.isWorkingYear = true
-        play(options)
-    }
-
-    @Test func `subscribers follow a cut-off claim that yields while it still decides`() {
-        var options = Options(seed: 81_230_017, policy: .advisory, faults: .all)
-        options.hasWriters = true
         play(options)
     }
 

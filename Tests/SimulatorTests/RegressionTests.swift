@@ -9,7 +9,7 @@ import Testing
 ///
 /// Each script is played with ten or more timings. A comment `# reaches: BRANCH` or
 /// `# detects: BUG` makes the test fail once the script no longer takes that rare branch, or no
-/// longer detects that planted bug.
+/// longer detects that planted bug. `# holds: n0 @story` names the holder at the end.
 @Suite(.long) struct RegressionTests {
     private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Regressions")
@@ -29,6 +29,10 @@ import Testing
             let outcome = Run.play(script)
             #expect(outcome.violation == nil, "timing \(script.timing)")
             reached.formUnion(outcome.rareBranches)
+            for match in text.matches(of: /# holds: n(\d+) @(\S+)/) {
+                let holders = outcome.holders[try ArticleID(String(match.2))] ?? []
+                #expect(holders.map(String.init) == [String(match.1)], "timing \(script.timing)")
+            }
         }
         for name in text.matches(of: /# reaches: (\w+)/).map(\.1) {
             #expect(reached.contains(try #require(RareBranch(rawValue: String(name)))))

@@ -10,7 +10,10 @@ import Testing
     }
 
     /// A larger statement would be invisible to every daemon, old or new.
-    @Test func `a claim with every field at its limit survives a round trip and fits a statement`()
+    @Test(arguments: [LockPolicy.advisory, .quorum])
+    func `a claim with every field at its limit survives a round trip and fits a statement`(
+        policy: LockPolicy
+    )
         throws
     {
         let member = MemberID(try #require(Bytes32([UInt8](repeating: 7, count: 32))))
@@ -24,7 +27,8 @@ import Testing
         let article = try ArticleID(String(repeating: "x", count: NewsroomLimits.articleBytes))
         var claim = Claim(
             article: article, id: id, term: term,
-            supersedes: Array(repeating: id, count: NewsroomLimits.supersedes),
+            supersedes: Array(
+                repeating: id, count: policy == .quorum ? NewsroomLimits.supersedes : 3),
             metadata: ClaimMetadata(
                 desk: try longest(64), title: try longest(NewsroomLimits.titleBytes), note: note,
                 agent: try longest(NewsroomLimits.agentBytes)), since: time,
@@ -43,10 +47,26 @@ import Testing
         claim.changes = Changes(.saved, since: time, revision: name)
         claim.handover = Handover(from: id, changes: claim.changes, note: note)
         (claim.yielded, claim.takesBack) = (.max, true)
+        if policy == .advisory {
+            (claim.isEstablished, claim.wasCutOff, claim.clockCorrection) = (
+                true, true, .days(-9_999)
+            )
+            claim.tenure = Claim.Tenure(
+                term: term, lamport: .max, established: term,
+                passed: Array(repeating: id, count: NewsroomLimits.passedRivals))
+        }
         #expect(try ClaimCodec.value(of: ClaimCodec.field(claim), member: member) == claim)
         // The entry adds its key, and the statement at most 160 bytes of ids and numbers.
         let size =
             ClaimCodec.encode(claim).count + EntryCodec.bytes(of: .claim(article)).count + 160
         #expect(size <= WireLimits.plainStatementBytes)
+    }
+
+    @Test func `a tenure that began after its claim is dropped, and the claim stays`() throws {
+        let id = StampID(lamport: LamportStamp(clamping: 5), member: MemberID(.zero))
+        let claim = Claim(article: try ArticleID("a"), id: id, term: Term(clamping: 2))
+        var field = ClaimCodec.field(claim)
+        (field.tenure.term, field.tenure.lamport) = (3, 5)
+        #expect(try ClaimCodec.value(of: field, member: id.member) == claim)
     }
 }

@@ -769,10 +769,10 @@ paths:
   /v1/notices:
     get:
       tags: [Events and actions]
-      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`). Notices survive restarts.
+      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`). Notices survive restarts.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
+        '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned`, `overlapped` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }
   /v1/notices/seen:
     post:
       tags: [Events and actions]
@@ -1491,7 +1491,7 @@ components:
         editorText: { $ref: '#/components/schemas/EditorText' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         lock: { $ref: '#/components/schemas/Lock' }
-        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, stayedConnected, majority] }
+        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, stayedConnected, heldFirst, majority] }
         lost: { type: array, items: { type: object, required: [holder, claim, term], properties: { holder: { $ref: '#/components/schemas/Holder' }, claim: { type: string }, term: { type: integer }, reason: { type: string } } } }
         check: { type: string, examples: [current, stale, free, pending, unverified], description: The outcome of a check without token and revision }
         maySave: { type: boolean }
@@ -1675,7 +1675,7 @@ components:
         language: { type: string, description: 'The language of every `editorText`, such as de; absent up to 0.12.0' }
         cutOffReason:
           type: string
-          examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
+          examples: [listening, sleeping, unheard, syncing, behind, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
           description: |
             Why this machine is cut off:
             - `listening`: The daemon started or woke less than 5 s ago.
@@ -1685,6 +1685,7 @@ components:
             - `noMajority`: Under the policy quorum, it reaches no majority.
             - `suspectedPartition`: Several colleagues vanished together. Two laptops that were closed within 10 s can look like that; if they did leave, restart the daemon. Without logind, or if the network goes down first, a sleep is not announced, and counts as vanishing.
             - `unreachable`: A colleague's daemon answers only mDNS. Behind a router that reflects mDNS, a daemon that has vanished seems to answer for up to two minutes.
+            - `behind`: This machine has missed a colleague's change, and has no TCP link over which to fetch it.
             - `awaitingGateway`: The router of a known network ignores probes.
             - `hearsNobody`: Neither a colleague nor the router of a known network responds.
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
@@ -1768,14 +1769,14 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported, fileReported, unprotected, protected, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported, fileReported, unprotected, protected, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, overlapped, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
           description: 'Since 0.11.0: `fileUnreported` if no program reports a document that the board has opened, and `fileReported` once one does or the editor claims it; `unprotected` when a folder has been unprotected for a minute, and `protected` when that ends'
         text: { type: string, description: 'A description of the event for this daemon''s editor' }
         editorText: { type: string, description: 'For an event that concerns this editor personally: whole sentences, as in a desktop notification. They name no command, and a machine only if its editor has several. Since 0.10.0' }
         article: { type: string, description: 'The affected article; absent if the event concerns members, several articles or the stream''s client' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock, unless it is free; pending: the claim' }
-        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: the new holder; given: the previous holder, or null if this member waited and nobody handed the article over; asked, answered: the sender; withdrawn: the claimant; cloned: the member whose key two machines use; forked: the member that signed conflicting entries; revisionForked: the member that saved the other revision; removed, rekeyed, promoted: the admin who made the change, absent if the recovery code was used' }
+        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: the new holder; given: the previous holder, or null if this member waited and nobody handed the article over; asked, answered: the sender; withdrawn: the claimant; cloned: the member whose key two machines use; forked: the member that signed conflicting entries; revisionForked: the member that saved the other revision; overlapped: the member that also worked on the article; removed, rekeyed, promoted: the admin who made the change, absent if the recovery code was used' }
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }

@@ -20,7 +20,8 @@ struct DesktopNotification: Hashable, Sendable {
     var isRequest: Bool { if case .request = cause { true } else { false } }
 
     private static let alarms: Set<EventName> = [
-        .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned, .unprotected,
+        .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .overlapped, .cloned,
+        .unprotected,
     ]
 
     init(_ text: String, about article: String?, names: FileNames = FileNames()) {

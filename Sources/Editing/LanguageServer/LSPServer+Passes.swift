@@ -67,7 +67,8 @@ extension LSPServer {
             askMessages[article, default: [:]][asker.member] = event.message
         }
         // A window shows a request and a hand-over in its state.
-        let isShown = [.answered, .revisionForked].contains(event.name) && !concerned.isEmpty
+        let isShown =
+            [.answered, .revisionForked, .overlapped].contains(event.name) && !concerned.isEmpty
         if isShown
             || [.asked, .given].contains(event.name)
                 && concerned.contains(where: { !$0.document.isWindow })

@@ -17,6 +17,8 @@ public struct Outcome: Sendable {
     package let rareBranches: Set<RareBranch>
     /// The invariants that were not checked in full.
     public let exemptions: [Invariant]
+    /// The machines that hold each article at the end, by index.
+    let holders: [ArticleID: [Int]]
     /// The acts and faults of the run. Nil for a working week or year.
     public let script: Script?
 }
@@ -74,12 +76,16 @@ public enum Run {
             // A violation ended the run early.
             steps.append(Step(at: simulation.now + .seconds(1), verb: .setup(.recover), words: []))
         }
+        var holders: [ArticleID: [Int]] = [:]
+        for host in simulation.hosts {
+            for claim in host.heldClaims { holders[claim.article, default: []].append(host.index) }
+        }
         return Outcome(
             seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
             milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions,
             rareBranches: simulation.rareBranches,
             exemptions: Invariant.allCases.filter(simulation.isExempt),
-            script: steps.isEmpty ? nil : Script(steps: steps))
+            holders: holders, script: steps.isEmpty ? nil : Script(steps: steps))
     }
 
     private static func runWithFaults(_ runner: StepRunner, using random: inout SplitMix64) {

@@ -126,8 +126,6 @@ extension PastTenure.Change {
         await office.cut([ada], from: [grace, linus])
         for machine in [ada, grace] { try await machine.hold("story") }
         #expect(try await ada.history("story").map(\.holder.editor) == ["Ada"])
-        // After a shorter cut, the claims count as simultaneous, and either may win.
-        await office.advance(by: .seconds(4))
         await office.heal()
         try await office.agree(that: "Grace", holds: "story", within: .seconds(8))
         try await office.advance(until: "all have the same history", within: .seconds(8)) {

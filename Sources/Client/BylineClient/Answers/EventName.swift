@@ -62,6 +62,8 @@ extension EventName {
     public static var cloned: Self { named() }
     /// The local member and a colleague saved different texts based on the same revision.
     public static var revisionForked: Self { named() }
+    /// The local member keeps an article that a colleague has also worked on, out of reach.
+    public static var overlapped: Self { named() }
     /// A member signed two different entries with the same version.
     public static var forked: Self { named() }
     /// A member was removed from the newsroom.

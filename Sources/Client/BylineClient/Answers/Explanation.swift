@@ -14,8 +14,10 @@ extension DecidingRule {
     public static var lowestStamp: Self { named() }
     /// Among simultaneous claims with the same stamp, this one has the lowest member id.
     public static var lowestMember: Self { named() }
-    /// The holder stayed connected, and the other claim was made without knowing of hers.
+    /// The holder stayed connected, and the other claim was made while cut off.
     public static var stayedConnected: Self { named() }
+    /// The holder had the article first, and was out of the other claimant's reach.
+    public static var heldFirst: Self { named() }
     /// A majority of the voters certified the claim (policy `quorum`).
     public static var majority: Self { named() }
 }

@@ -39,6 +39,11 @@ extension Wording {
                     fork),
                 t("Compare the two, because one may lack the other's changes."),
             ])
+        case .overlapped:
+            return join([
+                t("{name} also worked on {article} while you held it.", values),
+                t("Check that your text has their changes before you save."),
+            ])
         case .cloned: return text(of: .copiedKey, about: event.by)
         default: return membership(event)
         }

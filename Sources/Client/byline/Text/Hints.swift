@@ -7,7 +7,8 @@ enum Hints {
     private static let events: [EventName: String] = [
         .asked: "`byline answer`", .cloned: "`byline invite`",
         .forked: "`byline rekey`", .inviteOverused: "`byline members`",
-        .revisionForked: "`byline history`", .blocked: "`byline take`",
+        .revisionForked: "`byline history`", .overlapped: "`byline history`",
+        .blocked: "`byline take`",
         .fileHeld: "`byline ask`, `byline claim --wait`", .fileChanged: "`byline versions`",
     ]
 

@@ -14,6 +14,7 @@ public struct LockLayer: Hashable, Sendable {
     public internal(set) var sessionTable: SessionTable
     /// When to repeat relayed acks.
     var ackRetries = AckRetries()
+    var rivalries = Rivalries()
     /// What this node may have missed while it was away.
     var verification = ClaimVerification()
     /// The latest saves of every article, and the revisions that this member's editor works from.

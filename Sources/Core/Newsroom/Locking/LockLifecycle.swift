@@ -75,6 +75,7 @@ extension LockLayer {
     /// Begins the run's first instance, once the peers' last known entries have been loaded.
     package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
+        for claim in kept where claim.isHeld { updateContest(of: claim) }
         markLastKnownLocksAnnounced()
         markClaimsUnverified()
         // No sync will deliver the last known claims again, so they are acknowledged now.
@@ -202,6 +203,7 @@ extension LockLayer {
         withdrawFoldersIfUnwatched(&out)
         retryPendingClaims(&out)
         retryRelayedAcks(&out)
+        if !rivalries.contested.isEmpty { settle(rivalries.contested, &out) }
         clearCutOffMarks(&out)
     }
 

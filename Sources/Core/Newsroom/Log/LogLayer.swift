@@ -29,6 +29,7 @@ public struct LogLayer: Hashable, Sendable {
     /// The exchange of history with peers' journals; nil if this node has no journal.
     var history: HistoryExchange?
     var syncTable = SyncTable()
+    var announcedWrites: [MemberID: AnnouncedWrites] = [:]
 
     package init(on peers: PeerLayer) { self.peers = peers }
 
@@ -73,6 +74,7 @@ public struct LogLayer: Hashable, Sendable {
     package mutating func forgetQuotas(of other: MemberID) {
         quotas.forget(other)
         equivocations.forget(other)
+        announcedWrites[other] = nil
     }
 
     /// Returns a digest of the replicated state for users to compare. It is equal on nodes with the

@@ -111,7 +111,7 @@ extension NewsroomState {
     // MARK: Connectivity
 
     mutating func updateConnectivity(_ out: inout Outbox) {
-        if let changes = peers.updateConnectivity() {
+        if let changes = peers.updateConnectivity(isBehind: locking.log.isBehindWithoutLink) {
             out.touched.formUnion(locking.lockTable.contests.keys)
             locking.follow(changes, &out)
         }

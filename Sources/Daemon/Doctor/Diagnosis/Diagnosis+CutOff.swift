@@ -35,6 +35,10 @@ extension Diagnosis {
                     + "left, this ends within two minutes.")
             return [finding]
         }
+        if reason == "behind" {
+            let fix = "Let the firewalls of this machine and of the network pass Byline's TCP port."
+            return [Finding(.cutOff, cause: cause, fix: fix)]
+        }
         if seen.router.isBlocked && reason == "hearsNobody" {
             let fix =
                 "If this is the office, turn on \"allow LAN access\" in the VPN client, or let the "

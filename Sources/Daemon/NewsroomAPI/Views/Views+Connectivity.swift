@@ -117,6 +117,9 @@ extension Views {
             "this machine receives messages from colleagues, but none of them receives its "
                 + "messages"
         case .syncing: "this machine has not synced with a colleague yet"
+        case .behind:
+            "this machine has missed a colleague's change and cannot fetch it, because no TCP "
+                + "connection to a colleague gets through"
         case .noMajority: "this machine cannot reach a majority of the newsroom"
         case .suspectedPartition: "this machine lost several colleagues simultaneously"
         case .unreachable: "this machine has found a colleague's daemon but cannot reach it"
@@ -136,6 +139,7 @@ extension Views {
     private func advice(_ reason: Newsroom.CutOffReason) -> String {
         switch (reason, state.peers.networkFinding) {
         case (.listening, _), (.syncing, _), (.awaitingGateway, _): "try again in a moment"
+        case (.behind, _): "check the firewall with `byline doctor`"
         case (.noMajority, _): "save once more colleagues' daemons are running"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
         case (_, .unknownNetwork): "if \(Self.trustAdvice)"
@@ -153,7 +157,8 @@ extension Views {
         case .hearsNobody where state.peers.networkFinding == .unknownNetwork:
             "If \(Self.trustAdvice). Otherwise run `byline doctor`"
         case .listening, .sleeping, .awaitingGateway: "This takes less than a minute"
-        case .unheard, .syncing, .unreachable, .hearsNobody: "Run `byline doctor` to find the cause"
+        case .unheard, .syncing, .behind, .unreachable, .hearsNobody:
+            "Run `byline doctor` to find the cause"
         case .noMajority:
             "Claims stay pending until a majority is reachable. If enough daemons are running, "
                 + "run `byline doctor`"

@@ -51,6 +51,7 @@ extension Views {
         case .answered(let heard): return answer(heard)
         case .line(let article): return line(article)
         case .lost(let notice): return loss(notice)
+        case .overlapped(let release, let time): return overlap(with: release, at: time)
         case .seen(let ids):
             return Event(.seen, "you have seen \(ids.count) of your notices") {
                 $0.notices = ids.map { "\($0)" }

@@ -80,7 +80,7 @@ extension Views {
         let takeover =
             "the claim \(claim.takesBack == true ? "took the article back" : "was a take-over")"
             + saying(claim.reason)
-        let stamps = ([decision.winner] + decision.losers.map(\.id)).map {
+        let stamps = ([decision.winner] + decision.losers.map(\.firstID)).map {
             "\($0.lamport.value) for \(holder($0.member))"
         }
         let tie =
@@ -90,7 +90,9 @@ extension Views {
         case .unopposed: "there was no competing claim"
         case .takeover: takeover + ", which replaces the earlier holder's claim"
         case .highestTerm:
-            "this claim has the highest term: it was made after the earlier holder was gone"
+            "this claim has the highest term: it was made while the other holder was out of reach"
+        case .heldFirst:
+            "the holder had the article first, and the other claim was made out of reach"
         case .established: tie + "the one that had been acknowledged by a majority wins"
         case .lowestStamp: tie + "the lowest stamp wins"
         case .lowestMember: tie + "with equal stamps, the lowest member key wins"

@@ -79,4 +79,17 @@ extension Views {
             $0.at = timestamp(fork.at)
         }
     }
+
+    func overlap(with release: Claim, at time: WallTime) -> Event {
+        let colleague = holder(of: release)
+        let text =
+            "\(colleague) also worked on \(release.article) while you held it; "
+            + "check that your text has their changes before you save"
+        return Event(.overlapped, text, of: "\(release.article)") {
+            $0.by = colleague
+            $0.lock = lock(of: release.article)
+            $0.notice = "\(release.id)"
+            $0.at = timestamp(time)
+        }
+    }
 }

@@ -52,6 +52,12 @@ public enum ClaimCodec {
             $0.clockCorrection = claim.clockCorrection?.milliseconds ?? 0
             $0.releasedAt = claim.releasedAt?.millisecondsSinceEpoch ?? 0
             $0.cutOff = claim.wasCutOff == true
+            if let tenure = claim.tenure {
+                $0.tenure.term = tenure.term.number
+                $0.tenure.lamport = tenure.lamport.value
+                $0.tenure.established = tenure.established?.number ?? 0
+                $0.tenure.passed = tenure.passed.map(\.field)
+            }
             if let loss = claim.loss {
                 $0.loss.reason = loss.reason?.rawValue ?? ""
                 $0.loss.at = loss.at.millisecondsSinceEpoch
@@ -95,6 +101,7 @@ public enum ClaimCodec {
                 field: field.handoverNote, limit: NewsroomLimits.noteBytes)
         }
         if field.cutOff { claim.wasCutOff = true }
+        if field.hasTenure { claim.tenure = try? tenure(of: field) }
         if field.released, field.releasedAt != 0 {
             claim.releasedAt = WallTime(millisecondsSinceEpoch: field.releasedAt)
         }
@@ -113,6 +120,19 @@ public enum ClaimCodec {
                 at: WallTime(millisecondsSinceEpoch: field.loss.at),
                 winnerSince: since == 0 ? nil : WallTime(millisecondsSinceEpoch: since))
         }
+    }
+
+    /// Decodes the tenure, which cannot have begun after its claim. Terms start at 1.
+    private static func tenure(of claim: Byline_V1_Claim) throws(WireError) -> Claim.Tenure {
+        let field = claim.tenure
+        guard field.term > 0, max(field.term, field.established) <= claim.term,
+            field.lamport <= claim.lamport,
+            field.passed.count + claim.supersedes.count <= NewsroomLimits.supersedes
+        else { throw .malformed }
+        return Claim.Tenure(
+            term: try Term(field: field.term), lamport: try LamportStamp(field: field.lamport),
+            established: field.established == 0 ? nil : try Term(field: field.established),
+            passed: try field.passed.map(StampID.init(field:)))
     }
 
     /// Decodes the offer, which only a released claim may carry. Stamps start at 1, so 0 means

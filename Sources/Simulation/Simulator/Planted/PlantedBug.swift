@@ -8,7 +8,7 @@ public import Newsroom
 public enum PlantedBug: String, CaseIterable, Sendable {
     // Lock rules.
     case highestStampWins, establishedEvictedByLowerStamp, withdrawalForgotten, restampForgotten
-    case tokenAloneCompared
+    case tokenAloneCompared, standingIgnored
     case ackTwiceInATerm
     case quorumPendingCounts, quorumUnnamedTenure, quorumOpenPromiseIgnored
     // Replication.
@@ -20,7 +20,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     // Membership.
     case removalKeepsNothing
     // Notifications.
-    case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice
+    case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice, answerBeforeSending
     // Limits on a single member.
     case clockUnbounded
     // Failure detection.
@@ -28,7 +28,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
     // Permission to save.
     case hearingTakenForBeingHeard, knownNetworksIgnored, revisionsNotStored
-    case firewallTakenForCrash, hotspotTakenForOffice
+    case firewallTakenForCrash, hotspotTakenForOffice, missedWriteIgnored, revisionNotCompared
     // Unsaved changes.
     case unsavedOrphanClaimed, failureTakenForSave
     // The wait line.
@@ -113,6 +113,18 @@ extension PlantedBug {
                 summary: "a failed save counts as a save", invariant: .reportedSaves,
                 faults: .none)
         case .exclusiveClaimShared, .agentAskTakenForPerson: agentRow
+        case .standingIgnored:
+            Row(
+                summary: "a holder with the better standing withdraws", invariant: .winners,
+                faults: .network)
+        case .missedWriteIgnored:
+            Row(
+                summary: "a holder who cannot catch up may save", invariant: .missedWrites,
+                faults: .network)
+        case .revisionNotCompared:
+            Row(summary: "an old copy may be saved", invariant: .revisions, faults: .none)
+        case .answerBeforeSending:
+            Row(summary: "a claim is answered first", invariant: .effectOrder, faults: .none)
         default: otherRow
         }
     }

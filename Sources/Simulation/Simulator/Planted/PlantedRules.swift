@@ -16,12 +16,14 @@ extension PlantedBug {
             }
         case .establishedEvictedByLowerStamp, .quorumPendingCounts:
             rules.deciding = { PlantedBug.newest($0).min { $0.claim.id < $1.claim.id } }
-        case .withdrawalForgotten, .restampForgotten:
+        case .withdrawalForgotten, .restampForgotten, .standingIgnored:
             let settle = rules.settle
             rules.settle = { own, contenders, node in
                 let settlement = settle(own, contenders, node)
                 return switch (self, settlement) {
                 case (.withdrawalForgotten, .withdraw), (.restampForgotten, .claimAgain): .keep
+                case (.standingIgnored, .claimAgain(_, _, .seniorRenews)):
+                    .withdraw(to: AdvisoryPolicy.deciding(contenders)?.claim, .tie)
                 default: settlement
                 }
             }
@@ -71,6 +73,9 @@ extension Simulation {
         let isTokenAlone = bug == .tokenAloneCompared && lock?.lamport == claim.lamport
         switch state.locking.check(article, isTokenAlone ? lock : claim, revision: copy) {
         case .current: return true
+        case .staleCopy: return bug == .revisionNotCompared
+        case .unverified(let lock?, .cutOff(.behind)) where bug == .missedWriteIgnored:
+            return lock.claim.id == claim && copy == nil
         case .unverified(let lock?, .cutOff(.hearsNobody)) where bug == .cutOffShownAsHeld:
             return lock.claim.id == claim && copy == nil && state.peers.detector.isVerified
         case .unverified(let lock?, .cutOff(.unheard)) where bug == .hearingTakenForBeingHeard:

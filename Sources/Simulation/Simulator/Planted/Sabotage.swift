@@ -20,6 +20,7 @@ extension Simulation {
         case .revisionsNotStored: [Simulation.transformingEffects { [$0.withoutRevisions] }]
         case .noticeNotSent: [Simulation.transformingEffects { $0.isLoss ? [] : [$0] }]
         case .actionTwice: [Simulation.transformingEffects { $0.isAction ? [$0, $0] : [$0] }]
+        case .answerBeforeSending: [Simulation.answeringFirst]
         case .actionOutOfOrder: [Simulation.reversingActions]
         case .digestOffByOne: [Simulation.droppingFirstDeltaEntry]
         default:
@@ -103,6 +104,13 @@ extension Simulation {
         { _, timed, next in next(timed).flatMap(change) }
     }
 
+    private static var answeringFirst: Sabotage {
+        { _, timed, next in
+            let effects = next(timed)
+            return effects.filter(\.isAnswer) + effects.filter { !$0.isAnswer }
+        }
+    }
+
     private static var reversingActions: Sabotage {
         { _, timed, next in
             let effects = next(timed)
@@ -145,6 +153,10 @@ struct NoVerifier: SignatureVerifier {
 extension Effect {
     fileprivate var isLoss: Bool {
         if case .notify(.lost) = self { true } else { false }
+    }
+
+    fileprivate var isAnswer: Bool {
+        if case .answer = self { true } else { false }
     }
 
     fileprivate var isAction: Bool {

@@ -267,6 +267,7 @@ public final class Simulation {
     private func notifyEditor(_ announcement: Announcement, _ host: Host, _ process: Process) {
         switch announcement {
         case .lost(let notice): show(notice.claim, to: host, process)
+        case .overlapped(let release, _): show(release.id, to: host, process)
         case .answered(let heard): show(heard.id, to: host, process)
         default: return
         }

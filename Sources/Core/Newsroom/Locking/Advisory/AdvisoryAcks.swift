@@ -113,9 +113,12 @@ extension LockLayer {
         for article in articles {
             guard var mine = lockTable.lock(of: article), mine.member == member,
                 !mine.isEstablished, let voters = lockTable.voters(for: mine),
-                voters.contains(member), roster.isMajority(voters)
+                voters.contains(member), roster.isMajority(voters),
+                !rivalries.contested.contains(article)
             else { continue }
+            let term = mine.term
             mine.isEstablished = true
+            if mine.tenure?.established == nil { mine.tenure?.established = term }
             entries.append(write(.claim(mine), .claim(article), &out))
             records.append(.ownClaim(mine, written: now.wall))
         }

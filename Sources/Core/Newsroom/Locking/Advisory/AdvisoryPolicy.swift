@@ -6,11 +6,13 @@ public enum AdvisoryPolicy {
     /// Returns the deciding claim, given one claim per member. The highest term wins, then an
     /// established claim, then the lowest Lamport stamp, then the lowest member id.
     public static func deciding(_ contenders: some Sequence<Contender>) -> Contender? {
-        contenders.min { first, second in
-            if first.claim.term != second.claim.term { return first.claim.term > second.claim.term }
-            if first.isEstablished != second.isEstablished { return first.isEstablished }
-            return first.claim.id < second.claim.id
-        }
+        contenders.min(by: outranks)
+    }
+
+    static func outranks(_ first: Contender, _ second: Contender) -> Bool {
+        if first.claim.term != second.claim.term { return first.claim.term > second.claim.term }
+        if first.isEstablished != second.isEstablished { return first.isEstablished }
+        return first.claim.id < second.claim.id
     }
 
     /// Returns what the owner of a held claim must do. The first case that applies decides.
@@ -27,65 +29,77 @@ public enum AdvisoryPolicy {
         // Ended. Bo took Fred's lock over during Fred's holiday, and has left the newsroom.
         if own.isEnded { return .withdraw(to: nil, .ended) }
 
-        // Answered. Cy claimed while cut off, with a lower stamp than Ada's. When they meet, both
-        // claim again: Cy as the winner of the tie, and Ada because she stayed connected. Cy
-        // yields, or that could repeat for ever.
-        if let holder = connectedHolder(answering: mine, among: rivals) {
-            return .withdraw(to: holder, .tie, mark: .cutOffClaimYields)
-        }
-
-        if winner.id == mine.id {
-            // Threatened. Ada has won a tie with the stamp 41, but Grace's token is 43. A store
-            // that has seen 43 would refuse Ada's saves.
-            if rivals.contains(where: { threatens($0, mine) }) {
-                guard !node.isCloned else { return .keep }
-                return .claimAgain(naming: [mine.id], mark: .tieWinnerRenews)
-            }
-            // Forgotten. While Ada was cut off, Grace may have held the article with a higher
-            // token, and has deleted her release since.
-            if node.mayHaveMissedRival {
-                return .claimAgain(naming: [mine.id], mark: .forgottenRivalOutranked)
-            }
-            return .keep
-        }
+        if winner.id == mine.id { return defend(mine, against: rivals, knowing: node) }
 
         // At the highest term, no new claim can beat the winner.
         let lost = Settlement.withdraw(to: winner, reason(mine, lostTo: winner))
         guard winner.term.next > winner.term else { return lost }
-        let both = [mine.id, winner.id]
-        let isNamed = rivals.contains { $0.supersedes.contains(mine.id) }
+        let passers = rivals.filter { $0.hasPassed(mine) }
+        let wasTaken = passers.contains(where: \.isTakeover)
 
-        // Unaware. Cy's laptop was alone for a morning, and claimed the article in the belief that
-        // Ada had gone. Ada was at work throughout, and keeps it.
-        if node.isInformed, isUnaware(decider, of: mine, among: contenders) {
-            let mark: RareBranch =
-                winner.isHeld ? .uninformedWinnerSuperseded : .missedTenureSuperseded
-            return .claimAgain(naming: both, mark: mark)
-        }
-
-        // Missed. Grace held and released the article in the evening, when Ada had left. Ada claims
-        // it in the morning, before Grace arrives. Nobody else wants it, so she keeps it.
-        let isFinished = !winner.isHeld && winner.offer == nil
-        if isFinished, !isNamed, node.claimedBeforeMeetingDecider, !node.isCloned {
-            return .claimAgain(naming: both, mark: .missedTenureSuperseded)
-        }
-
-        // Revived. Cy claimed offline, without knowing of Fred's higher term. A departure has ended
+        // Vacant. Cy claimed offline, without knowing of Fred's higher term. A departure has ended
         // Fred's claim, and Cy does not lose to a claim that nobody holds.
-        if decider.isEnded, !isNamed { return .claimAgain(naming: both) }
+        let isNamed = rivals.contains { $0.supersedes.contains(mine.id) }
+        if decider.isEnded, passers.isEmpty, !isNamed {
+            return .claimAgain(naming: [mine.id, winner.id])
+        }
+        guard !node.isCloned else { return lost }
+
+        // Vacant. Grace released the article in the evening, when Ada had left. Ada claims it in
+        // the morning, before Grace arrives. Nobody else wants it, so she keeps it.
+        if !winner.isHeld, winner.offer == nil, passers.isEmpty {
+            let releases = contenders.filter { !$0.claim.isHeld && outranks($0, own) }
+            let areHarmless = releases.allSatisfy { isHarmless($0.claim, to: mine, knowing: node) }
+            if areHarmless || node.claimedBeforeMeetingDecider {
+                return renew(mine, against: winner, .vacantArticleKept)
+            }
+        }
+
+        // Successor. Bo took the article over from Ada. Before she learned that, she renewed her
+        // claim against Cy, and so has the higher term. Bo keeps it.
+        let isRightful = mine.isTakeover || mine.origin.established != nil
+        if mine.hasPassed(winner), isRightful, !wasTaken {
+            return renew(mine, against: winner, .successorRenews)
+        }
+
+        // Senior. Cy's laptop was out of reach, and claimed the article in the belief that it was
+        // free, or that Ada had gone. Ada was at work throughout, and keeps it.
+        if !winner.isTakeover, !wasTaken,
+            isSenior(mine, to: winner, isPassed: !passers.isEmpty, knowing: node)
+        {
+            return renew(mine, against: winner, .seniorRenews)
+        }
 
         // Beaten. Grace has taken the article over, won a tie, or claimed while Ada was away.
         return lost
     }
 
-    /// Returns the connected holder who has claimed again against a claim that was made cut off.
-    private static func connectedHolder(answering mine: Claim, among rivals: [Claim]) -> Claim? {
-        guard mine.wasCutOff == true, !mine.isTakeover, !mine.isEstablished else { return nil }
-        let first = mine.earliestOwnClaim
-        return rivals.filter { rival in
-            let named = rival.supersedes.filter { $0.member == mine.member && $0 >= first }
-            return rival.isHeld && rival.wasCutOff != true && named.contains(where: rival.answers)
-        }.min { $0.id < $1.id }
+    /// Settles a claim that decides its article.
+    private static func defend(
+        _ mine: Claim, against rivals: [Claim], knowing node: HolderKnowledge
+    )
+        -> Settlement
+    {
+        // The rival withdraws, or shows a better standing. If both renewed, both could lose.
+        guard !node.isContested else { return .keep }
+        // Ada has won a tie with the stamp 41, but Grace's token is 43. A store that has seen 43
+        // would refuse Ada's saves.
+        if rivals.contains(where: { threatens($0, mine) }) {
+            return node.isCloned ? .keep : .claimAgain(naming: [mine.id], mark: .tieWinnerRenews)
+        }
+        // While Ada was cut off, Grace may have held the article with a higher token, and has
+        // deleted her release since.
+        guard node.mayHaveMissedRival else { return .keep }
+        return .claimAgain(naming: [mine.id], mark: .forgottenRivalOutranked)
+    }
+
+    /// An older daemon may be renewing its held claim just now, so a term is skipped. A release is
+    /// not named, because an older daemon would take that for an answer.
+    private static func renew(_ mine: Claim, against winner: Claim, _ mark: RareBranch)
+        -> Settlement
+    {
+        guard winner.isHeld else { return .claimAgain(naming: [mine.id], mark: mark) }
+        return .claimAgain(naming: [mine.id, winner.id], skipsTerm: true, mark: mark)
     }
 
     /// Returns whether a beaten rival has the winner's term, or a token that is not lower. Once the
@@ -98,39 +112,46 @@ public enum AdvisoryPolicy {
             && !mine.supersedes.contains(rival.id)
     }
 
-    /// Returns whether the deciding claim was made without knowing that `mine` was held.
-    /// A take-over knew, and a claim that a majority has acknowledged wins in any case.
-    private static func isUnaware(
-        _ decider: Contender, of mine: Claim, among contenders: [Contender]
+    /// Returns whether nobody can have saved under a release after `mine` began. An editor who was
+    /// cut off was permitted no save, and may have begun from an old text.
+    private static func isHarmless(_ release: Claim, to mine: Claim, knowing node: HolderKnowledge)
+        -> Bool
+    {
+        if release.isMarked, !release.reportsOwnSave { return true }
+        return !mine.isMarked && node.earlierReleases.contains(release.id)
+    }
+
+    private static func isSenior(
+        _ mine: Claim, to winner: Claim, isPassed: Bool, knowing node: HolderKnowledge
     ) -> Bool {
-        let winner = decider.claim
-        let (isMineMarked, isWinnerMarked) = (mine.wasCutOff == true, winner.wasCutOff == true)
-        let wasWinnerCutOff = isWinnerMarked && !isMineMarked
-        let stayedWinnerConnected = winner.isHeld && isMineMarked && !isWinnerMarked
-        guard winner.term > mine.term || wasWinnerCutOff else { return false }
-        guard !stayedWinnerConnected, !decider.isEstablished else { return false }
-        let wasTaken = contenders.contains {
-            $0.claim.isTakeover && $0.claim.supersedes.contains(mine.id)
-        }
-        return !winner.isTakeover && !winner.answers(mine.id) && !wasTaken
+        guard mine.standing < winner.standing else { return false }
+        guard winner.origin.term > mine.origin.term else { return true }
+        // A later tenure knew more. It yields only to a holder who has not been away.
+        guard winner.origin.established == nil, !winner.answers(mine.id) else { return false }
+        let onlyWinnerWasCutOff = winner.isMarked && !mine.isMarked && !isPassed
+        return node.isInformed || onlyWinnerWasCutOff
     }
 
     private static func reason(_ mine: Claim, lostTo winner: Claim) -> LossReason {
-        // A winner that also supersedes its own earlier claim held the article all along.
-        let isOlder = winner.supersedes.contains { $0.member == winner.member }
-        if winner.supersedes.contains(mine.id) { return isOlder ? .tie : .takenOver }
-        // The winner of a tie may claim again before the loser has heard of its first claim.
-        let hasWonTie = isOlder && winner.term == mine.term.next
-        return winner.term == mine.term || hasWonTie ? .tie : .away
+        // An older daemon's renewal does not say when its tenure began.
+        if winner.tenure == nil, winner.earliestOwnClaim != winner.id {
+            return winner.answers(mine.id) || winner.term <= mine.term.next ? .tie : .away
+        }
+        if winner.tookOver(from: mine) { return .takenOver }
+        if winner.hasPassed(mine) { return .away }
+        let cameLater = winner.origin.term > mine.origin.term && winner.began >= mine.began
+        return cameLater ? .away : .tie
     }
 }
 
 extension Claim {
+    var isMarked: Bool { wasCutOff == true }
+
     /// The earliest claim of its own member that it names, or else itself.
     var earliestOwnClaim: StampID { supersedes.filter { $0.member == member }.min() ?? id }
 
-    /// Returns whether its claimant held the article all along, and claimed again against `rival`.
-    func answers(_ rival: StampID) -> Bool {
-        supersedes.contains(rival) && supersedes.contains { $0.member == member }
+    /// The rank of its tenure, which no renewal changes. The lower value is the better one.
+    fileprivate var standing: (established: UInt64, mark: Int, term: Term, first: StampID) {
+        (origin.established?.number ?? .max, isMarked ? 1 : 0, origin.term, firstID)
     }
 }

@@ -4,19 +4,14 @@ internal import Replication
 extension LockLayer {
     /// Removes the mark from this member's claims once no rival can be on its way.
     mutating func clearCutOffMarks(_ out: inout Outbox) {
-        guard !markedArticles.isEmpty, peers.hasStayedConnected, !peers.isCloned(member) else {
+        guard !markedArticles.isEmpty, peers.hasStayedInTouch, !peers.isCloned(member) else {
             return
         }
         for article in markedArticles.sorted().prefix(NewsroomLimits.releasesAtOnce) {
-            guard let contest = lockTable.contests[article],
-                var mine = contest.contenders[member]?.claim
+            guard var mine = lockTable.claim(of: article, by: member),
+                !rivalries.contested.contains(article),
+                !heldRivals(of: article).contains(where: { peers.detector.isHere($0.member) })
             else { continue }
-            // order-free: any of them
-            let hasRival = contest.contenders.values.contains {
-                $0.claim.member != member && $0.claim.isHeld
-                    && peers.detector.isHere($0.claim.member)
-            }
-            guard !hasRival else { continue }
             mine.wasCutOff = nil
             amend(mine, &out)
         }

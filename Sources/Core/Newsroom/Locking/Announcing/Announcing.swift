@@ -27,14 +27,9 @@ extension LockLayer {
         case (nil, nil): return
         case (let before?, nil):
             // A loss is announced by its notice, which is persisted first.
-            guard before.claim.member == member,
-                let notice = inbox.loss(of: before.claim, at: now.wall)
-            else { return out.add(.notify(end(of: before.claim))) }
-            // A cut-off claim may yield while it still decides. The holder whom the notice names
-            // then has no lock until it has claimed again.
-            if before.claim.wasCutOff == true, let winner = notice.winner, winner.isHeld {
-                out.add(.notify(.released(winner)))
-            }
+            let isLoss =
+                before.claim.member == member && inbox.loss(of: before.claim, at: now.wall) != nil
+            if !isLoss { out.add(.notify(end(of: before.claim))) }
         case (nil, let after?):
             out.add(.notify(.claimed(after)))
         case (let before?, let after?):
@@ -108,7 +103,7 @@ extension LockLayer {
             {
                 out.add(.notify(.amended(after)))
             }
-        } else if after.supersedes.contains(before.claim.id) && !before.isOrphaned
+        } else if after.tookOver(from: before.claim) && !before.isOrphaned
             && !log.replica.wasReleased(before.claim, before: after)
         {
             out.add(.notify(.taken(after, from: before.claim)))

@@ -16,8 +16,10 @@ public struct Decision: Hashable, Sendable {
         case lowestStamp
         /// Among simultaneous claims with equal stamps, this one has the lowest member id.
         case lowestMember
-        /// The holder stayed connected, and the other claim was made without knowing of hers.
+        /// The holder stayed connected, and the other claim was made while cut off.
         case stayedConnected
+        /// The holder had the article first, and was out of the other claimant's reach.
+        case heldFirst
         /// A majority of the voters certified the claim (`quorum` policy).
         case majority
     }
@@ -44,12 +46,16 @@ extension LockLayer {
             if let loss = other.loss { return loss.winnerSince == lock.since }
             // A holder who is away has not withdrawn yet, and older daemons record no loss.
             let isPredecessor =
-                other.id == lock.handover?.from || lock.supersedes.contains(other.id)
+                lock.hasPassed(other) || other.id == lock.handover?.from
+                || lock.supersedes.contains(other.id)
             return other.term == lock.term || isPredecessor && (other.isHeld || lock.isTakeover)
         }.sorted { $0.id < $1.id }
-        let rival = losers.first { $0.term == lock.term || $0.loss?.reason == .tie }
-        let hasRenewed = rival.map { $0.term < lock.term } ?? false
-        let winner = lock.supersedes.first { hasRenewed && $0.member == lock.member } ?? lock.id
+        let rival = losers.first {
+            $0.origin.term >= lock.origin.term || $0.loss?.reason == .tie
+        }
+        // An older daemon's renewal does not say how its tenure began, but names its earlier claim.
+        let isOldRenewal = lock.tenure == nil && rival?.term ?? lock.term < lock.term
+        let winner = isOldRenewal ? lock.earliestOwnClaim : lock.firstID
         let unrivalled: Decision.Rule = losers.isEmpty ? .unopposed : .highestTerm
         var rule = rival.map { tieRule(of: lock, as: winner, over: $0) } ?? unrivalled
         if lock.isTakeover { rule = .takeover }
@@ -58,8 +64,13 @@ extension LockLayer {
     }
 
     private func tieRule(of lock: Claim, as id: StampID, over rival: Claim) -> Decision.Rule {
-        if lock.answers(rival.id) { return .stayedConnected }
-        if id > rival.id { return .established }
-        return id.lamport == rival.id.lamport ? .lowestMember : .lowestStamp
+        if let tenure = lock.tenure {
+            if tenure.term < rival.origin.term { return .heldFirst }
+            if tenure.term > rival.origin.term { return .highestTerm }
+            // After a tie, only the renewal is established.
+            if tenure.established == tenure.term { return .established }
+        }
+        if id > rival.firstID { return rival.isMarked ? .stayedConnected : .established }
+        return id.lamport == rival.origin.lamport ? .lowestMember : .lowestStamp
     }
 }

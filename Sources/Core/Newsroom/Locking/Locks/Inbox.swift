@@ -11,7 +11,7 @@ public struct Inbox: Hashable, Sendable {
 
     init(_ boot: Boot) {
         seenFacts = Set(boot.seenFacts)
-        let stored = boot.notices.map(Announcement.lost) + boot.answers.map(Announcement.answered)
+        let stored = boot.notices.map(\.announcement) + boot.answers.map(Announcement.answered)
         for notice in stored.compactMap(UnseenNotice.init) { notices[notice.id] = notice }
     }
 

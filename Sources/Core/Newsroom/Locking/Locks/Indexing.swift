@@ -34,6 +34,7 @@ extension LockLayer {
                 journal(
                     entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
                 learnSave(from: entry, isNewest: true, &out)
+                noteRelease(claim, replacing: lockTable.claim(of: article, by: member))
                 contender = after
             }
             let lock = lockTable.lock(of: article)

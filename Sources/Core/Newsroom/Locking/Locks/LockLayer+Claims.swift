@@ -128,6 +128,10 @@ extension LockLayer {
         var claim = makeClaim(article, all, naming: names, since: now.wall)
         claim.handover = last?.nextHandover(to: member).flatMap { unexpired($0, of: article) }
         if !needsMajority, peers.isCutOff { claim.wasCutOff = true }
+        if !needsMajority {
+            let passed = heldRivals(of: article).prefix(NewsroomLimits.passedRivals).map(\.id)
+            claim.tenure = Claim.Tenure(term: claim.term, lamport: claim.id.lamport, passed: passed)
+        }
         if details.takesBack == true, all.isTakeover { claim.takesBack = true }
         handovers.trackers[article] = nil
         assumeGuestChanges(in: &claim, session: details.session)
@@ -155,7 +159,8 @@ extension LockLayer {
     /// Returns the next claim of an article, with a new stamp and a term above every known or
     /// promised term.
     mutating func makeClaim(
-        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime
+        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime,
+        skipsTerm: Bool = false
     ) -> Claim {
         let known = max(
             lockTable.contests[article]?.highestTerm ?? .zero,
@@ -165,12 +170,15 @@ extension LockLayer {
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
         let past = pastToKeep(article)
         if past != nil { node.mark(.pastCertificateCarried) }
-        let id = unlistedClaimID()
+        let attempted = lockTable.attempts[article]?.term ?? .zero
+        var term = max(known, promised, attempted, forgottenTerm, handedOn).next
+        if skipsTerm {
+            term = term.next
+            // No term may exceed its claim's stamp.
+            _ = node.clock.tick()
+        }
         var claim = Claim(
-            article: article, id: id,
-            term: max(
-                known, promised, lockTable.attempts[article]?.term ?? .zero, forgottenTerm, handedOn
-            ).next,
+            article: article, id: unlistedClaimID(), term: term,
             supersedes: Array(named.prefix(NewsroomLimits.supersedes)),
             certificate: past?.certificate, past: past?.claim, metadata: details.metadata,
             since: since, reason: details.reason,
@@ -185,6 +193,7 @@ extension LockLayer {
     /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
     /// broadcast.
     private mutating func commitClaim(_ claim: Claim, _ entry: NewsroomEntry, _ out: inout Outbox) {
+        updateContest(of: claim)
         let owners = sessionTable.claimOwners[claim.article].map {
             Record.claimOwners(claim.article, $0)
         }
@@ -204,20 +213,23 @@ extension LockLayer {
         log.publish([entry], recording: [.ownClaim(mine, written: now.wall)], &out)
     }
 
-    /// Replaces this member's claim with one at the next term and with a new stamp.
-    mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
+    /// Replaces this member's claim with one at a higher term and with a new stamp.
+    mutating func claimAgain(
+        _ mine: Claim, naming named: [StampID], skipsTerm: Bool = false, _ out: inout Outbox
+    ) {
         let article = mine.article
         var named = named
-        // A connected holder may answer any claim of this tenure, however many have followed it.
-        if mine.wasCutOff == true, !named.contains(mine.earliestOwnClaim) {
+        // An older daemon may answer any claim of this tenure, however many have followed it.
+        if mine.isMarked, !named.contains(mine.earliestOwnClaim) {
             named.append(mine.earliestOwnClaim)
         }
         var again = makeClaim(
-            article, ClaimDetails(of: mine), naming: named, since: mine.since)
+            article, ClaimDetails(of: mine), naming: named, since: mine.since, skipsTerm: skipsTerm)
         (again.changes, again.yielded) = (mine.changes, mine.yielded)
         (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
         again.clockCorrection = mine.clockCorrection
         again.wasCutOff = mine.wasCutOff
+        if !needsMajority { again.tenure = mine.origin }
         let entry = write(.claim(again), .claim(article), stamp: again.id.lamport, &out)
         commitClaim(again, entry, &out)
     }
@@ -249,6 +261,7 @@ extension LockLayer {
 
     mutating func endTenure(of article: ArticleID) {
         verification.endTenure(of: article)
+        rivalries.end(article)
         revisions.reduce(.tenureChanged(article))
         handovers.trackers[article] = nil
     }

@@ -6,9 +6,9 @@ package enum Settlement: Hashable, Sendable {
     /// Keep the claim unchanged.
     case keep
     /// Release the claim, and notify the editor of the winner, if there is one.
-    case withdraw(to: Claim?, LossReason, mark: RareBranch? = nil)
-    /// The claim is still valid, but a rival claim conflicts with it. Claim again at the next term.
-    case claimAgain(naming: [StampID], mark: RareBranch? = nil)
+    case withdraw(to: Claim?, LossReason)
+    /// The claim is still valid, but a rival claim conflicts with it. Claim again at a higher term.
+    case claimAgain(naming: [StampID], skipsTerm: Bool = false, mark: RareBranch? = nil)
 }
 
 /// What a node knows about one of its held claims, besides the claims of that article.
@@ -22,6 +22,10 @@ package struct HolderKnowledge: Hashable, Sendable {
     var mayHaveMissedRival = false
     /// Two machines run with this key. If both claimed again, they would chase each other.
     var isCloned = false
+    /// A held rival has just become known. See ``Rivalries``.
+    var isContested = false
+    /// The claims that were released before this tenure began.
+    var earlierReleases: Set<StampID> = []
 }
 
 extension LockLayer {
@@ -37,29 +41,34 @@ extension LockLayer {
     private mutating func settleClaim(of article: ArticleID, _ out: inout Outbox) {
         guard let contest = lockTable.contests[article], let own = contest.contenders[member],
             own.claim.isHeld
-        else { return }
+        else { return rivalries.end(article) }
         let mine = own.claim
+        let wasContested = rivalries.contested.contains(article)
+        updateContest(of: mine)
         // order-free: the rules use only minima and `contains` tests
         let contenders = contest.contenders.values.map(\.effective)
         switch rules.settle(own, contenders, knowledge(of: mine, in: contest)) {
-        case .keep: return
-        case .withdraw(let winner, let reason, let mark):
+        case .keep: if wasContested { establish([article], &out) }
+        case .withdraw(let winner, let reason): return lose(mine, to: winner, reason, &out)
+        case .claimAgain(let names, let skipsTerm, let mark):
             if let mark { node.mark(mark) }
-            lose(mine, to: winner, reason, &out)
-        case .claimAgain(let names, let mark):
-            if let mark { node.mark(mark) }
-            claimAgain(mine, naming: names, &out)
+            claimAgain(mine, naming: names, skipsTerm: skipsTerm, &out)
         }
+        reportOverlaps(with: mine, &out)
     }
 
     private func knowledge(of mine: Claim, in contest: Contest) -> HolderKnowledge {
         let met = contest.deciding.flatMap { peers.firstSync(with: $0.claim.member) }
         let claimed = verification.claimTimes[mine.article]
+        // order-free: builds a set
+        let earlier = contest.contenders.values.filter { wasReleased($0.claim, before: mine) }
         return HolderKnowledge(
             isInformed: peers.detector.isVerified && peers.isConnectedOrAlone
                 && peers.detector.hasListened(at: moment),
             claimedBeforeMeetingDecider: claimed.map { time in met.map { $0 > time } ?? true }
                 ?? false,
-            mayHaveMissedRival: mayHaveMissedRival(of: mine), isCloned: peers.isCloned(member))
+            mayHaveMissedRival: mayHaveMissedRival(of: mine), isCloned: peers.isCloned(member),
+            isContested: rivalries.contested.contains(mine.article),
+            earlierReleases: Set(earlier.map(\.claim.id)))
     }
 }

@@ -57,8 +57,7 @@ public enum QuorumPolicy {
             // withdraws, so that its editor does not keep a lock that all other nodes assign to the
             // rival.
             if decider.term == mine.term { return .withdraw(to: decider, .tie) }
-            let isNamed = decider.supersedes.contains(mine.id)
-            return .withdraw(to: decider, isNamed ? .takenOver : .away)
+            return .withdraw(to: decider, decider.tookOver(from: mine) ? .takenOver : .away)
         }
         if let decider {
             let isUnnamed = decider.isHeld && !mine.supersedes.contains(decider.id)

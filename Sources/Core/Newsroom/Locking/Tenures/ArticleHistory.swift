@@ -71,7 +71,7 @@ struct ArticleHistory {
         for other in claims[(index + 1)...] where counts(other) {
             let stamp = other.claim.id.lamport
             if let release = last.release, stamp >= release.entry.lamport { return (nil, stamp) }
-            if let drop, other.follows(drop), !other.claim.supersedes.contains(last.claim.id) {
+            if let drop, other.follows(drop), !other.claim.hasPassed(last.claim) {
                 return (nil, stamp)
             }
             let isOwnNext = last.release == nil && other.claim.member == last.claim.member
@@ -141,14 +141,23 @@ struct ArticleHistory {
     }
 
     private func ending(_ last: JournaledClaim, won winner: JournaledClaim) -> PastTenure.End {
-        let isNamed = winner.claim.supersedes.contains(last.claim.id)
+        let way = way(inWhich: last.claim, lostTo: winner.claim)
         // If neither knew of the other, the loser held the article until it learned of the winner.
-        let heard = isNamed ? nil : last.expiry?.at ?? last.release?.learned
+        let heard = way == .lost ? last.expiry?.at ?? last.release?.learned : nil
         return PastTenure.End(
-            isNamed ? .takenOver : .lost, by: winner.claim,
+            way, by: winner.claim,
             at: max(heard ?? winner.claim.began, last.claim.began),
             learned: last.release?.learned ?? winner.learned,
             revision: last.release?.claim.savedRevision?.name)
+    }
+
+    private func way(inWhich loser: Claim, lostTo winner: Claim) -> PastTenure.Way {
+        // An older daemon's renewal names its own claim first, and then the rival that it answers.
+        let isAnswer = winner.tenure == nil && winner.supersedes.first?.member == winner.member
+        guard winner.hasPassed(loser), !isAnswer else { return .lost }
+        // Format 1 does not tell a take-over from the claim of an orphan.
+        let mayBeOfFormat1 = winner.tenure == nil && winner.handover == nil
+        return winner.tookOver(from: loser) || mayBeOfFormat1 ? .takenOver : .succeeded
     }
 
     /// Returns whether a release with a higher stamp than `winner` was a reaction to it. A release

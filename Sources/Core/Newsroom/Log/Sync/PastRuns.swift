@@ -1,4 +1,4 @@
-internal import Replication
+package import Replication
 
 /// Tracks the claims and releases that this member or its peers lost in a crash.
 public struct PastRuns: Hashable, Sendable {
@@ -53,6 +53,9 @@ public struct PastRuns: Hashable, Sendable {
             && recalled.count < NewsroomLimits.notices
             && recalled.insert(claim).inserted
     }
+
+    /// Returns whether an earlier run has notified the editor about a claim.
+    package func hasNotice(of claim: StampID) -> Bool { notedLosses.contains(claim) }
 
     mutating func drop(through stamp: LamportStamp) { dropped = stamp }
 

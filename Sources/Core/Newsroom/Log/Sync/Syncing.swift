@@ -77,6 +77,7 @@ extension LogLayer {
             !(replica.namespaces[beacon.member]?.progress.map {
                 $0.instance == beacon.instance && $0.version >= beacon.version
             } ?? false)
+        recordAnnouncement(in: beacon, isBehind: isBehind)
         let isAlike = beacon.digestHint == digestHint
         // Equal hints imply equal state, just like a digest that shows nothing new.
         if isNew && !isBehind && isAlike { peers.recordSync(with: beacon.member) }

@@ -84,7 +84,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     mutating func enter(_ next: ConnectivityState, at now: Moment) -> Bool {
         var next = next
         if state == .alone, let reason = next.cutOffReason,
-            [.unheard, .syncing, .unreachable].contains(reason)
+            [.unheard, .syncing, .behind, .unreachable].contains(reason)
         {
             let contact = firstContact ?? now
             firstContact = contact

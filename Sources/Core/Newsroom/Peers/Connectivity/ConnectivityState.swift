@@ -24,6 +24,8 @@ public enum CutOffReason: String, Hashable, Sendable, CaseIterable {
     case unheard
     /// A peer hears the node, but they have not compared their entries yet.
     case syncing
+    /// The node has missed a write, and has no link over which to fetch it.
+    case behind
     /// No majority of the voters hears the node (policy `quorum`).
     case noMajority
     /// Several peers fell silent together without a goodbye.

@@ -57,12 +57,18 @@ extension PeerLayer {
     // MARK: The state
 
     /// Evaluates the state. Returns nil if it stays as it is.
-    package mutating func updateConnectivity() -> FailureDetector.Changes? {
+    ///
+    /// - Parameter isBehind: whether this node has missed a write that it cannot fetch.
+    package mutating func updateConnectivity(isBehind: Bool) -> FailureDetector.Changes? {
         if detector.hearsNobody && monitor.suspectsPartition == nil {
             monitor.assessSilence(of: detector.peers.filter { !roster.isSeat($0.key) })
             if monitor.suspectsPartition == true { node.mark(.partitionSuspected) }
         }
-        let next = needsMajority ? quorumConnectivity() : advisoryConnectivity()
+        var next = needsMajority ? quorumConnectivity() : advisoryConnectivity()
+        if isBehind, !isSoleVoter, [.connected, .cutOff(.syncing)].contains(next) {
+            node.mark(.behindWithoutLink)
+            next = .cutOff(.behind)
+        }
         defer { if monitor.state != .connected { monitor.networks.pauseProbation() } }
         guard monitor.enter(next, at: moment) else { return nil }
         guard monitor.state == .alone else { return FailureDetector.Changes() }
@@ -72,10 +78,12 @@ extension PeerLayer {
         return detector.showSilentPeersAsGone(roster)
     }
 
+    /// Whether nobody else can certify a claim.
+    private var isSoleVoter: Bool { facts.voters.current?.configuration.voters == [member] }
+
     private mutating func quorumConnectivity() -> ConnectivityState {
         guard let voters = facts.voters.current else { return silentOr(.noMajority) }
-        // Nobody else can certify a claim.
-        if voters.configuration.voters == [member] { return .connected }
+        if isSoleVoter { return .connected }
         monitor.acknowledgements.countMajority(
             of: voters.configuration, as: member, within: roster.goneAfter,
             at: moment)
@@ -219,9 +227,9 @@ extension PeerLayer {
 
     package var cutOffSince: Moment { monitor.cutOffSince }
 
-    /// Whether this node has been connected long enough to know every present member's claims.
-    package var hasStayedConnected: Bool {
-        connectivity == .connected && moment - monitor.since >= NewsroomLimits.orphanGrace
+    /// Whether this node has been connected or alone long enough to know all present claims.
+    package var hasStayedInTouch: Bool {
+        isConnectedOrAlone && moment - monitor.since >= NewsroomLimits.orphanGrace
     }
 
     /// Returns when this node first had all of a member's entries, since it started or woke.

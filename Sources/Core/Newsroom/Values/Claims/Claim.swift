@@ -95,8 +95,10 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// When the claim was released, by its claimant's wall clock. Older daemons omit it.
     public var releasedAt: WallTime?
     /// True if the claim was made while its claimant was cut off. The claimant removes the mark
-    /// once it has been connected for a while without a rival.
+    /// once it has been connected or alone for a while without a rival.
     public var wasCutOff: Bool?
+    /// How its tenure began. It is nil under `quorum`, and from daemons before 0.15.0.
+    public var tenure: Tenure?
 
     /// Creates a claim.
     public init(

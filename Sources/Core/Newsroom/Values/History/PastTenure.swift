@@ -73,12 +73,12 @@ public struct PastTenure: Hashable, Sendable {
         /// The holder gave the article to a chosen member, a member who asked, or the first in
         /// line.
         case given
-        /// Another member claimed the article and named the holder's claim as superseded.
+        /// Another member took the article over.
         case takenOver
         /// Two members claimed without knowing of each other, and the other claim won.
         case lost
-        /// Another member held the article next. This node does not know whether by release or by
-        /// take-over.
+        /// Another member held the article next. She claimed it as an orphan, or this node does not
+        /// know how she got it.
         case succeeded
         /// The holder left the newsroom, was removed, or got a new key.
         case departed

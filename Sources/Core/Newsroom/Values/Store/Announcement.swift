@@ -37,6 +37,8 @@ public enum Announcement: Hashable, Sendable {
     case withdrawn(Claim)
     /// This member lost the article.
     case lost(Notice)
+    /// This member keeps an article that a colleague has held meanwhile, under this released claim.
+    case overlapped(Claim, at: WallTime)
     /// The editor has seen these notices. The ids are those of `Command.see`.
     case seen([StampID])
     /// Two machines are using one key. Announced to admins and to both machines.

@@ -4,12 +4,14 @@ package enum RareBranch: String, CaseIterable, Sendable {
     // Locks.
     /// The winner of a tie claims again, above its rivals' tokens.
     case tieWinnerRenews
-    /// A holder supersedes a claim that was made without knowing about it.
-    case uninformedWinnerSuperseded
-    /// A claim that was made while cut off yields to a holder who stayed connected.
-    case cutOffClaimYields
-    /// A holder supersedes a tenure that began and ended while it was away.
-    case missedTenureSuperseded
+    /// A holder claims again, because her tenure has a better standing than the deciding one.
+    case seniorRenews
+    /// A holder claims again, because the tenure that she has replaced decides again.
+    case successorRenews
+    /// A holder claims again above a release that she had not known.
+    case vacantArticleKept
+    /// A holder is told that a colleague has worked on her article.
+    case overlapReported
     /// A holder claims again, because a rival may have deleted its tombstone.
     case forgottenRivalOutranked
     /// An ack is withheld, because this member may have promised the term and forgotten that.
@@ -38,6 +40,8 @@ package enum RareBranch: String, CaseIterable, Sendable {
     case aloneAfterDepartures
     /// The node is alone, because the gateway of a known network answers.
     case aloneOnKnownNetwork
+    /// The node lacks a write, and has no link over which to fetch it.
+    case behindWithoutLink
     /// Several peers fell silent together.
     case partitionSuspected
     /// A refused dial does not count as a crash, because the probe could not be sent.

@@ -4,7 +4,7 @@ public import Replication
 public enum LossReason: String, Hashable, Sendable, Codable, CaseIterable {
     /// Two members claimed concurrently, and the lock rules chose the other claim.
     case tie
-    /// A member took the article over, naming this claim.
+    /// A member took the article over from this claim.
     case takenOver
     /// Another member claimed the article while this member was away.
     case away
@@ -26,9 +26,10 @@ public enum LossReason: String, Hashable, Sendable, Codable, CaseIterable {
     case ended
 }
 
-/// A notice that a lock was lost. It is issued once and kept until the editor has seen it.
+/// A notice that a lock was lost, or overlapped with a colleague's. It is issued once and kept
+/// until the editor has seen it.
 public struct Notice: Hashable, Sendable, Codable {
-    /// The claim that was lost. It identifies the notice.
+    /// The claim that was lost, or the colleague's. It identifies the notice.
     public let claim: StampID
     /// The article.
     public let article: ArticleID
@@ -48,6 +49,18 @@ public struct Notice: Hashable, Sendable, Codable {
         self.winner = winner
         self.reason = reason
         self.at = at
+    }
+
+    /// Creates the notice that a colleague has worked on an article which this member keeps. It is
+    /// stored like a loss, with the colleague's release as both the claim and the winner.
+    package init(overlapWith release: Claim, at: WallTime) {
+        self.init(
+            claim: release.id, article: release.article, winner: release, reason: .tie, at: at)
+    }
+
+    package var announcement: Announcement {
+        guard let winner, winner.id == claim else { return .lost(self) }
+        return .overlapped(winner, at: at)
     }
 }
 

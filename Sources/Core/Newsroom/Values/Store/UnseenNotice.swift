@@ -25,6 +25,10 @@ public struct UnseenNotice: Hashable, Sendable {
         case .lost(let loss):
             (id, at) = (loss.claim, loss.at)
             (record, seenRecord) = (.notice(loss), .noticeSeen(loss.claim))
+        case .overlapped(let release, let learned):
+            (id, at) = (release.id, learned)
+            record = .notice(Notice(overlapWith: release, at: learned))
+            seenRecord = .noticeSeen(release.id)
         case .answered(let heard):
             (id, at) = (heard.id, heard.at)
             (record, seenRecord) = (.answerHeard(heard), .answerSeen(heard.answer.ask))

@@ -9,6 +9,7 @@ import Testing
     private var document = Document("a.odt", .init(.buffer, access: .always))
     private var signs = FileSigns(.with(modified: .seconds(1), changed: .seconds(1)))
     private var digest = "0123456789abcdef"
+    private var saveAnswers: [String?] = []
 
     private var texts: [String] { LockView(of: document).bars.map(\.text) }
 
@@ -26,6 +27,8 @@ import Testing
     private mutating func observe(_ observation: Observation) {
         for effect in document.reduce(observation, at: time) {
             if case .read = effect { observe(.read(FileContent(digest: digest))) }
+            if case .permitSave(let refusal) = effect { saveAnswers.append(refusal) }
+            if case .send(let request) = effect, request != .lookUp { observe(.answered(nil)) }
             if effect == .send(.lookUp) { observe(.lookedUp(nil)) }
         }
     }
@@ -107,5 +110,18 @@ import Testing
         #expect(document.isInColleaguesWay)
         report(.detached)
         #expect(!document.isInColleaguesWay && document.shouldReload)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `a save just after a wake waits until the lock is verified or lost`(isLost: Bool)
+    {
+        document.claim.hold = .held(lock(of: .me))
+        see(lock(of: .me, state: .unverified))
+        report(.modified(true))
+        report(.willSave)
+        #expect(saveAnswers.isEmpty)
+        see(lock(of: isLost ? .ada : .me))
+        if isLost { observe(.session(.lost(token: 1, cause: "Ada took it over"))) }
+        #expect(saveAnswers.map { $0 != nil } == [isLost])
     }
 }

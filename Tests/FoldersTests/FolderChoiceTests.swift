@@ -118,4 +118,12 @@ import Testing
         try scratch.sh("mkdir Documents/Articles Documents/.stfolder; echo Old > Documents/.byline")
         #expect(throws: FolderError.self) { try add("Documents/Articles", replaces: true) }
     }
+
+    @Test func `adding a folder again repairs a name file that a power cut has left empty`() throws
+    {
+        try add("Documents", as: "Articles")
+        try scratch.sh(": > Documents/.byline")
+        try add("Documents")
+        #expect(try Folder.at(path("Documents"))?.name == "Articles")
+    }
 }

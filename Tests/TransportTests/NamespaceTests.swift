@@ -77,7 +77,9 @@ struct NamespaceTests {
 
     @Test func `a move to another network is reported`() async throws {
         try await pair { left, right, ada, ben in
-            let changes: @Sendable () -> Int = { ada.events.count { $0 == .networkChanged } }
+            let changes: @Sendable () -> Int = {
+                ada.events.count { if case .cardsChanged = $0 { true } else { false } } - 1
+            }
             for (count, change) in [
                 "route add default via 10.77.0.2", "address delete 10.77.0.1/24 dev lan0",
                 "link set lan0 down",

@@ -76,12 +76,3 @@ public final class NetworkSurveyor: NodeSurveyor {
         return zip(members, tags).filter { answered.contains($1) }.map(\.0)
     }
 }
-
-extension NetworkID {
-    fileprivate init?(_ network: LocalNetwork) {
-        guard let subnet = try? Text(network.subnet, limit: NewsroomLimits.networkBytes),
-            let gateway = try? Text(network.gateway, limit: NewsroomLimits.networkBytes)
-        else { return nil }
-        self.init(subnet: subnet, gateway: gateway)
-    }
-}

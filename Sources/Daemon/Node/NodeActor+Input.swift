@@ -51,6 +51,7 @@ extension NodeActor {
             logger.debug("dropped by the transport", metadata: ["why": "\(reason)"])
         case .interfacesChanged(let names):
             logger.info("interfaces in use", metadata: ["names": "\(names)"])
+        case .cardsChanged(let cards): dispatch(.cardsChanged(cards))
         case .networkChanged:
             logger.info("this machine may be on another network")
             dispatch(.networkChanged)

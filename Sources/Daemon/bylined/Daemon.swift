@@ -173,6 +173,7 @@ struct Daemon {
         boot.trustsKnownNetworks = options.alone
         boot.entropy = .random(in: .min ... .max)
         boot.hasJournal = hasJournal
+        boot.isNewBoot = BootRecord.advance(in: location.state)
         return boot
     }
 

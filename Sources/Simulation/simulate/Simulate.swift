@@ -26,6 +26,7 @@ struct Simulate: ParsableCommand {
             """,
         subcommands: [
             SeedsCommand.self, ScaleCommand.self, DocumentsCommand.self, ConflictsCommand.self,
+            WakesCommand.self,
             WorkerCommand.self,
         ],
         defaultSubcommand: SeedsCommand.self)

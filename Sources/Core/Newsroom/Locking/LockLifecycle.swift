@@ -60,7 +60,8 @@ extension LockLayer {
     private mutating func keepClaims(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         let isOut = membership.isOutsider
         let left = boot.lastAlive ?? now.wall
-        let claims = isOut ? [] : datingReleases(boot.ownClaims, at: left, &out)
+        let stored = isOut ? [] : datingReleases(boot.ownClaims, at: left, &out)
+        let claims = stored.map { resumed($0, after: boot, &out) }
         guard isOut || !now.wall.isWithin(NewsroomLimits.horizon, after: left) else {
             waitQueue = WaitQueue(waits: boot.waits, ownAnswers: boot.ownAnswers)
             return claims
@@ -90,7 +91,8 @@ extension LockLayer {
     }
 
     /// Records a suspend, after which this node cannot vouch for its claims.
-    package mutating func handleWaking() {
+    package mutating func handleWaking(_ out: inout Outbox) {
+        removeSleepMarks(&out)
         markClaimsUnverified()
         verification.forgetClaimTimes()
     }

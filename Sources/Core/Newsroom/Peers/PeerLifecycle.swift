@@ -43,6 +43,7 @@ extension PeerLayer {
             out.add(.close(link))
         }
         monitor.wake(at: moment)
+        linkTable.addresses.resetBackoff(at: moment)
         return detector.wake(roster, isAtStake: isAtStake, at: moment)
     }
 

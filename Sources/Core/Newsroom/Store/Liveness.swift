@@ -145,6 +145,7 @@ extension NewsroomState {
     /// node keeps its locks. Beacons repeat the goodbye until the machine has slept.
     mutating func announceSleep(_ out: inout Outbox) {
         peers.announceSleep()
+        locking.prepareForSleep(&out)
         sendBeacon(&out)
         log.savePeerCache(&out)
     }

@@ -48,6 +48,7 @@ extension NewsroomState {
         }
         // Before announcing, so an article that this member takes in its turn never appears free.
         locking.processLines(after: timed.action, &out)
+        if peers.sleepAnnounced != nil { locking.markFilesClaimedByHand(&out) }
         locking.announce(&out)
         log.deliverActions(&out)
         // Last, so that all acks of the action go in one message.
@@ -73,6 +74,7 @@ extension NewsroomState {
         case .pathProbed(let endpoint, let isSent):
             followDeparture(peers.handleProbe(of: endpoint, isSent: isSent, &out), &out)
         case .networkChanged: changeNetwork(&out)
+        case .cardsChanged(let cards): if peers.follow(cards) { changeNetwork(&out) }
         case .networkSurveyed(let survey): peers.endSurvey(with: survey)
         case .networkIdentified(let network):
             peers.learnNetwork(network, &out)
@@ -138,7 +140,7 @@ extension NewsroomState {
     /// so it cannot vouch for its own claims or for other members until it hears from a peer.
     private mutating func resume(after slept: Span, _ out: inout Outbox) {
         locking.follow(peers.wake(isAtStake: locking.isAtStake, &out), &out)
-        locking.handleWaking()
+        locking.handleWaking(&out)
         updateConnectivity(&out)
         if slept > NewsroomLimits.horizon { locking.startOver(after: slept, &out) }
     }

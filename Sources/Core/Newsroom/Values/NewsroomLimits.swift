@@ -371,6 +371,8 @@ public enum NewsroomLimits {
     package static let jointSilence = Span.seconds(10)
     /// How long a node stays alone after the first sign of a colleague: enough to dial and sync.
     package static let arrivalGrace = Span.seconds(3)
+    /// How long a node waits for a network after its start or wake. Wi-Fi can take 8 s.
+    package static let networkWait = Span.seconds(20)
     /// How long an announced sleep may take to begin. Some systems let programs delay it by 30 s.
     package static let sleepDelay = Span.seconds(35)
     /// Saves remembered per article, used to recognise a stale copy.

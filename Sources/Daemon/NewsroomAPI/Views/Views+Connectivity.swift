@@ -111,7 +111,9 @@ extension Views {
 
     private func cause(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {
-        case .listening: "this machine has just started or woken and is listening for colleagues"
+        case .listening:
+            "this machine has just started, woken or changed networks, and is listening for "
+                + "colleagues"
         case .sleeping: "this machine is going to sleep"
         case .unheard:
             "this machine receives messages from colleagues, but none of them receives its "

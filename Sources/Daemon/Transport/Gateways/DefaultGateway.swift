@@ -1,3 +1,6 @@
+package import NewsroomValues
+internal import Replication
+
 /// A default gateway on one interface.
 struct DefaultGateway: Hashable {
     let interface: UInt32
@@ -86,5 +89,14 @@ public struct LocalNetwork: Hashable, Sendable {
     public init(subnet: String, gateway: String) {
         self.subnet = subnet
         self.gateway = gateway
+    }
+}
+
+extension NetworkID {
+    package init?(_ network: LocalNetwork) {
+        guard let subnet = try? Text(network.subnet, limit: NewsroomLimits.networkBytes),
+            let gateway = try? Text(network.gateway, limit: NewsroomLimits.networkBytes)
+        else { return nil }
+        self.init(subnet: subnet, gateway: gateway)
     }
 }

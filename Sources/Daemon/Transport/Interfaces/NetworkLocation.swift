@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+internal import NewsroomValues
 
 /// A fingerprint of the machine's network, made of its addresses and default gateways. If it
 /// changes, the machine may be on another network.
@@ -9,6 +10,7 @@ internal import FoundationEssentials
 struct NetworkLocation: Equatable {
     private struct Connection: Equatable {
         let interface: String
+        let isUsable: Bool
         let ipv4: String?
         let gateway: String?
         /// The kernel's carrier loss counter, which also reveals a loss between two scans.
@@ -20,11 +22,33 @@ struct NetworkLocation: Equatable {
     init(of interfaces: [NetworkInterface]) {
         let connected = interfaces.filter { !$0.isLoopback && $0.reach < .noCarrier }
         let uplinks = connected.filter { $0.reach == .uplink }
+        // On a laptop, a container's bridge or a tunnel has its address while the Wi-Fi has none.
+        let hasHardware = interfaces.contains { Reach.isHardware($0.name) }
+        let usable: [Reach] = hasHardware ? [.uplink] : [.uplink, .routable]
         connections = (uplinks.isEmpty ? connected : uplinks).map {
             let counter = "/sys/class/net/\($0.name)/carrier_down_count"
             return Connection(
-                interface: $0.name, ipv4: $0.ipv4, gateway: $0.gateway,
+                interface: $0.name, isUsable: usable.contains($0.reach), ipv4: $0.ipv4,
+                gateway: $0.gateway,
                 carrierLosses: try? String(contentsOfFile: counter, encoding: .utf8))
+        }
+    }
+
+    /// Returns the connections, each with the network that the kernel's tables show behind it.
+    func cards(among interfaces: [NetworkInterface]) -> [NetworkCard] {
+        let (gateways, neighbours) = (DefaultGateway.all(on: interfaces), Neighbour.all())
+        return connections.map { connection in
+            let index = interfaces.first { $0.name == connection.interface }?.index
+            let networks = gateways.filter { $0.interface == index }.compactMap { gateway in
+                gateway.entry(among: neighbours).flatMap { NetworkID(gateway.network(with: $0)) }
+            }
+            let parts = [
+                connection.interface, connection.ipv4, connection.gateway, connection.carrierLosses,
+                "\(connection.isUsable)",
+            ]
+            return NetworkCard(
+                fingerprint: parts.map { $0 ?? "-" }.joined(separator: " "),
+                isUsable: connection.isUsable, network: networks.first)
         }
     }
 }

@@ -155,11 +155,12 @@ final class Multicast {
             sink.emit(.interfacesChanged(usable.map(\.name).sorted()))
         }
         let now = NetworkLocation(of: scanned)
-        let hasMoved = location != nil && location != now
-        location = now
-        // Report a move only once, although the new gateway's address is resolved later.
-        if hasMoved { gateways = GatewayWatch() }
-        if gateways.detectsChange(on: usable) || hasMoved { sink.emit(.networkChanged) }
+        if exchange(&location, with: now) != now {
+            // Report a move only once, although the new gateway's address is resolved later.
+            gateways = GatewayWatch()
+            sink.emit(.cardsChanged(now.cards(among: usable)))
+        }
+        if gateways.detectsChange(on: usable) { sink.emit(.networkChanged) }
     }
 
     private func use(_ paths: Set<MulticastPath>) {

@@ -53,8 +53,15 @@ public struct Folder: Hashable, Sendable {
 
     /// Makes a directory a folder.
     public static func create(at root: String, name: String) throws(FolderError) -> Folder {
-        try Files.create(Path.join(root, nameFile), Array("\(name)\n".utf8))
+        try Files.create(Path.join(root, nameFile), mode: 0o666) {
+            Files.writeAndSync(Array("\(name)\n".utf8), to: $0)
+        }
         return Folder(root: root, name: name)
+    }
+
+    /// Writes a folder's name into its `.byline` if a power cut has left that file empty.
+    package static func repair(at root: String, name: String) throws(FolderError) {
+        try Files.fill(Path.join(root, nameFile), with: Array("\(name)\n".utf8))
     }
 
     /// The article id of a file: `NAME/relative/path`, in Unicode normal form C.

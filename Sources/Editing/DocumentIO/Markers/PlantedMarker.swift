@@ -69,7 +69,7 @@ package struct PlantedMarker: Hashable, Sendable {
         let time = timespec(tv_sec: Int(seconds), tv_nsec: 0)
         try Files.create(path, mode: 0o644) { file in
             defer { futimens(file, [time, time]) }
-            return bytes.withUnsafeBytes { Files.write($0, to: file) }
+            return Files.writeAndSync(bytes, to: file)
         }
     }
 

@@ -13,6 +13,7 @@ package final class NewsroomMirror: Sendable {
         /// The code of the daemon's language; nil until it has answered.
         package fileprivate(set) var language: String?
         fileprivate var connectivity: Connectivity?
+        fileprivate var isOffline = false
         fileprivate var awaySince: ContinuousClock.Instant? = .now
 
         package init() {}
@@ -54,6 +55,7 @@ package final class NewsroomMirror: Sendable {
             (view.lock, view.absence, view.isConnected) = (
                 lock(of: article), absence, connectivity == .connected
             )
+            view.isOffline = isOffline
             guard let holder = view.lock?.holder.member else { return view }
             view.isHolderHere = snapshot.member(holder)?.state == .here
             view.isHolderWatching = members[holder]?.folders?.contains(folder.name) == true
@@ -103,6 +105,9 @@ package final class NewsroomMirror: Sendable {
 
     private static func apply(_ event: Event, to view: inout View) {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
+        if let warnings = event.daemon?.warningDetails {
+            view.isOffline = warnings.contains { [.cutOff, .unknownNetwork].contains($0.code) }
+        }
         view.language = event.daemon?.language ?? view.language
         for member in event.presence ?? [] { view.members[member.member] = member }
         view.snapshot.follow(event)

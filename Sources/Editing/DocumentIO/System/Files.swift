@@ -148,6 +148,23 @@ package enum Files {
         return true
     }
 
+    /// Writes bytes, and waits for the disk, so that a power cut leaves no empty file. A share may
+    /// refuse to sync, which is no error.
+    package static func writeAndSync(_ bytes: [UInt8], to file: Int32) -> Bool {
+        guard bytes.withUnsafeBytes({ write($0, to: file) }) else { return false }
+        fsync(file)
+        return true
+    }
+
+    /// Writes bytes into a regular file if it is empty.
+    package static func fill(_ path: String, with bytes: [UInt8]) throws(FolderError) {
+        guard let stamp = FileStamp(path), stamp.isFile, stamp.size == 0 else { return }
+        let file = open(path, O_WRONLY | O_NOFOLLOW | O_CLOEXEC)
+        guard file >= 0 else { throw FolderError(cannot: "write \(path)") }
+        defer { close(file) }
+        guard writeAndSync(bytes, to: file) else { throw FolderError(cannot: "write \(path)") }
+    }
+
     /// Creates a file that must not exist yet. A failure leaves nothing behind.
     ///
     /// - Parameter fill: writes to the descriptor; false with `errno` set if that fails.

@@ -58,6 +58,8 @@ package struct ArticleView: Sendable {
     /// For how long the daemon has not answered; nil while it does.
     package var absence: Duration? = .zero
     package var isConnected = false
+    /// Whether the daemon has given up looking for colleagues.
+    package var isOffline = false
     package var isHolderHere = false
     /// Whether the holder runs a watcher on this folder, which records saves.
     package var isHolderWatching = false

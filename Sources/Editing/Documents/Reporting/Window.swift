@@ -256,7 +256,12 @@ extension Document {
 
     /// Whether a window's request to save needs to wait no longer for the lock.
     private func canAnswerSave(askedAt since: Duration) -> Bool {
-        let isDecided = refusal != nil || claim.isConfirmed
+        // Just after a wake, the daemon is about to learn whether a colleague has the document.
+        let lock = newsroom.lock ?? claim.held
+        let isVerified = lock?.isEditorsOwn == true && lock?.state != .unverified
+        let expectsNoNews = isVerified || newsroom.isOffline
+        let maySave = claim.isConfirmed && expectsNoNews
+        let isDecided = refusal != nil || maySave
         let isOverdue = age(of: since) > DocumentLimits.savePermission
         return isDecided || isOverdue || isDaemonAway
     }

@@ -104,6 +104,8 @@ final class Machine {
         (view.lock, view.absence) = (lock(of: name), nil)
         if let lock = view.lock { seenClaims.insert(lock.claim) }
         view.isConnected = state.peers.connectivity == .connected
+        view.isOffline = ![nil, .listening, .sleeping, .syncing].contains(
+            state.peers.connectivity.cutOffReason)
         guard let holder = state.locking.lock(of: article)?.claim.member else { return view }
         view.isHolderHere = state.locking.presence(of: holder, editing: [])?.status == .here
         view.isHolderWatching = office.machines.contains {

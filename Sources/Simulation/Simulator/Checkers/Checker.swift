@@ -22,6 +22,8 @@ enum Observation {
     case stopped(Host)
     /// A machine woke from sleep. Its daemon has not detected this yet.
     case wakes(Host)
+    /// The network of a machine that has woken or booted is up.
+    case getsNetwork(Host)
     /// The disk was restored from an old copy or cloned.
     case tainted(Host)
     /// An editor on a healthy office network tries to save an article that she claimed today.
@@ -53,7 +55,8 @@ extension Observation {
             return nil
         case .tick where effects.isEmpty, .written where effects.isEmpty: return nil
         case .tick, .started, .command, .datagram, .linkUp, .message, .written, .refused,
-            .gathered, .checked, .networkChanged, .sessionClosed, .stopping, .sleeping, .woke,
+            .gathered, .checked, .networkChanged, .cardsChanged, .sessionClosed, .stopping,
+            .sleeping, .woke,
             .journalAnswered:
             return host
         }

@@ -7,6 +7,8 @@ final class SavePermission: Checker {
     private struct Run {
         /// When the daemon started or the machine woke.
         let awake: Instant
+        /// When its network arrived, if that was late.
+        var networkArrived: Instant?
         /// When each peer's beacon or greeting last arrived.
         var heard: [MemberID: Instant] = [:]
         /// Whether the network may have changed since a peer was last heard.
@@ -25,6 +27,7 @@ final class SavePermission: Checker {
         let now = simulation.now
         switch observation {
         case .starts(let host, _): runs[host.index] = Run(awake: now)
+        case .getsNetwork(let host): runs[host.index]?.networkArrived = now
         case .wakes(let host):
             guard let last = host.process?.state.now.monotonic,
                 host.clock.time(at: now).monotonic - last > Self.undetectedSleep
@@ -58,7 +61,7 @@ final class SavePermission: Checker {
         case .linkUp(_, let member, _, _): hear(member)
         case .message(let link, .hello), .message(let link, .facts):
             if let member = process.state.peers.linkTable.links[link]?.member { hear(member) }
-        case .networkChanged:
+        case .networkChanged, .cardsChanged([]):
             runs[host.index]?.isElsewhere = true
             runs[host.index]?.gatewayAnswered = nil
         case .networkSurveyed(let survey):
@@ -121,7 +124,8 @@ final class SavePermission: Checker {
         }
         if others.isEmpty { return true }
         let peers = others.map { state.peers[$0] }
-        guard now - run.awake >= Self.listening, !peers.contains(where: { $0?.status == .here })
+        guard now - (run.networkArrived ?? run.awake) >= Self.listening,
+            !peers.contains(where: { $0?.status == .here })
         else { return false }
         if !run.isElsewhere && peers.allSatisfy({ $0?.goneSince != nil }) { return true }
         return run.gatewayAnswered.map { now - $0 <= Self.margin } ?? false

@@ -52,8 +52,9 @@ final class Sessions: Checker {
             updateSessions(action, effects, host, state)
             if simulation.options.hasAgents { recordTurns(effects, host, state) }
             switch action {
-            case .tick:
-                forgetAbandoned(host, state)
+            case .tick, .sleeping:
+                forgetAbandoned(
+                    host, state, grace: action == .tick ? NewsroomLimits.sessionGrace : .zero)
                 checkReleases(host, state, effects, isTick: true, simulation)
             case .command(_, .endSession):
                 checkReleases(host, state, effects, isTick: false, simulation)
@@ -177,15 +178,15 @@ final class Sessions: Checker {
     }
 
     /// Removes the owners whose lease has ended, or, without a lease, whose grace period has. The
-    /// daemon does so on a tick.
-    private func forgetAbandoned(_ host: Host, _ state: NewsroomState) {
+    /// daemon does so on a tick, and before a sleep.
+    private func forgetAbandoned(_ host: Host, _ state: NewsroomState, grace: Span) {
         guard let run = runs[host.index] else { return }
         let now = state.now.monotonic
         // order-free: each owner on its own
         for (article, owned) in run.owned {
             for id in owned.sessions {  // order-free: as above
                 let away = now - (run.closed[id] ?? run.start)
-                let isGone = run.connections[id] ?? 0 <= 0 && away >= NewsroomLimits.sessionGrace
+                let isGone = run.connections[id] ?? 0 <= 0 && away >= grace
                 let isKept =
                     state.roster.isSeat(host.member) && owned.sessions == [id]
                     && state.locking.lockTable.lock(of: article)?.changes?.isBySession == true

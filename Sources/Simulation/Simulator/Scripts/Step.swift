@@ -26,7 +26,7 @@ struct Step: Hashable {
     }
 
     enum Machine: String {
-        case start, stop, crash, unplug, sleep, wake, clock, backup, rollback, clone
+        case start, stop, crash, unplug, sleep, wake, clock, backup, rollback, clone, dock
         case corrupt, forge, garbage
     }
 
@@ -53,14 +53,14 @@ struct Step: Hashable {
         case quorum, sessions, lines, writers, agents, history, upgraded, addresses, routers
         case forgetful, ed25519, strict
         case divider = "|"
-        case only, datagrams, streams, silent, remote, off, announced
+        case only, datagrams, streams, silent, remote, off, announced, moved
         case all, offline, lasting, resumes, now, back, note, declined, later, agent, exclusive
         case unsaved, possibly, failed
     }
 
     /// Durations are in milliseconds. `FaultRates` describes the rates.
     enum Key: String {
-        case timing, faults, members, invited, random, days, by
+        case timing, faults, members, invited, random, days, by, late
         case loss, duplication, flips, truncation, jitter, stragglers, retransmission, drift
         case dtim, fading
         case diskDelay, diskRefusals, writeCrashes

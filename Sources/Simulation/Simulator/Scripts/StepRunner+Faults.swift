@@ -71,7 +71,12 @@ extension StepRunner {
         _ host: Host, _ verb: Step.Machine, _ step: Step, _ hosts: [Host],
         using random: inout SplitMix64
     ) {
+        if let delay = step[.late] {
+            simulation.delayNetwork(
+                of: host, by: .milliseconds(max(0, delay)), withNewAddress: step.has(.moved))
+        }
         switch verb {
+        case .dock: simulation.toggleDock(of: host)
         case .start: simulation.start(host)
         case .stop: simulation.stop(host)
         case .crash: simulation.crash(host)

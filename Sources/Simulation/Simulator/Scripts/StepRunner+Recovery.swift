@@ -42,6 +42,7 @@ extension StepRunner {
         for host in simulation.hosts where host.isAsleep { simulation.wake(host) }
         for host in simulation.hosts {
             host.misconduct = nil
+            simulation.connectNetwork(of: host)
             if !simulation.isOwn(host) { simulation.crash(host) }
         }
         for host in simulation.hosts where simulation.isOwn(host) {
@@ -49,6 +50,13 @@ extension StepRunner {
             let isStopping = host.process?.state.node.isStopping ?? false
             if host.hasMisbehaved || isStopping { simulation.crash(host) }
             simulation.start(host)
+            // Configured names now resolve to the new addresses.
+            if simulation.options.knowsAddresses,
+                simulation.hosts.contains(where: { $0.connections > 0 })
+            {
+                let others = simulation.hosts.filter { $0 !== host }.map(\.endpoint)
+                simulation.dispatch(.peersConfigured(others), to: host)
+            }
         }
         simulation.connectivityChanged()
     }

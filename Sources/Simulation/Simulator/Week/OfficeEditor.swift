@@ -7,7 +7,7 @@ final class OfficeEditor {
     private struct Work {
         let article: ArticleID
         /// She has been at her desk on a healthy network ever since she claimed it.
-        var isUninterrupted = true
+        var isUninterrupted: Bool
         /// The number of losses that her daemon had reported before the claim.
         let earlierLosses: Int
     }
@@ -63,7 +63,8 @@ final class OfficeEditor {
                 .isHeld
                 == true
         else { return }
-        work = Work(article: article, earlierLosses: earlierLosses)
+        work = Work(
+            article: article, isUninterrupted: host.hasNetwork, earlierLosses: earlierLosses)
         simulation.observe(.pauses(host))
     }
 
@@ -84,7 +85,7 @@ final class OfficeEditor {
         }
         // Under the policy `quorum` an editor must wait for a majority.
         let isHealthy =
-            isInOffice && simulation.options.policy == .advisory
+            isInOffice && host.hasNetwork && simulation.options.policy == .advisory
             && healthyFrom.map { $0 <= simulation.now } ?? false
         if !isHealthy { work?.isUninterrupted = false }
         let refusal = respond(to: verdict, current, copy)

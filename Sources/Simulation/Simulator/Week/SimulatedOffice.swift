@@ -141,6 +141,11 @@ final class SimulatedOffice {
     // MARK: People
 
     private func arrive(_ editor: OfficeEditor) {
+        if happens(0.5) {
+            let delay = Delay.milliseconds(Int64(time(in: 0...10_000)))
+            simulation.delayNetwork(of: editor.host, by: delay, withNewAddress: happens(0.25))
+        }
+        if happens(0.3) { at(time(in: 5...25)) { $0.simulation.toggleDock(of: editor.host) } }
         switchOn(editor.host)
         editor.sitDown(inOffice: true)
     }

@@ -27,7 +27,7 @@ final class Nemesis {
             faults += [
                 Nemesis.crash, Nemesis.crash, Nemesis.stop, Nemesis.cutPower, Nemesis.restart,
                 Nemesis.restart, Nemesis.restart, Nemesis.sleep, Nemesis.sleepAll,
-                Nemesis.setWallClock,
+                Nemesis.setWallClock, Nemesis.dock,
             ]
         }
         if kinds.contains(.disk) { faults += [Nemesis.fillDisk] }
@@ -170,7 +170,19 @@ final class Nemesis {
         let off = simulation.hosts.filter {
             $0.process == nil && simulation.isOwn($0) && $0.runs > 0
         }
-        if let host = off.randomElement(using: &random) { perform(.start, host) }
+        if let host = off.randomElement(using: &random) { switchOn(.start, host) }
+    }
+
+    private func dock() { perform(.dock, someHost) }
+
+    /// Wakes or starts a machine. Half of the time its network is late.
+    private func switchOn(_ verb: Step.Machine, _ host: Host, _ word: Step.Word? = nil) {
+        let late: [Step.Word?] = [
+            .value(.late, .random(in: 1...10_000, using: &random)),
+            .flag(.moved, if: Int.random(in: 0..<4, using: &random) == 0),
+        ]
+        runner.perform(
+            .machine(verb), [.host(host), word] + (Bool.random(using: &random) ? late : []))
     }
 
     private func sleep() {
@@ -180,7 +192,7 @@ final class Nemesis {
         let seconds: Int64 = [1, 4, 7, 30, 60].randomElement(using: &random) ?? 1
         // By the machine's own clocks, the sleep can be much longer.
         let days: Int64 = [0, 0, 0, 1, 6, 8, 30].randomElement(using: &random) ?? 0
-        runner.later(seconds * 1_000, self) { $0.perform(.wake, host, .value(.days, days)) }
+        runner.later(seconds * 1_000, self) { $0.switchOn(.wake, host, .value(.days, days)) }
     }
 
     /// Suspends every machine for between a night and a month.
@@ -190,7 +202,7 @@ final class Nemesis {
         for host in simulation.hosts.filter(\.isRunning) {
             perform(.sleep, host)
             runner.later(.random(in: 1_000...8_000, using: &random), self) {
-                $0.perform(.wake, host, .value(.days, days))
+                $0.switchOn(.wake, host, .value(.days, days))
             }
         }
     }

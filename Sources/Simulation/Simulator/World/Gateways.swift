@@ -7,7 +7,8 @@ extension Simulation {
     /// router settings.
     func network(of host: Host) -> NetworkID? {
         let gateway = connectivity.router(of: host.index)
-        guard hasRouters, let subnet = try? Text("10.0.0.0/16", limit: NewsroomLimits.networkBytes),
+        guard hasRouters, host.hasNetwork,
+            let subnet = try? Text("10.0.0.0/16", limit: NewsroomLimits.networkBytes),
             let address = try? Text(gateway, limit: NewsroomLimits.networkBytes)
         else { return nil }
         return NetworkID(subnet: subnet, gateway: address)

@@ -12,7 +12,13 @@ final class Host {
     /// The invite with which a new machine joins.
     private(set) var invitation: HeldInvite?
     /// The machine's network address.
-    let endpoint: Endpoint
+    var endpoint: Endpoint
+    /// False from a wake or boot until a late network arrives.
+    var hasNetwork = true
+    /// How often its network has arrived late.
+    var connections = 0
+    /// Whether a dock gives it a second card.
+    var isDocked = false
     var disk: Disk
     var clock: HostClock
     /// The journal of lock changes, if the run simulates history.
@@ -69,7 +75,7 @@ final class Host {
     var isRunning: Bool { process != nil && !isAsleep }
 
     /// Whether the network interface responds.
-    var isReachable: Bool { isOn && !isAsleep }
+    var isReachable: Bool { isOn && !isAsleep && hasNetwork }
 
     /// Whether the host currently follows the protocol, as far as it can.
     var isHonest: Bool { misconduct == nil }

@@ -8,11 +8,12 @@ extension Simulation {
     /// Starts a host's daemon from the state on its disk.
     func start(_ host: Host) {
         guard host.process == nil else { return }
-        host.isOn = true
+        let isNewBoot = !exchange(&host.isOn, with: true)
         host.isAsleep = false
         host.runs += 1
         var boot = host.disk.boot(member: host.member, newsroom: host.newsroom)
         boot.port = Host.port
+        boot.isNewBoot = isNewBoot
         boot.software = TestNewsroom.text(host.software)
         boot.entropy = random.next()
         boot.trustsKnownNetworks = host.trustsKnownNetworks
@@ -41,6 +42,7 @@ extension Simulation {
         trace.record(now, host.index, "starts run \(host.runs)")
         observe(.starts(host, boot))
         dispatch(.started(boot), to: host)
+        reportCards(of: host)
         for other in hosts { breakDeadConnections(of: other) }
         for notice in boot.notices { show(notice.claim, to: host, process) }
         for heard in boot.answers { show(heard.id, to: host, process) }
@@ -113,6 +115,7 @@ extension Simulation {
         observe(.wakes(host))
         if host.isSleepAnnounced { dispatch(.woke, to: host) }
         host.isSleepAnnounced = false
+        if host.connections > 0 { reportCards(of: host) }
         if let process = host.process {
             setTimer(of: host, process, to: .milliseconds(NewsroomLimits.tick.milliseconds))
             for (packet, endpoint) in process.takeUnread() {

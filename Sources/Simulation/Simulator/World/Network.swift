@@ -102,6 +102,7 @@ extension Simulation {
 
     private func dialArrives(_ endpoint: Endpoint, from host: Host, _ run: Int) {
         let target = hostsByEndpoint[endpoint]
+        guard host.hasNetwork else { return dialFails(endpoint, of: host, run, isRefused: false) }
         if connectivity.firewalls[host.index] != nil {
             return dialFails(endpoint, of: host, run, isRefused: true)
         }

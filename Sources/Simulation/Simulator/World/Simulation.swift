@@ -16,7 +16,7 @@ public final class Simulation {
     /// The retention policy for daemons that start from now on.
     var retention = RetentionPolicy()
     private(set) var hosts: [Host] = []
-    private(set) var hostsByEndpoint: [Endpoint: Host] = [:]
+    var hostsByEndpoint: [Endpoint: Host] = [:]
     /// The network paths that are cut.
     var connectivity = Connectivity()
     /// Whether networks have gateways that answer.

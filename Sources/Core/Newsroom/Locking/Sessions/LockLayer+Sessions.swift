@@ -26,12 +26,12 @@ extension LockLayer {
     }
 
     /// Ends the leases that have expired, and the sessions whose programs have not returned.
-    mutating func expireSessions(_ out: inout Outbox) {
+    mutating func expireSessions(grace: Span = NewsroomLimits.sessionGrace, _ out: inout Outbox) {
         for (id, article) in sessionTable.expiredLeases(at: moment) {
             guard close(article, in: id, &out), sessionTable.isOpen(id) else { continue }
             out.add(.notify(.moved(article, of: id, to: .nowhere)))
         }
-        for id in sessionTable.abandoned(at: moment) {
+        for id in sessionTable.abandoned(at: moment, grace: grace) {
             let leased = sessionTable.sessions[id]?.leases.keys.sorted() ?? []
             _ = releaseAll(of: id, except: leased + unsavedOrphans(of: id), &out)
         }

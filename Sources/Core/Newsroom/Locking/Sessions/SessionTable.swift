@@ -110,10 +110,10 @@ public struct SessionTable: Hashable, Sendable {
         sessions[id] = session.isOpen || isWaiting || !claimed(in: id).isEmpty ? session : nil
     }
 
-    func abandoned(at moment: Moment) -> [SessionID] {
+    func abandoned(at moment: Moment, grace: Span = NewsroomLimits.sessionGrace) -> [SessionID] {
         // order-free: sorted
         sessions.filter {
-            $0.value.disconnectedAt.map { moment - $0 >= NewsroomLimits.sessionGrace } ?? false
+            $0.value.disconnectedAt.map { moment - $0 >= grace } ?? false
         }.map(\.key).sorted()
     }
 

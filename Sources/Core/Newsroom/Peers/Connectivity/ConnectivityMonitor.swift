@@ -22,6 +22,13 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     /// When a colleague was first detected while the node was alone.
     private var firstContact: Moment?
 
+    /// When the node started, woke, or got its present network.
+    private var listeningSince: Moment
+
+    /// Whether the node has been connected or alone since `awakeSince`.
+    private var hasBeenInTouch = false
+
+    var cards = CardWatch()
     var acknowledgements = Acknowledgements()
     var networks: KnownNetworks
 
@@ -29,6 +36,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         cutOffSince = now
         awakeSince = now
         since = now
+        listeningSince = now
         networks = KnownNetworks(at: now)
     }
 
@@ -39,17 +47,29 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         cutOffSince = now
         awakeSince = now
         sleepAnnounced = nil
+        hasBeenInTouch = false
+        listeningSince = now
         firstSyncs = [:]
         acknowledgements = Acknowledgements()
         changeNetwork(at: now)
     }
 
     mutating func changeNetwork(at now: Moment) {
+        if cards.hasAddress { listeningSince = now }
         networks.reset(at: now)
         suspectsPartition = nil
     }
 
+    /// Returns whether it is too early to conclude anything from silence. A laptop's network comes
+    /// seconds after its wake, and listening counts from then.
+    func isListening(for span: Span, at now: Moment) -> Bool {
+        let awaitsNetwork =
+            !cards.hasAddress && !hasBeenInTouch && now - awakeSince < NewsroomLimits.networkWait
+        return awaitsNetwork || now - listeningSince < span
+    }
+
     mutating func recordContact(at time: Moment) {
+        cards.recordContact()
         lastHeard = max(lastHeard ?? time, time)
         suspectsPartition = nil
     }
@@ -95,6 +115,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         let staysCutOff = state.cutOffReason != nil && next.cutOffReason != nil
         if !staysCutOff { cutOffSince = now }
         if next != state { since = now }
+        if next.cutOffReason == nil { hasBeenInTouch = true }
         defer { state = next }
         return next != state && !staysCutOff
     }

@@ -16,7 +16,7 @@ public enum ConnectivityState: Hashable, Sendable {
 
 /// Why a node is neither connected nor alone.
 public enum CutOffReason: String, Hashable, Sendable, CaseIterable {
-    /// The node started or woke less than five seconds ago.
+    /// The node started, woke or got its network less than five seconds ago, or still expects one.
     case listening
     /// The node has announced that the machine is going to sleep.
     case sleeping

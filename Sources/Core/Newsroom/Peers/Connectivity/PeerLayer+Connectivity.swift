@@ -121,7 +121,7 @@ extension PeerLayer {
         return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
     }
 
-    private var isListening: Bool { moment - monitor.awakeSince < roster.goneAfter }
+    private var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }
 
     // MARK: Being heard
 
@@ -212,10 +212,19 @@ extension PeerLayer {
         monitor.networks.endSurvey(with: survey, at: moment)
     }
 
+    /// Takes this machine's cards, and returns whether it may be on another network.
+    package mutating func follow(_ cards: [NetworkCard]) -> Bool {
+        monitor.cards.follow(cards, office: knownNetworks, isInTouch: isConnectedOrAlone)
+            && membership.isActive
+    }
+
     /// Takes a change of this machine's network. Returns nil in a newsroom without peers.
     package mutating func changeNetwork(_ out: inout Outbox) -> FailureDetector.Changes? {
         monitor.changeNetwork(at: moment)
         guard roster.hasPeers(of: member) else { return nil }
+        // The earlier dials failed on another network, or on none.
+        linkTable.addresses.resetBackoff(at: moment)
+        dialSoon(&out)
         defer { surveyNetworkIfDue(&out) }
         return detector.changeNetwork(roster, at: moment)
     }

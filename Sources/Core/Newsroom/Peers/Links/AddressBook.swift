@@ -127,6 +127,16 @@ public struct AddressBook: Hashable, Sendable {
         hasten(member, at: now)
     }
 
+    /// Makes every address due, as if no dial had failed.
+    mutating func resetBackoff(at now: Moment) {
+        nextDue = .distantPast
+        addresses = addresses.mapValues { address in
+            var address = address
+            (address.failures, address.nextDial) = (0, now)
+            return address
+        }
+    }
+
     mutating func forget(_ endpoint: Endpoint) {
         nextDue = .distantPast
         unclaimed.remove(endpoint)

@@ -40,9 +40,10 @@ public indirect enum Action: Hashable, Sendable, Codable {
     case dialFailed(Endpoint, isRefused: Bool)
     /// The result of `Effect.probePath`.
     case pathProbed(Endpoint, isSent: Bool)
-    /// The machine may be on a different network: it lost a carrier, or an address or the default
-    /// route changed.
+    /// The machine is on a different network: another router answers at its gateway's address.
     case networkChanged
+    /// These are the machine's connected cards, at the start or after a change.
+    case cardsChanged([NetworkCard])
     /// The result of `Effect.surveyNetwork`.
     case networkSurveyed(NetworkSurvey)
     /// The peer of an `Effect.identifyNetwork` is on this network.

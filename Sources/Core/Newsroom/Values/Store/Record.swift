@@ -185,6 +185,8 @@ public struct Boot: Hashable, Sendable, Codable {
     public var entropy: UInt64 = 0
     /// Whether this daemon keeps a journal.
     public var hasJournal = false
+    /// True if the machine is known to have booted since the previous run.
+    public var isNewBoot: Bool?
     // Optional, because recordings of earlier versions lack them.
     private var storedMemory: Memory?
     private var ignoresNetworks: Bool?

@@ -12,7 +12,7 @@ import Testing
         arguments: [
             (nil, "2026-12-31 09:00  Articles/2026/12/budget.odt    Grace on her laptop"),
             (200, "2026-12-31 09:00  Articles/2026/12/budget.odt    Grace on her laptop"),
-            (48, "2026-12-31 09:00  …12/budget.odt  Grace on her …"),
+            (48, "2026-12-31 09:00  …/budget.odt  Grace on her la…"),
             (30, "2026-12-31 09:00  …/budget.odt"),
         ] as [(Int?, String)])
     func `a table fits its width, and keeps times and the end of an id`(width: Int?, line: String) {

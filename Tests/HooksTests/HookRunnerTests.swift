@@ -180,4 +180,14 @@ import Testing
         let status = (try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8)) ?? ""
         return status.contains(") Z ")
     }
+
+    @Test("a hook with CRLF line ends is reported with that cause")
+    func windowsLineEnds() async throws {
+        let runner = try home.runner()
+        try home.write("on-lost", "")
+        try "#!/bin/sh\r\ntrue\r\n".write(
+            toFile: home.path + "/hooks/on-lost", atomically: false, encoding: .utf8)
+        runner.take(Events.lost("a", .takenOver))
+        #expect(await eventually { runner.problems.first?.contains("CRLF") == true })
+    }
 }

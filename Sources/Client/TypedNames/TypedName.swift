@@ -22,24 +22,14 @@ package enum TypedName {
             device: try checked(device ?? String(host), "the device's name"), isAgent: isAgent)
     }
 
-    /// Validates a name and trims the whitespace around it.
+    /// Cleans and validates a name.
     package static func checked(_ typed: String, _ what: String) throws(Obstacle) -> Text {
         let name = try Text(
-            typed: typed.trimmed, what, limit: VocabularyLimits.nameBytes)
+            typed: typed.cleanedAsName, what, limit: VocabularyLimits.nameBytes)
         guard !ConfusableSkeleton(name).isBlank else {
             throw Obstacle("\(what) has no visible characters; choose another")
         }
         return name
-    }
-}
-
-extension String {
-    /// The string without leading and trailing whitespace.
-    fileprivate var trimmed: String {
-        var rest = self[...]
-        while rest.first?.isWhitespace == true { rest.removeFirst() }
-        while rest.last?.isWhitespace == true { rest.removeLast() }
-        return String(rest)
     }
 }
 

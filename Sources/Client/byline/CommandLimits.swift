@@ -14,7 +14,11 @@ enum CommandLimits {
     /// The largest response that a prompt or completion reads, enough for a few thousand locks.
     static let quickResponseBytes = 4 * 1024 * 1024
     /// The maximum width of an article id in a shell prompt.
-    static let promptCells = 24
+    static let promptCells = 40
+    /// The most that is read from standard input: a saved email with a code and its attachments.
+    static let inputBytes = 16 << 20
+    /// The articles of one member that `who` lists on a terminal.
+    static let listedArticles = 8
     /// The minimum interval between redraws of `byline watch`.
     static let viewPause = Duration.milliseconds(100)
     /// How often `byline watch` redraws to update relative times.

@@ -20,7 +20,7 @@ struct Overview {
                 "Or choose Byline in the application menu, which does both in your browser.",
             ])
         }
-        let lines = try await home.ask { client in
+        let lines = try await home.ask { client -> [String] in
             let first = try await client.status()
             if !first.cutOff || [.listening, .syncing].contains(first.cutOffReason) {
                 try await Progress.during("finding out who is here") {
@@ -34,8 +34,12 @@ struct Overview {
             let warning =
                 (status.warnings.isEmpty ? [] : ["There are warnings: see `byline status`."])
                 + (status.needsDoctor ? ["Run `byline doctor` to find the cause."] : [])
+            if let removal = status.warningDetails?.first(where: { $0.code == .excluded }) {
+                return ["\(status.name): \(removal.text)."]
+            }
+            let alerts = await client.openAlerts().map { Hints.text($0).asSentence }
             return try await [newsroom(status, members)] + articles(locks, notices, status)
-                + missingFolders(members, in: location) + warning
+                + alerts + missingFolders(members, in: location) + warning
         }
         let names = ((try? await LocalConflict.all(in: location)) ?? []).map(\.article)
         let conflicts =
@@ -77,9 +81,14 @@ struct Overview {
         if status.connectivity == .alone && status.members > 1 && status.peers == 0 {
             return "\(status.name): you are alone in the office."
         }
-        let others = members.filter { !$0.isSelf }
-        let here = others.filter { $0.state != .gone }.map(\.editor)
-        let absent = others.count - here.count
+        let others = members.filter { !$0.isSelf && !$0.isOwn }
+        let people = Dictionary(grouping: others) { $0.person ?? $0.member }.values
+        let present = people.compactMap { $0.first { $0.state != .gone } }
+        let here = present.map { person in
+            let hasNamesake = people.count { $0[0].editor == person.editor } > 1
+            return hasNamesake ? "\(person.editor) on \(person.device)" : person.editor
+        }.sorted()
+        let absent = people.count - here.count
         let rest = absent > 0 ? ", \(absent) \(absent == 1 ? "other is" : "others are") not" : ""
         switch here.count {
         case 0: return "\(status.name): nobody else is here."
@@ -98,9 +107,10 @@ struct Overview {
                 lines.append("\(lock.article) is unverified: see `byline check \(lock.article)`.")
             }
             for waiter in lock.line {
+                let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")
                 lines.append(
                     waiter.asks
-                        ? "\(waiter.who) asks you for \(lock.article) (see `byline answer`)."
+                        ? "\(waiter.who) asks you for \(request) (see `byline answer`)."
                         : "\(waiter.who) is waiting for \(lock.article).")
             }
         }

@@ -22,6 +22,18 @@ enum HookFile {
             throw Obstacle(
                 "\(path) is not executable: run `chmod +x \(path.quotedForShell)`, or remove it")
         }
+        guard !hasCarriageReturn(path) else {
+            throw Obstacle(
+                "\(path) has Windows line ends (CRLF), so its interpreter is not found: run "
+                    + "`sed -i 's/\\r$//' \(path.quotedForShell)`")
+        }
         return path
+    }
+
+    private static func hasCarriageReturn(_ path: String) -> Bool {
+        // The kernel reads no more of a script's first line.
+        let head = (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 256)) ?? Data()
+        let line = head.prefix { $0 != UInt8(ascii: "\n") }
+        return line.starts(with: "#!".utf8) && line.last == UInt8(ascii: "\r")
     }
 }

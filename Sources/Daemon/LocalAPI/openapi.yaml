@@ -220,7 +220,9 @@ paths:
     get:
       tags: [Sessions and presence]
       summary: Lists all members, including this one. With `desk`, lists only the members who edit articles of that desk, and those articles.
-      parameters: [{ $ref: '#/components/parameters/desk' }]
+      parameters:
+        - { $ref: '#/components/parameters/desk' }
+        - { name: editor, in: query, description: 'Only the members with this name, word of a name, device or key, and their linked machines. Since 0.15.0', schema: { type: string } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Presence' } } } } }
@@ -1414,6 +1416,7 @@ components:
         who: { $ref: '#/components/schemas/Holder' }
         note: { type: [string, 'null'] }
         asks: { type: boolean, description: Whether the member has asked the holder and has no answer yet }
+        message: { type: string, description: 'The message of that request, for the holder and the asker. Since 0.15.0' }
     LockRequest:
       description: A request about one article. A field applies to the operations that its description lists, or to all if it lists none. Null is the same as absent.
       type: object
@@ -1557,6 +1560,7 @@ components:
         changes: { type: object, additionalProperties: { $ref: '#/components/schemas/ChangeStatus' }, description: 'The reported state of the articles in `editing`' }
         folders: { type: array, items: { type: string }, description: 'The names of the folders that the member watches' }
         host: { $ref: '#/components/schemas/Member/properties/host' }
+        person: { type: string, description: 'An id that the linked machines of one editor share: the lowest of their member ids. Equal names alone do not make one person. Since 0.15.0' }
     Member:
       type: object
       required: [member, editor, device, role, self, kind, provisional]

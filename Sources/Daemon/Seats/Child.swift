@@ -9,7 +9,7 @@ package enum Child {
     /// end of standard input.
     package static func followParent() {
         Thread.detachNewThread {
-            while readLine() != nil {}
+            while getchar() != EOF {}
             kill(getpid(), SIGTERM)
         }
     }

@@ -121,7 +121,7 @@ actor SeatTable {
 
     /// Lets a new seat join the newsroom.
     func add(_ request: SeatRequest) async throws -> SeatRegistry.Seat {
-        let name = request.name.trimmingCharacters(in: .whitespaces).normalFormC
+        let name = request.name.cleanedAsName.normalFormC
         do {
             _ = try Text(name, limit: VocabularyLimits.nameBytes)
         } catch {

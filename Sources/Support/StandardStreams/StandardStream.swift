@@ -31,6 +31,21 @@ public enum StandardStream: Int32, Sendable {
         if let columns, columns < narrowest { setenv("COLUMNS", "\(narrowest)", 1) }
     }
 
+    /// Reads one line of standard input, up to the 4,096 bytes that a terminal's line can have.
+    /// Returns nil at the end of the input.
+    public static func readLine() -> String? {
+        var bytes: [UInt8] = []
+        while bytes.count < 4_096 {
+            var byte: UInt8 = 0
+            let count = read(STDIN_FILENO, &byte, 1)
+            if count < 0, errno == EINTR { continue }
+            if count <= 0, bytes.isEmpty { return nil }
+            if count <= 0 || byte == UInt8(ascii: "\n") { break }
+            if byte != UInt8(ascii: "\r") { bytes.append(byte) }
+        }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
     /// Writes the whole text, unbuffered.
     ///
     /// - Throws: ``StreamFailure`` unless all of it was written.

@@ -6,6 +6,8 @@ public struct Waiter: Codable, Hashable, Sendable {
     public let note: String?
     /// Whether the member has asked the holder for the article and has no answer yet.
     public let asks: Bool
+    /// The message of its request. Only the holder and the asker are shown it.
+    public var message: String?
 
     /// Creates a waiter.
     public init(who: Holder, note: String? = nil, asks: Bool = false) {
@@ -20,5 +22,6 @@ public struct Waiter: Codable, Hashable, Sendable {
         try container.encode(who, forKey: .who)
         try container.encode(note, forKey: .note)
         try container.encode(asks, forKey: .asks)
+        try container.encodeIfPresent(message, forKey: .message)
     }
 }

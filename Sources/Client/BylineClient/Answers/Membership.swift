@@ -14,6 +14,8 @@ public struct Membership: Codable, Hashable, Sendable {
     public let home: String
     /// The founder's recovery code. It is not stored anywhere else.
     public let recovery: String?
+    /// A warning that a colleague has the same name.
+    public var warning: String?
 
     /// Creates a membership.
     public init(
@@ -27,5 +29,13 @@ public struct Membership: Codable, Hashable, Sendable {
         self.device = device
         self.home = home
         self.recovery = recovery
+    }
+}
+
+extension Holder {
+    /// The warning for an editor who has just chosen this member's name.
+    package var namesakeWarning: String {
+        "the editor on \(device) is also called \(editor); if that is you, link your machines with "
+            + "`byline devices`, or else choose another name with `byline rename`"
     }
 }

@@ -48,6 +48,9 @@ public struct Presence: Codable, Hashable, Sendable {
     public var folders: [String]?
     /// For a seat: the id of the member that hosts it.
     public var host: String?
+    /// An id that an editor's linked machines share: the lowest of their member ids. Nil before
+    /// 0.15.0.
+    public var person: String?
 
     /// An agent and the articles that it holds.
     public struct AgentWork: Codable, Hashable, Sendable {
@@ -84,7 +87,7 @@ public struct Presence: Codable, Hashable, Sendable {
 
     private enum CodingKeys: String, CodingKey {
         case member, editor, device, state, editing, lastHeard, kind, activity, lastActive
-        case viewing, agents, role, away, changes, folders, host
+        case viewing, agents, role, away, changes, folders, host, person
         case isSelf = "self"
         case isOwn = "own"
     }
@@ -110,5 +113,6 @@ public struct Presence: Codable, Hashable, Sendable {
         try container.encodeIfPresent(changes, forKey: .changes)
         try container.encodeIfPresent(folders, forKey: .folders)
         try container.encodeIfPresent(host, forKey: .host)
+        try container.encodeIfPresent(person, forKey: .person)
     }
 }

@@ -69,7 +69,12 @@ public final class DaemonClient: Sendable {
     /// Returns the presence of every member, including the local one (`GET /v1/presence`). With
     /// `desk`, returns only the members who edit that desk's articles, and only those articles.
     public func presence(desk: String? = nil) async throws(ClientError) -> [Presence] {
-        try await fetch("/v1/presence" + queryText([("desk", desk)]))
+        try await presence(desk: desk, editor: nil)
+    }
+
+    /// Like ``presence(desk:)``, but only for the machines of the editors with this name.
+    public func presence(desk: String?, editor: String?) async throws(ClientError) -> [Presence] {
+        try await fetch("/v1/presence" + queryText([("desk", desk), ("editor", editor)]))
     }
 
     /// Returns all locks and pending claims, or those of one desk (`GET /v1/locks`).

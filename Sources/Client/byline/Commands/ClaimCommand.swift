@@ -9,7 +9,8 @@ struct ClaimCommand: AsyncParsableCommand {
             You can claim an article that is free or whose holder is gone. If someone else holds \
             it, or the holder is gone with unsaved changes, the command names the holder and exits \
             with status 3; see `byline take`. Claiming an article that you already hold keeps its \
-            token, and verifies the lock if you are alone in the office.
+            token, changes its note, title or desk if you give one, and verifies the lock if you \
+            are alone in the office.
 
             If you name several articles, you get all or none. The command lists those that are \
             unavailable.
@@ -94,7 +95,15 @@ struct ClaimCommand: AsyncParsableCommand {
         }.print(json: daemon.json)
     }
 
+    private func warnOfDirectories() async throws {
+        for directory in ([argument.article] + more).compactMap(FolderDirectory.init) {
+            let locks = try await daemon.home.ask { try await $0.locks() }
+            Output.error("byline: warning: \(directory.claimWarning(among: locks))")
+        }
+    }
+
     func run() async throws {
+        try await warnOfDirectories()
         guard more.isEmpty else { return try await claimAll() }
         let article = try argument.id(in: daemon.home)
         var request = claim.request

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
-internal import Glibc
 internal import Vocabulary
 
 struct EmitCommand: AsyncParsableCommand {
@@ -43,9 +42,8 @@ struct EmitCommand: AsyncParsableCommand {
     }
 
     private func value(of text: String) throws(Failure) -> JSONText {
-        var data = Data(text.utf8)
+        let data = text == "-" ? try Data.standardInput(with: "the payload") : Data(text.utf8)
         do {
-            if text == "-" { data = try Data(contentsOf: STDIN_FILENO) }
             return try JSONText(checking: data)
         } catch JSONText.Problem.tooDeep {
             let cause = JSONText.Problem.tooDeep(limit: VocabularyLimits.actionDepth).cause

@@ -19,30 +19,47 @@ struct LocksCommand: AsyncParsableCommand {
             EXAMPLES
               byline locks
               byline locks --desk sports
+              byline locks --mine
+              byline locks --editor Grace
+              byline locks sports/
               byline locks --json
             """)
+
+    @Argument(
+        help: "Show only this article, or the articles in this directory.", completion: .articles)
+    var path: String?
+
+    @Flag(name: .long, help: "Show only your articles, on any of your linked machines.")
+    var mine = false
+
+    @Option(
+        name: .long, help: ArgumentHelp("Show only this editor's articles.", valueName: "name"),
+        completion: .colleagues)
+    var editor: String?
 
     @OptionGroup var desk: DeskOption
     @OptionGroup var daemon: DaemonOptions
 
+    func validate() throws {
+        guard mine, editor != nil else { return }
+        throw ValidationError("--mine and --editor cannot be combined; use one of them")
+    }
+
     func run() async throws {
         let desk = try desk.normalized
-        let locks = try await daemon.home.ask { try await $0.locks(desk: desk) }
+        let locks = try await daemon.home.ask { try await filtered($0.locks(desk: desk), $0) }
+        let removal = locks.isEmpty ? await daemon.removalMessage() : nil
         if daemon.json { return try Output.json(locks) }
-        let outside = desk == nil ? await openOutside() : []
+        if let removal { return try Output.lines([removal]) }
+        let isFiltered = path != nil || mine || editor != nil
+        let outside = desk == nil && !isFiltered ? await openOutside() : []
         guard !locks.isEmpty else {
-            return try Output.lines(["No article\(Phrases.ofDesk(desk)) is held."] + outside)
+            let subject = isFiltered ? "No such article" : "No article"
+            return try Output.lines(["\(subject)\(Phrases.ofDesk(desk)) is held."] + outside)
         }
         let now = Clock.now()
-        let rows = locks.map { lock in
-            [
-                Cell(lock.article, .strong, fit: .end),
-                Cell(lock.state.rawValue, lock.state == .held ? .good : .warning),
-                Cell(Self.holder(lock, now: now)),
-                Cell(Clock.since(lock.since, now: now)),
-                Cell(Self.seenBy(lock), .faint),
-                Cell(Phrases.about(lock)),
-            ]
+        let rows = locks.map { LockRow(lock: $0, now: now) }.map {
+            $0.main + [$0.seenBy, $0.about]
         }
         try Output.table(["ARTICLE", "STATE", "HOLDER", "SINCE", "SEEN BY", "ABOUT"], rows)
         try Output.lines(outside)
@@ -57,18 +74,17 @@ struct LocksCommand: AsyncParsableCommand {
         return list?.folders.flatMap(\.openOutside).map(\.sentence) ?? []
     }
 
-    /// Returns "2 of 3", or an empty string if the exact count is unknown.
-    private static func seenBy(_ lock: Lock) -> String {
-        guard let seen = lock.seenBy, seen.lowerBound != true else { return "" }
-        return "\(seen.count) of \(seen.of)"
-    }
-
-    /// Returns text such as "Grace on host-2, idle 1 h".
-    private static func holder(_ lock: Lock, now: Timestamp) -> String {
-        guard lock.activity == .idle, lock.away == nil else {
-            return "\(lock.holder)\(Phrases.away(lock.away))"
+    private func filtered(_ all: [Lock], _ client: DaemonClient) async throws -> [Lock] {
+        var locks = all
+        if mine || editor != nil {
+            var members = try await client.presence(desk: nil, editor: editor)
+            if mine { members = members.filter { $0.isSelf || $0.isOwn } }
+            locks = locks.filter { lock in members.contains { $0.member == lock.holder.member } }
         }
-        let idle = Phrases.activity(lock.activity, since: lock.lastActive, now: now)
-        return "\(lock.holder), \(idle)"
+        guard let path else { return locks }
+        if let directory = FolderDirectory(path) { return locks.filter(directory.contains) }
+        // Whole path components, at any depth: `sports/` finds `Articles/sports/final.md`.
+        let parts = try daemon.home.articleID(of: path).split(separator: "/")
+        return locks.filter { $0.article.split(separator: "/").firstRange(of: parts) != nil }
     }
 }

@@ -29,16 +29,23 @@ struct MembersCommand: AsyncParsableCommand {
         }
         if daemon.json { return try Output.json(members) }
         let areVoting = members.contains { $0.votes != nil }
-        let rows = members.map { member in
-            [
-                Cell(Phrases.editor(member.editor, isSelf: member.isSelf, member.kind), .strong),
-                Cell(member.device),
+        let rows = members.map { member -> [Cell] in
+            let key = String(member.member.prefix(12))
+            let version = Phrases.version(member.version, isTooOld: member.tooOld == true)
+            let votes =
+                member.votes == true
+                ? Cell("yes", fit: .minor) : Cell("not yet").orRemark("does not vote yet")
+            return [
+                Cell(
+                    Phrases.editor(member.editor, isSelf: member.isSelf, member.kind), .strong,
+                    fit: .name),
+                Cell(member.device).orRemark("on \(member.device)"),
                 Cell(member.role + (member.provisional ? ", provisional" : "")),
-                Cell(member.joined.map(\.dayAndMinute) ?? "founder"),
-                Cell(lastHeard(member)),
-                Cell(String(member.member.prefix(12)), .faint, fit: .whole),
-            ] + (areVoting ? [Cell(member.votes == true ? "yes" : "not yet")] : [])
-                + [Cell(Phrases.version(member.version, isTooOld: member.tooOld == true))]
+                Cell(member.joined.map(\.dayAndMinute) ?? "founder", fit: .minor),
+                Cell(lastHeard(member), fit: .minor),
+                Cell(key, .faint, fit: .whole).orRemark("member \(key)"),
+            ] + (areVoting ? [votes] : [])
+                + [Cell(version, fit: .minor).orRemark(member.tooOld == true ? version : "")]
         }
         try Output.table(
             ["EDITOR", "DEVICE", "ROLE", "JOINED", "LAST HEARD", "MEMBER"]
@@ -60,10 +67,10 @@ struct MembersCommand: AsyncParsableCommand {
         }
         let rows = members.map { former in
             [
-                Cell(former.member.editor, .strong), Cell(former.member.device),
+                Cell(former.member.editor, .strong, fit: .name), Cell(former.member.device),
                 Cell(String(former.member.member.prefix(12)), .faint, fit: .whole),
                 Cell(former.by.member == former.member.member ? "(left)" : former.by.editor),
-                Cell(former.reason ?? ""),
+                Cell(former.reason ?? "").orRemark(former.reason ?? ""),
             ]
         }
         try Output.table(["EDITOR", "DEVICE", "MEMBER", "REMOVED BY", "REASON"], rows)

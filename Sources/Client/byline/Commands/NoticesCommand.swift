@@ -11,6 +11,8 @@ struct NoticesCommand: AsyncParsableCommand {
             across restarts, until you mark it as seen: run this command, press Enter in `byline \
             watch`, or press Seen on the board. Scripts should pass --keep.
 
+            Alerts about your files, such as an overwritten save, are listed while they apply.
+
             EXAMPLES
               byline notices
               byline notices --keep --json
@@ -23,7 +25,7 @@ struct NoticesCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await daemon.home.ask { client in
-            let notices = try await client.notices()
+            let notices = try await client.notices() + client.openAlerts()
             let remedy = "no notice was marked as seen"
             if daemon.json {
                 try Output.json(notices, orElse: remedy)
@@ -39,8 +41,8 @@ struct NoticesCommand: AsyncParsableCommand {
                 }
                 try Output.table(["WHEN", "WHAT HAPPENED"], rows, orElse: remedy)
             }
-            guard !keep, !notices.isEmpty else { return }
-            try await client.see(notices.compactMap(\.notice))
+            let ids = notices.compactMap(\.notice)
+            if !keep, !ids.isEmpty { try await client.see(ids) }
         }
     }
 }

@@ -32,7 +32,7 @@ struct PromptCommand: ParsableCommand {
         guard let first = mine.first else { return }
         let questions = mine.flatMap(\.line).count(where: \.asks)
         let words = [
-            first.article.cut(toCells: CommandLimits.promptCells),
+            first.article.fileName.cut(toCells: CommandLimits.promptCells),
             mine.count > 1 ? "+\(mine.count - 1)" : nil,
             questions > 0 ? "?\(questions)" : nil,
         ]

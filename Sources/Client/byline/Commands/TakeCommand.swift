@@ -108,9 +108,8 @@ struct TakeCommand: AsyncParsableCommand {
     private static func confirm(_ lock: Lock) throws(Failure) {
         let now = Clock.now()
         let active = lock.lastActive.map { ", and was active \(Clock.ago($0, now: now))" } ?? ""
-        let question = "\(Phrases.heldBy(lock, now: now))\(active). Take it over? [y/N] "
-        Output.prompt(question.withoutControls)
-        let reply = readLine(strippingNewline: true)?.lowercased()
+        let question = "\(Phrases.heldBy(lock, now: now))\(active). Take it over? [y/N]"
+        let reply = Prompt.ask(question.withoutControls)?.lowercased()
         guard reply == "y" || reply == "yes" else {
             throw Failure(.other, "not taken over; nothing changed")
         }

@@ -60,7 +60,9 @@ struct WatchCommand: AsyncParsableCommand {
                     let line =
                         daemon.json
                         ? try Output.compact(event)
-                        : "\(Clock.now().second)  \(Hints.text(event))"
+                        : Output.wrapping(
+                            "\(Clock.now().second)  \(Hints.text(event))",
+                            at: Terminal.size?.columns)
                     guard try Output.writeStreamLine(line) else { return () }
                 }
                 return nil

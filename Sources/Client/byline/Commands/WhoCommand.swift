@@ -16,10 +16,14 @@ struct WhoCommand: AsyncParsableCommand {
 
             EXAMPLES
               byline who
+              byline who Grace
               byline who --desk sports
               byline who --links
               byline who --json
             """)
+
+    @Argument(help: "Show only this editor's machines.", completion: .colleagues)
+    var editor: String?
 
     @OptionGroup var desk: DeskOption
 
@@ -29,6 +33,9 @@ struct WhoCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
+        guard !links || editor == nil else {
+            throw ValidationError("--links shows all members; omit the name")
+        }
         guard !links || desk.desk == nil else {
             throw ValidationError("--links and --desk cannot be combined; use one of them")
         }
@@ -37,30 +44,44 @@ struct WhoCommand: AsyncParsableCommand {
     func run() async throws {
         guard !links else { return try await showLinks() }
         let desk = try desk.normalized
-        let members = try await daemon.home.ask { try await $0.presence(desk: desk) }
+        let members = try await daemon.home.ask { try await presence(desk: desk, $0) }
+        let removal = members.contains(where: \.isSelf) ? nil : await daemon.removalMessage()
         if daemon.json { return try Output.json(members) }
+        if let removal { return try Output.lines([removal]) }
         guard !members.isEmpty else {
             return try Output.lines(["Nobody is editing an article\(Phrases.ofDesk(desk))."])
         }
         let now = Clock.now()
         let ordered = members.sorted { (Self.place($0), $0.editor) < (Self.place($1), $1.editor) }
         let rows = ordered.map { member in
-            [
-                Cell(
-                    Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
-                        + Phrases.away(member.away), .strong),
-                Cell(member.device),
-                Cell(member.state.rawValue, Self.style(member.state)),
-                Cell(
-                    Phrases.activity(member.activity, since: member.lastActive, now: now),
-                    member.activity == .active ? .good : .faint),
-                Cell(Phrases.articles(Self.editing(member, now: now)), fit: .end),
-                Cell(Phrases.articles(member.viewing), fit: .end),
-                Cell(Self.heard(member, now: now), .faint),
+            let name = Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
+            let hasNamesake = members.count { $0.editor == member.editor } > 1
+            let state = member.state.rawValue
+            let activity = Phrases.activity(member.activity, since: member.lastActive, now: now)
+            let viewed = "viewing " + Phrases.articles(member.viewing.map(\.fileName))
+            return [
+                Cell(name + Phrases.away(member.away), .strong, fit: .name).shortened(
+                    to: [name], remarks: [Phrases.remark(member.away)]),
+                Cell(member.device, fit: .minor).orRemark(hasNamesake ? "on \(member.device)" : ""),
+                Cell(state, Self.style(member.state)).orRemark(member.state == .here ? "" : state),
+                Cell(activity, member.activity == .active ? .good : .faint, fit: .minor).orRemark(
+                    member.activity == .idle ? activity : ""),
+                Self.editing(member, now: now),
+                Cell(Phrases.articles(member.viewing), fit: .minor).orRemark(
+                    member.viewing.isEmpty ? "" : viewed),
+                Cell(Self.heard(member, now: now), .faint, fit: .minor),
             ]
         }
         try Output.table(
             ["EDITOR", "DEVICE", "STATE", "ACTIVITY", "EDITING", "VIEWING", "LAST HEARD"], rows)
+    }
+
+    private func presence(desk: String?, _ client: DaemonClient) async throws -> [Presence] {
+        do {
+            return try await client.presence(desk: desk, editor: editor)
+        } catch ClientError.api(_, let error) where error.error == .noEditor {
+            throw Failure(.usage, "\(error.message); \(UsageHints.why(editor))")
+        }
     }
 
     private func showLinks() async throws {
@@ -94,13 +115,20 @@ struct WhoCommand: AsyncParsableCommand {
 
     /// Returns the member's articles with any remarks, as in "budget-2025 (linter, unsaved
     /// changes)".
-    private static func editing(_ member: Presence, now: Timestamp) -> [String] {
-        member.editing.map { article in
+    private static func editing(_ member: Presence, now: Timestamp) -> Cell {
+        let work = member.editing.map { article in
             let agent = member.agents.first { $0.editing.contains(article) }?.agent
             let changes = member.changes?[article].flatMap { Phrases.changes($0, now: now) }
             let remarks = [agent, changes].compactMap(\.self).joined(separator: ", ")
-            return remarks.isEmpty ? article : "\(article) (\(remarks))"
+            return (article: article, remarks: remarks)
         }
+        let whole = work.map { $1.isEmpty ? $0 : "\($0) (\($1))" }
+        let cell = Cell(Phrases.articles(whole), fit: .end)
+        guard (1...CommandLimits.listedArticles).contains(work.count) else { return cell }
+        let remarks = work.filter { !$1.isEmpty }.map {
+            work.count > 1 ? "\($0.fileName): \($1)" : $1
+        }
+        return cell.shortened(to: member.editing, remarks: remarks)
     }
 
     private static func heard(_ member: Presence, now: Timestamp) -> String {

@@ -48,8 +48,14 @@ struct ConflictsCommand: AsyncParsableCommand {
         let conflicts = try await LocalConflict.all(in: home)
         if daemon.json { return try Output.json(conflicts.map(ConflictListing.init)) }
         if let outcome { return try Output.lines([outcome.asSentence]) }
+        // An overwritten save has no second file, and is restored instead of merged.
+        let overwrites = await DaemonClient(socketPath: home.socket).openAlerts().filter { alert in
+            alert.name == .fileChanged && !conflicts.contains { $0.article == alert.article }
+        }
+        try Output.lines(overwrites.map { Hints.text($0).asSentence })
         guard !conflicts.isEmpty else {
-            return try Output.lines(["This machine knows of no conflict."])
+            return try Output.lines(
+                overwrites.isEmpty ? ["This machine knows of no conflict."] : [])
         }
         try Output.lines(
             conflicts.flatMap(Self.lines)

@@ -19,8 +19,7 @@ struct ConsentOption: ParsableArguments {
         guard isatty(STDIN_FILENO) == 1 else {
             throw Failure(.other, "\(meaning). Nothing changed; pass --yes to confirm")
         }
-        Output.prompt("\(meaning.asSentence) Continue? [y/N] ")
-        let reply = readLine(strippingNewline: true)?.lowercased()
+        let reply = Prompt.ask("\(meaning.asSentence) Continue? [y/N]")?.lowercased()
         guard reply == "y" || reply == "yes" else { throw Failure(.other, "nothing changed") }
     }
 }

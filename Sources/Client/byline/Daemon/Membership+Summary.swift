@@ -8,6 +8,7 @@ extension Membership {
         _ beginning: String, _ notes: [String] = [], next: String, as options: DaemonOptions,
         orElse remedy: String
     ) throws {
+        if let warning { Output.error("byline: warning: \(warning)") }
         if options.json { return try Output.json(self, orElse: remedy) }
         let location = try options.home.location()
         try Output.lines(

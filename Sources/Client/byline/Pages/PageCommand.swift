@@ -29,7 +29,7 @@ struct PageCommand: AsyncParsableCommand {
         do {
             guard
                 let request = try? APICoding.decode(
-                    HelperRequest.self, from: Data(contentsOf: STDIN_FILENO))
+                    HelperRequest.self, from: Data.standardInput(with: "the request"))
             else { throw Problem(.otherVersion) }
             try reply(await perform(request, in: home))
         } catch {

@@ -17,4 +17,16 @@ extension Data {
             append(contentsOf: part[..<count])
         }
     }
+
+    /// Reads all of standard input, which is expected to hold `content`.
+    static func standardInput(with content: String) throws(Failure) -> Data {
+        let data = try Data(contentsOf: STDIN_FILENO, limit: CommandLimits.inputBytes)
+        guard data.count <= CommandLimits.inputBytes else {
+            throw Failure(
+                .usage,
+                "standard input has over \(CommandLimits.inputBytes >> 20) MiB; pass only \(content)"
+            )
+        }
+        return data
+    }
 }

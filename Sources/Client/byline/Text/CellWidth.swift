@@ -22,15 +22,33 @@ extension String {
         return head + "…"
     }
 
-    /// Returns the end of the string in `limit` cells, after an ellipsis if it was shortened.
-    func end(inCells limit: Int) -> String {
-        guard cells > limit else { return self }
+    /// The last component of a path.
+    var fileName: String { split(separator: "/").last.map(String.init) ?? self }
+
+    /// Returns the end of a path in `limit` cells. Whole directories go first, for an ellipsis.
+    func pathEnd(inCells limit: Int) -> String {
+        let endings = indices.filter { self[$0] == "/" }.map { "…" + self[$0...] }.filter {
+            $0.count > 2
+        }
+        if let fitting = ([self] + endings + [fileName]).first(where: { $0.cells <= limit }) {
+            return fitting
+        }
         var room = limit - 1
         let tail = reversed().prefix { character in
             room -= character.cells
             return room >= 0
         }
         return "…" + suffix(tail.count)
+    }
+
+    /// Like `wrapped`, but also breaks a word that is wider than a line.
+    func broken(atCells limit: Int) -> [String] {
+        wrapped(toCells: limit).flatMap { line in
+            line.reduce(into: [""]) { parts, character in
+                if parts[parts.count - 1].cells + character.cells > limit { parts.append("") }
+                parts[parts.count - 1].append(character)
+            }
+        }
     }
 
     /// Breaks the string into lines at its spaces, but never within a command in backticks.

@@ -7,12 +7,15 @@ enum HistoryText {
         let rows = tenures.map { tenure in
             let what =
                 ofOneArticle
-                ? Cell(tenure.learned.dayAndMinute, .faint, fit: .whole)
+                ? Cell(tenure.learned.dayAndMinute, .faint, fit: .minor)
                 : Cell(tenure.article, .strong, fit: .end)
             return [
-                Cell(tenure.since.dayAndMinute, fit: .whole), Cell(until(tenure), fit: .whole),
-                what, Cell(editor(tenure.holder)),
-                Cell(ending(tenure), tenure.end == nil ? .good : .plain),
+                Cell(tenure.since.dayAndMinute, fit: .whole).orRemark(
+                    "from \(tenure.since.dayAndMinute)"),
+                Cell(until(tenure), fit: .whole).orRemark("until \(until(tenure))"),
+                what, Cell(editor(tenure.holder), fit: .name),
+                Cell(ending(tenure), tenure.end == nil ? .good : .plain).orRemark(
+                    tenure.end == nil ? "" : ending(tenure)),
             ]
         }
         let what = ofOneArticle ? "LEARNED" : "ARTICLE"

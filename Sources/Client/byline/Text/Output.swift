@@ -16,7 +16,18 @@ enum Output {
 
     /// Writes lines of text without control characters, because they may quote other members.
     static func lines(_ lines: [String], orElse remedy: String? = nil) throws(Failure) {
-        try write(lines.map { $0.withoutControls + "\n" }.joined(), orElse: remedy)
+        let columns = Terminal.size?.columns
+        try write(
+            lines.map { wrapping($0.withoutControls, at: columns) + "\n" }.joined(), orElse: remedy)
+    }
+
+    /// Wraps a sentence at its words. A line that is set off by a wide gap is a command or a code
+    /// to copy, and stays whole.
+    static func wrapping(_ line: String, at columns: Int?) -> String {
+        guard let columns, line.cells > columns, !line.contains("   ") else { return line }
+        let indent = line.prefix { $0 == " " }
+        return line.wrapped(toCells: columns - indent.count).map { indent + $0 }.joined(
+            separator: "\n")
     }
 
     /// Writes a JSON value: pretty-printed on a terminal, and otherwise on one line.
@@ -39,7 +50,7 @@ enum Output {
     /// - Returns: whether the write succeeded.
     @discardableResult
     static func error(_ message: String) -> Bool {
-        prompt(message.withoutControls + "\n")
+        prompt(wrapping(message.withoutControls, at: Terminal.errorColumns) + "\n")
     }
 
     /// Writes a prompt to standard error.
@@ -91,9 +102,13 @@ enum Terminal {
     static let isError = isatty(STDERR_FILENO) == 1
 
     /// The current size of the terminal; nil if standard output is not a terminal.
-    static var size: (lines: Int, columns: Int)? {
+    static var size: (lines: Int, columns: Int)? { isOutput ? size(of: STDOUT_FILENO) : nil }
+
+    static var errorColumns: Int? { size(of: STDERR_FILENO)?.columns }
+
+    private static func size(of descriptor: Int32) -> (lines: Int, columns: Int)? {
         var size = winsize()
-        guard isOutput, ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else {
+        guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else {
             return nil
         }
         return (Int(size.ws_row), Int(size.ws_col))

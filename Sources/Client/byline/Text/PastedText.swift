@@ -5,7 +5,7 @@ internal import Glibc
 enum PastedText {
     /// Reads to the end of the input, which may be a whole saved email.
     static func readAll() throws(Failure) -> String {
-        String(decoding: try Data(contentsOf: STDIN_FILENO), as: UTF8.self)
+        String(decoding: try Data.standardInput(with: "the message with the code"), as: UTF8.self)
     }
 
     /// Prompts on a terminal. Reads one line and everything that was pasted with it, so that no
@@ -28,7 +28,9 @@ enum PastedText {
         modes.c_lflag &= ~tcflag_t(ICANON)
         (modes.c_cc.6, modes.c_cc.5) = (0, 2)
         tcsetattr(STDIN_FILENO, TCSANOW, &modes)
-        while case let chunk = readChunk(), !chunk.isEmpty { bytes += chunk }
+        while bytes.count < CommandLimits.inputBytes, case let chunk = readChunk(), !chunk.isEmpty {
+            bytes += chunk
+        }
         if isHidden || bytes.last != UInt8(ascii: "\n") { Output.prompt("\n") }
         return String(decoding: bytes, as: UTF8.self)
     }

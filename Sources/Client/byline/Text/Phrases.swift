@@ -21,13 +21,12 @@ enum Phrases {
         return "idle \(Clock.length(from: last, to: now))"
     }
 
-    /// Returns "budget-2025, mayor", or "2,000 articles" if the list is too wide for a terminal.
+    /// Returns "budget-2025, mayor", or "2,000 articles" if the list is too long for a terminal.
     static func articles(_ names: [String], orElse nothing: String = "-") -> String {
         if names.isEmpty { return nothing }
-        guard Terminal.isOutput else { return names.joined(separator: ", ") }
-        // With 40 names, the separators alone exceed the width.
-        let text = names.prefix(40).joined(separator: ", ")
-        guard names.count > 1, text.cells > 40 else { return text }
+        guard Terminal.isOutput, names.count > CommandLimits.listedArticles else {
+            return names.joined(separator: ", ")
+        }
         let (thousands, rest) = names.count.quotientAndRemainder(dividingBy: 1_000)
         return (thousands > 0 ? "\(thousands),\(String(1_000 + rest).dropFirst())" : "\(rest)")
             + " articles"
@@ -51,7 +50,9 @@ enum Phrases {
     }
 
     /// Returns ` (away: "lunch")`, or an empty string.
-    static func away(_ away: AwayNote?) -> String { away.map { " (away: \"\($0.note)\")" } ?? "" }
+    static func away(_ away: AwayNote?) -> String { remark(away).map { " (\($0))" } ?? "" }
+
+    static func remark(_ away: AwayNote?) -> String? { away.map { "away: \"\($0.note)\"" } }
 
     /// Returns a lock's unsaved changes, desk, title, note, missing acks and line, where present.
     static func about(_ lock: Lock) -> String {

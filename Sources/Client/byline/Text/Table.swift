@@ -1,60 +1,5 @@
 internal import BylineClient
 
-/// A table cell, with control characters removed.
-struct Cell {
-    enum Style: String {
-        case plain = ""
-        case strong = "1"
-        case faint = "2"
-        case good = "32"
-        case warning = "33"
-    }
-
-    /// What remains of a cell in a column that is too narrow for it.
-    enum Fit {
-        case beginning
-        /// For an id or a path, whose last part tells it from its neighbours.
-        case end
-        /// For a time, or a key that is typed into another command. Its column does not shrink.
-        case whole
-        /// For a message, which continues on further lines.
-        case wrapped
-    }
-
-    let text: String
-    private let style: Style
-    let fit: Fit
-    /// The width in terminal cells.
-    let width: Int
-
-    init(_ text: String, _ style: Style = .plain, fit: Fit = .beginning) {
-        self.text = text.withoutControls
-        self.style = style
-        self.fit = fit
-        width = self.text.cells
-    }
-
-    func with(_ fit: Fit) -> Cell { Cell(text, style, fit: fit) }
-
-    func cut(toCells limit: Int) -> Cell {
-        guard width > limit else { return self }
-        return Cell(fit == .end ? text.end(inCells: limit) : text.cut(toCells: limit), style)
-    }
-
-    fileprivate func lines(inCells limit: Int) -> [Cell] {
-        guard fit == .wrapped, width > limit else { return [cut(toCells: limit)] }
-        return text.wrapped(toCells: limit).map { Cell($0, style) }
-    }
-
-    var rendered: String {
-        // After right-to-left text, the next column's digits would be displayed before it (UAX #9).
-        // An invisible left-to-right mark prevents that.
-        let text = Terminal.isOutput && text.isRightToLeft ? text + "\u{200E}" : text
-        return Terminal.hasColours && style != .plain
-            ? "\u{1B}[\(style.rawValue)m\(text)\u{1B}[0m" : text
-    }
-}
-
 /// Rows in aligned columns, two spaces apart.
 enum Table {
     private static let gap = 2
@@ -67,47 +12,79 @@ enum Table {
         _ header: [String]?, _ rows: [[Cell]], within limit: Int? = nil
     ) -> [String] {
         let all = (header.map { [$0.map { Cell($0, .faint) }] } ?? []) + rows
-        var columns = (all.first ?? []).indices.map { index in
-            Column(index: index, width: all.map { $0[index].width }.max() ?? 0)
+        let whole = (all.first ?? []).indices.map { index in
+            Column(
+                index: index, width: all.map { $0[index].width }.max() ?? 0,
+                cells: rows.map { $0[index] })
         }
-        if let limit { columns = fitted(columns, of: rows, within: limit) }
-        return all.flatMap { row in
-            let cells = columns.map { row[$0.index].lines(inCells: $0.width) }
-            return (0..<(cells.map(\.count).max() ?? 0)).map { number in
-                line(cells.map { number < $0.count ? $0[number] : Cell("") }, in: columns)
-            }
+        guard let limit, width(of: whole) > limit else { return all.map { line($0, in: whole) } }
+        var columns = whole
+        for index in columns.indices {
+            columns[index].width = all.flatMap { $0[index].shortLines.map(\.cells) }.max() ?? 0
         }
+        columns = fitted(columns.filter { !$0.isEmpty }, within: limit)
+        return all.flatMap { lines(of: $0, in: columns, within: limit) }
     }
 
     private struct Column {
         let index: Int
         var width: Int
+        let cells: [Cell]
+
+        var isEmpty: Bool { cells.flatMap(\.shortLines).allSatisfy(["", "-"].contains) }
+        var canMove: Bool { cells.contains { $0.substitute != nil } }
+        /// The width of its paths without their directories.
+        var fileWidth: Int {
+            cells.flatMap(\.shortLines).map { $0.fileName.cells + "…/".cells }.max() ?? 0
+        }
+
+        func has(_ fits: Cell.Fit...) -> Bool { cells.contains { fits.contains($0.fit) } }
     }
 
-    /// Leaves out the empty columns, and narrows the widest. If that is not enough, it leaves out
-    /// columns from the right.
-    private static func fitted(_ all: [Column], of rows: [[Cell]], within limit: Int) -> [Column] {
-        func isTooWide(_ columns: [Column]) -> Bool {
-            columns.reduce(-gap) { $0 + $1.width + gap } > limit
-        }
-        guard isTooWide(all) else { return all }
-        var shown = all.filter { column in
-            rows.contains { !["", "-"].contains($0[column.index].text) }
-        }
-        while true {
-            var columns = shown
-            let flexible = columns.indices.filter { place in
-                !rows.contains { $0[columns[place].index].fit == .whole }
+    private static func width(of columns: [Column]) -> Int {
+        columns.reduce(-gap) { $0 + $1.width + gap }
+    }
+
+    /// Gives up one thing after another until the table fits. People and files' names come last.
+    private static func fitted(_ all: [Column], within limit: Int) -> [Column] {
+        var columns = all
+        var fits: Bool { width(of: columns) <= limit }
+        func narrow(_ kinds: Cell.Fit..., to least: (Column) -> Int = { _ in narrowest }) {
+            let floors = columns.map { column in
+                kinds.contains { column.has($0) } && !column.has(.whole)
+                    ? max(narrowest, least(column)) : .max
             }
-            while isTooWide(columns),
-                let widest = flexible.max(by: { columns[$0].width < columns[$1].width }),
-                columns[widest].width > narrowest
-            {
+            while !fits {
+                let flexible = columns.indices.filter { columns[$0].width > floors[$0] }
+                guard let widest = flexible.max(by: { columns[$0].width < columns[$1].width })
+                else { return }
                 columns[widest].width -= 1
             }
-            guard isTooWide(columns), shown.count > 2 else { return columns }
-            shown.removeLast()
         }
+        func withoutLast(where isSpare: (Column) -> Bool) -> [Column]? {
+            guard !fits, all.count > 2, let spare = all.last(where: isSpare) else { return nil }
+            return fitted(all.filter { $0.index != spare.index }, within: limit)
+        }
+        if let fewer = withoutLast(where: { $0.has(.minor) }) { return fewer }
+        narrow(.end, to: \.fileWidth)
+        if let fewer = withoutLast(where: \.canMove) { return fewer }
+        narrow(.beginning, .wrapped)
+        if let fewer = withoutLast(where: { $0.has(.beginning) }) { return fewer }
+        narrow(.end, .name, .minor)
+        return withoutLast { _ in true } ?? columns
+    }
+
+    private static func lines(of row: [Cell], in columns: [Column], within limit: Int) -> [String] {
+        let cells = columns.map { row[$0.index].lines(inCells: $0.width) }
+        let lines = (0..<(cells.map(\.count).max() ?? 0)).map { number in
+            line(cells.map { number < $0.count ? $0[number] : Cell("") }, in: columns)
+        }
+        let remarks = row.enumerated().flatMap { index, cell in
+            columns.contains { $0.index == index }
+                ? cell.remarks : cell.remarks + [cell.substitute ?? ""]
+        }
+        let below = remarks.filter { !$0.isEmpty }.joined(separator: "; ")
+        return lines + below.broken(atCells: limit - gap).map { "  " + Cell($0, .faint).rendered }
     }
 
     private static func line(_ cells: [Cell], in columns: [Column]) -> String {

@@ -10,10 +10,13 @@ enum UsageHints {
         switch (arguments.command, operand) {
         case ("claim", _) where words.contains { ["--force", "-f", "--steal"].contains($0) }:
             return "to take an article from its holder, run `byline take \(quoted(operand))`"
-        case ("who", let article?), ("locks", let article?), ("status", let article?):
-            return "to see who holds one article, run `byline why \(quoted(article))`"
+        case ("status", let article?): return why(article)
         default: return nil
         }
+    }
+
+    static func why(_ article: String?) -> String {
+        "to see who holds one article, run `byline why \(quoted(article))`"
     }
 
     /// Returns a remark for several articles that look like one name without its quotes.

@@ -13,22 +13,35 @@ struct NewsroomView {
     /// Returns the lines of the view, limited to `size`.
     func lines(within size: (lines: Int, columns: Int), now: Timestamp) -> [String] {
         let here = members.filter { $0.state != .gone }
-        let title = "\(name): \(here.count) of \(members.count) here"
+        let title =
+            "\(name): \(Self.onePerPerson(here).count) of "
+            + "\(Self.onePerPerson(members).count) here"
         var lines = [Cell(title.cut(toCells: size.columns), .strong).rendered, ""]
         lines += noticeLines(within: size)
         // The locks get half of the remaining lines; the other half is for members and events.
         let room = max(1, (size.lines - lines.count) / 2 - 3)
         lines += locks.isEmpty ? ["No article is held."] : table(room, size.columns, now)
         lines.append("")
-        lines += people(here, size.columns, now).prefix(max(1, size.lines / 6))
+        lines += people(Self.onePerPerson(here), size.columns, now).prefix(max(1, size.lines / 6))
         lines.append("")
         let rest = max(0, size.lines - lines.count)
-        lines += log.suffix(rest).map { $0.withoutControls.cut(toCells: size.columns) }
+        lines += log.suffix(rest).flatMap { entry in
+            let text = entry.withoutControls
+            return text.cells > size.columns ? text.broken(atCells: size.columns) : [text]
+        }.suffix(rest)
         return Array(lines.prefix(size.lines))
     }
 
+    /// Keeps one of each editor's linked machines: this one, or else an active one.
+    private static func onePerPerson(_ members: [Presence]) -> [Presence] {
+        Dictionary(grouping: members) { $0.person ?? $0.member }.values.compactMap { machines in
+            machines.first(where: \.isSelf) ?? machines.first { $0.activity == .active }
+                ?? machines.first
+        }
+    }
+
     /// Returns the notices that fit on a screen of this height.
-    func notices(within lines: Int) -> ArraySlice<Event> { notices.prefix(lines / 4) }
+    func notices(within lines: Int) -> ArraySlice<Event> { notices.prefix(max(1, lines / 6)) }
 
     private func noticeLines(within size: (lines: Int, columns: Int)) -> [String] {
         let shown = notices(within: size.lines)
@@ -36,29 +49,28 @@ struct NewsroomView {
         let more = notices.count - shown.count
         let action = Keyboard.isPresent ? "Press Enter" : "Run `byline notices`"
         let hint = "\(action) to mark as seen" + (more > 0 ? " (\(more) more)." : ".")
-        let cells = shown.map { Cell(Hints.text($0).asSentence, .warning) } + [Cell(hint, .faint)]
+        let texts = shown.flatMap { Hints.text($0).asSentence.broken(atCells: size.columns) }
+        let cells = texts.map { Cell($0, .warning) } + [Cell(hint, .faint)]
         return cells.map { $0.cut(toCells: size.columns).rendered } + [""]
     }
 
     private func table(_ room: Int, _ columns: Int, _ now: Timestamp) -> [String] {
-        let rows = locks.prefix(room).map { lock in
-            [
-                Cell(lock.article, .strong, fit: .end),
-                Cell(lock.state.rawValue, lock.state == .held ? .good : .warning),
-                Cell("\(lock.holder)"), Cell(Clock.since(lock.since, now: now), .faint),
-                Cell(Phrases.about(lock)),
-            ]
+        var rows = locks.prefix(room).map { LockRow(lock: $0, now: now) }.map {
+            $0.main + [$0.about]
         }
-        let lines = Table.lines(
-            ["ARTICLE", "STATE", "HOLDER", "SINCE", "ABOUT"], rows, within: columns)
-        let more = locks.count - room
+        var lines: [String] {
+            Table.lines(["ARTICLE", "STATE", "HOLDER", "SINCE", "ABOUT"], rows, within: columns)
+        }
+        // A row can have a second line with remarks.
+        while rows.count > 1, lines.count > room + 1 { rows.removeLast() }
+        let more = locks.count - rows.count
         return lines + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
     }
 
     /// Returns the names of the members who are here, wrapped to `columns`.
     private func people(_ here: [Presence], _ columns: Int, _ now: Timestamp) -> [String] {
         var lines = [""]
-        for member in here.sorted(by: { $0.editor < $1.editor }) {
+        for member in here.sorted(by: { ($0.editor, $0.member) < ($1.editor, $1.member) }) {
             let idle =
                 member.activity == .idle
                 ? " (\(Phrases.activity(.idle, since: member.lastActive, now: now)))" : ""

@@ -48,17 +48,16 @@ extension Diagnosis {
         guard !isDiskStalled else { return [] }
         let reports = seen.view?.folders ?? []
         let problems = reports.isEmpty ? seen.folders.problems : reports.flatMap(\.warnings)
-        let causes = Dictionary(
-            reports.flatMap { report in
-                let cause =
-                    report.state == .unavailable ? "cannot be reached" : "needs your attention"
-                return report.warnings.map { ($0, "Your folder \(report.path) \(cause).") }
-            }
-        ) { first, _ in first }
-        let findings = problems.map {
-            Finding(
-                .folderProblem, cause: causes[$0] ?? "One of your folders has a problem.",
-                quoting: $0)
+        let findings = problems.map { problem in
+            let report = reports.first { $0.warnings.contains(problem) }
+            let isMissing = report?.state == .unavailable
+            let state = isMissing ? "cannot be reached" : "needs your attention"
+            let cause = report.map { "Your folder \($0.path) \(state)." }
+            return Finding(
+                .folderProblem, cause: cause ?? "One of your folders has a problem.",
+                quoting: problem
+            )
+            .worded(as: isMissing ? .folderUnavailable : .folderProblem, about: report?.name ?? "")
         }
         guard seen.warning(.watcherStopped) != nil else {
             return findings
@@ -68,7 +67,8 @@ extension Diagnosis {
                 .folderProblem,
                 cause: "The folder watcher is not running on this machine, so opening a document "
                     + "does not claim it.",
-                fix: "Start it:", commands: [seen.home.watcherCommand])
+                fix: "Start it:", commands: [seen.home.watcherCommand]
+            ).worded(as: .watcherStopped, about: "")
         ]
     }
 

@@ -57,6 +57,13 @@ extension Finding {
         editorText = code.editorText(about: machines, in: .current) ?? cause
     }
 
+    /// Takes the editor's text from one of the daemon's warnings, which is translated.
+    func worded(as warning: WarningCode, about folder: String) -> Finding {
+        var finding = self
+        finding.editorText = Wording(about: folder).text(of: warning, about: nil) ?? editorText
+        return finding
+    }
+
     /// Whether it concerns only multicast or mDNS, which links can replace.
     var isAboutMulticast: Bool {
         [self].has(.multicastLost, .mdnsBlocked, .portTaken, .undiscoverable)

@@ -78,6 +78,14 @@ extension Call {
         try readings(of: ["desk"], eventFilter).compactMap(\.desk)
     }
 
+    /// Returns the readings of a query that may name a desk and an editor.
+    public func presenceQuery() throws(APIError) -> (desks: [String], editors: [String]) {
+        let all = try readings(of: ["desk", "editor"]) { fields throws(APIError) in
+            [try name("desk", in: fields), try name("editor", in: fields)]
+        }
+        return (all.compactMap { $0[0] }, all.compactMap { $0[1] })
+    }
+
     private func eventFilter(_ fields: Fields) throws(APIError) -> EventFilter {
         EventFilter(
             article: try fields["article"].map(ArticleName.read),

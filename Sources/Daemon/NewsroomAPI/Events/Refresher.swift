@@ -193,7 +193,7 @@ extension BylineClient.Presence {
         return state == last.state && activity == last.activity && viewing == last.viewing
             && editor == last.editor && device == last.device && role == last.role
             && isOwn == last.isOwn && away?.note == last.away?.note && folders == last.folders
-            && lastActive.isNear(last.lastActive)
+            && person == last.person && lastActive.isNear(last.lastActive)
     }
 }
 

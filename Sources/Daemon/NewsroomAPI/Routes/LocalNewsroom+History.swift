@@ -83,7 +83,7 @@ extension LocalNewsroom {
     }
 
     /// Returns everybody who has one of these names; nil without a name.
-    private func members(called names: [String], among people: People) throws(APIError)
+    func members(called names: [String], among people: People) throws(APIError)
         -> [MemberID]?
     {
         guard let last = names.last else { return nil }

@@ -34,7 +34,7 @@ extension LocalNewsroom {
                 }
                 return try await perform(
                     .give(
-                        try id(article), try await member(called: heir),
+                        try id(article), try await member(called: heir, as: .recipient),
                         note: try note(request.note)))
             },
             Route(.ask, ask), Route(.answer, answer),
@@ -58,7 +58,9 @@ extension LocalNewsroom {
         var details = try details(request)
         (details.metadata.desk, details.metadata.title) = (nil, nil)
         details.reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
-        if let holder = request.from { details.from = try await member(called: holder) }
+        if let holder = request.from {
+            details.from = try await member(called: holder, as: .colleague)
+        }
         (details.skipsYield, details.takesBack) = (request.now, request.undo)
         let isConfirmed = request.confirmed == true || request.undo == true
         let takeoverMode: TakeoverMode =
@@ -99,7 +101,7 @@ extension LocalNewsroom {
         }
         let message = try text("message", request.message, NewsroomLimits.messageBytes)
         var asker: MemberID?
-        if let name = request.to { asker = try await member(called: name) }
+        if let name = request.to { asker = try await member(called: name, as: .colleague) }
         return try await perform(.answer(article, to: asker, word, message))
     }
 
@@ -113,12 +115,27 @@ extension LocalNewsroom {
         return .seconds(count)
     }
 
+    /// What a name in a request stands for, which decides how exact it must be.
+    enum NameUse {
+        /// The target of a change that needs her whole name.
+        case target
+        /// One word of her name is enough.
+        case colleague
+        /// Likewise, and one of her linked machines is chosen.
+        case recipient
+    }
+
     /// Returns the one member that a name in a request refers to.
-    func member(called word: String) async throws(APIError) -> MemberID {
+    func member(called word: String, as use: NameUse = .target) async throws(APIError) -> MemberID {
         let word = word.normalFormC
         return try await node.read { state throws(APIError) in
             do throws(NameError) {
-                return try People(state.facts).member(called: word, by: state.member)
+                let views = Views(state: state)
+                return try views.people.member(
+                    called: word, by: state.member, acceptsPart: use != .target
+                ) {
+                    use == .recipient ? views.likeliestMachine(among: $0) : nil
+                }
             } catch {
                 throw .noMember(error)
             }
@@ -133,11 +150,15 @@ extension APIError {
         switch error {
         case .unknown(let word, let others):
             (cause, known) = ("nobody here is called \"\(word)\"", others)
+        case .partial(let word, let names):
+            let quoted = names.map { "\"\($0)\"" }.joined(separator: " or ")
+            return APIError(
+                .noEditor, "this needs a whole name, not \"\(word)\"; did you mean \(quoted)?")
         case .removed(let word, let others):
             (cause, known) = ("\"\(word)\" was removed from this newsroom", others)
         case .ambiguous(let word, let choices):
             return .badRequest(
-                "\"\(word)\" matches more than one member; specify the device or key, one of "
+                "\"\(word)\" matches more than one member; specify one of "
                     + choices.joined(separator: ", "))
         }
         let names = known.joined(separator: ", ")

@@ -89,8 +89,8 @@ extension LocalNewsroom {
     }
 
     private func rename(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
-        let editor = try text("editor", request.editor, VocabularyLimits.nameBytes)
-        let device = try text("device", request.device, VocabularyLimits.nameBytes)
+        let editor = try text("editor", request.editor?.cleanedAsName, VocabularyLimits.nameBytes)
+        let device = try text("device", request.device?.cleanedAsName, VocabularyLimits.nameBytes)
         let (member, names) = await node.read { ($0.member, $0.roster.members[$0.member]?.names) }
         guard editor != nil || device != nil else {
             throw .badRequest("`editor` and `device` are missing; specify at least one new name")

@@ -19,6 +19,21 @@ extension LocalNewsroom {
         ] + peerRoutes + networkRoutes
     }
 
+    func presence(_ query: (desks: [String], editors: [String])) async throws(APIError)
+        -> [BylineClient.Presence]
+    {
+        try await read { views in
+            Result { () throws(APIError) in
+                let all = views.presence(desks: query.desks)
+                guard let named = try members(called: query.editors, among: views.people) else {
+                    return all
+                }
+                let people: [String?] = named.map { "\(views.person(of: $0))" }
+                return all.filter { people.contains($0.person) }
+            }
+        }.get()
+    }
+
     private func linkDevice(_ request: DeviceRequest) async throws(APIError) -> [Device] {
         let other = try await member(called: request.member)
         let answer = try await ask(.vouch(other, isOwn: request.own != false)) { reply, state in
@@ -67,6 +82,33 @@ extension Views {
                 holder: holder(other),
                 state: isVouched && isOffered ? .own : isVouched ? .waiting : .offered)
         }
+    }
+
+    /// Returns the lowest id among the machines that are linked with a member, directly or not.
+    func person(of member: MemberID) -> MemberID {
+        var found: Set<MemberID> = []
+        var open = [member]
+        while let next = open.popLast() {
+            guard found.insert(next).inserted else { continue }
+            open += state.locking.linkedDevices(by: next).filter {
+                state.locking.isSameEditor(next, $0)
+            }
+        }
+        return found.min() ?? member
+    }
+
+    /// Returns the machine at which an editor most likely sits; nil if these are several people's.
+    func likeliestMachine(among machines: [MemberID]) -> MemberID? {
+        guard Set(machines.map(person)).count == 1 else { return nil }
+        func rank(_ id: MemberID) -> (Int, WallTime) {
+            (state.peers[id]?.status == .here ? 1 : 0, state.locking.lastActive(id) ?? .unknown)
+        }
+        return machines.max { rank($0) < rank($1) }
+    }
+
+    /// The other members that have this editor's name, and are not linked with her.
+    var namesakes: [MemberID] {
+        people.namesakes(of: state.member).filter { person(of: $0) != person(of: state.member) }
     }
 
     /// Returns whether this member and `other` have both confirmed that they are the same editor.

@@ -64,8 +64,7 @@ public struct LocalNewsroom: Sendable {
         [
             Route(.get, "/v1/status") { _ in try await runOffLoop(status) },
             Route(.get, "/v1/presence", openTo: .writers) { call in
-                let desks = try call.desks()
-                return await read { $0.presence(desks: desks) }
+                try await presence(call.presenceQuery())
             },
             Route(.get, "/v1/locks", openTo: .writers) { call in
                 let desks = try call.desks()

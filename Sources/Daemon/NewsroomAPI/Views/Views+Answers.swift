@@ -253,7 +253,9 @@ extension Views {
         case (.heldByOther, _):
             text = "\(holder) holds \(article); ask for it, wait in line, or take it over"
         }
-        return LockAnswer(.refused, text, lock: lock(claim), refusal: word)
+        let mayBeHers = namesakes.contains(claim.member)
+        let advice = mayBeHers ? "; if that machine is yours, link it with `byline devices`" : ""
+        return LockAnswer(.refused, text + advice, lock: lock(claim), refusal: word)
     }
 
     private func refused(_ command: Command, _ article: String, _ reply: Reply) -> LockAnswer {

@@ -18,6 +18,10 @@ extension Views {
         }
         let waiters = line(of: article).map { "\($0.who)" }
         if !waiters.isEmpty { sentences.append("in line: \(waiters.joined(separator: ", "))") }
+        sentences += line(of: article).compactMap { waiter in
+            waiter.message.map { "\(waiter.who) asked for it, \"\($0)\"" }
+        }
+        sentences += similarLocks(to: article)
         let lost = (decision?.losers ?? []).map {
             Explanation.LostClaim(
                 holder: holder(of: $0), claim: "\($0.id)", term: $0.term.number,

@@ -3,21 +3,31 @@ internal import Newsroom
 internal import Replication
 
 extension Views {
-    /// Warns that colleagues hold or claim ids similar to the article's; nil if none does.
-    func similarLocksWarning(for article: ArticleID, in words: Wording) -> String? {
+    /// Returns the claims of ids that look like the article's, sorted.
+    private func similarClaims(to article: ArticleID) -> [Claim] {
         var similar: [Claim] = []
         // order-free: sorted below
         for other in state.locking.lockTable.lookalikes[article] where other != article {
             guard let contest = state.locking.lockTable.contests[other],
-                let claim = contest.lock?.claim ?? contest.pending.first,
-                claim.member != state.member
+                let claim = contest.lock?.claim ?? contest.pending.first
             else { continue }
             similar.append(claim)
         }
-        guard !similar.isEmpty else { return nil }
-        let locks = similar.sorted { $0.article < $1.article }.prefix(
-            NewsroomAPILimits.namedMembers
-        )
+        return similar.sorted { $0.article < $1.article }
+    }
+
+    /// Names the similar articles that are held, one sentence each.
+    func similarLocks(to article: ArticleID) -> [String] {
+        similarClaims(to: article).prefix(NewsroomAPILimits.namedMembers).map {
+            "a similar article, \($0.article), is held by \(holder(of: $0))"
+        }
+    }
+
+    /// Warns that colleagues hold or claim ids similar to the article's; nil if none does.
+    func similarLocksWarning(for article: ArticleID, in words: Wording) -> String? {
+        let locks = similarClaims(to: article).filter { $0.member != state.member }.prefix(
+            NewsroomAPILimits.namedMembers)
+        guard !locks.isEmpty else { return nil }
         let own = ["article": "\(article)"]
         let advice = words.t(
             "If it is the same article, release {article} and ask for that one.", own)

@@ -163,7 +163,9 @@ extension Views {
             return "you left the newsroom; keep this daemon running until it has notified a "
                 + "colleague's daemon"
                 + blocked
-        case .renaming: return "you are now \(who.editor) on \(who.device)"
+        case .renaming:
+            let warning = namesakes.first.map { "; " + holder($0).namesakeWarning } ?? ""
+            return "you are now \(who.editor) on \(who.device)\(warning)"
         }
     }
 

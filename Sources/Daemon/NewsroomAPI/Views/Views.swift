@@ -61,9 +61,15 @@ struct Views {
     /// Returns the members waiting for the article, in queue order.
     func line(of article: ArticleID) -> [Waiter] {
         state.locking.line(of: article).map { wish in
-            Waiter(
+            var waiter = Waiter(
                 who: holder(wish.member, agent: wish.agent?.description),
                 note: wish.note?.description, asks: wish.ask != nil)
+            if [wish.member, state.locking.lockTable.lock(of: article)?.member].contains(
+                state.member)
+            {
+                waiter.message = wish.ask?.message?.description
+            }
+            return waiter
         }
     }
 
@@ -178,6 +184,7 @@ struct Views {
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
             role: state.roster.members[member]?.role.rawValue, isOwn: isOwn(member))
         presence.away = away(member)
+        presence.person = "\(person(of: member))"
         presence.host = state.roster.members[member]?.host?.description
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders

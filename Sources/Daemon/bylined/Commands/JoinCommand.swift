@@ -4,6 +4,7 @@ internal import CSpawn
 internal import Logging
 internal import Newsroom
 internal import Replication
+internal import StandardStreams
 internal import Wire
 
 /// `bylined join`: the part of `byline join` that needs the network. It reads the code from
@@ -36,7 +37,7 @@ struct JoinCommand: AsyncParsableCommand {
             let settings = try Settings.effective(at: location)
             let configured = try Bylined.parseAsRoot(settings.arguments + settings.typed) as? Self
             let newcomer = JoinAttempt(
-                code: try JoinCode(parsing: readLine() ?? ""), names: names,
+                code: try JoinCode(parsing: StandardStream.readLine() ?? ""), names: names,
                 host: host.flatMap(Bytes32.init(hex:)).map(MemberID.init), home: home,
                 options: (configured ?? self).daemon.network, logger: logger)
             try await newcomer.join(within: .seconds(seconds))

@@ -22,8 +22,9 @@ extension Membership {
         let repository = try home.repository()
         let facts = try repository.load(member: home.identity.member, newsroom: home.newsroom).facts
         try repository.close()
-        let known = Dictionary(facts.map { ($0.id, $0) }) { first, _ in first }
-        let roster = Roster(newsroom: home.newsroom, facts: known)
+        var known = FactSet(newsroom: home.newsroom)
+        _ = known.merge(facts, hash: Signer(identity: home.identity, newsroom: home.newsroom).hash)
+        let roster = known.roster
         guard let genesis = roster.genesis, let member = roster.members[home.identity.member] else {
             throw Obstacle("\(path) has no membership record for this machine; run `byline status`")
         }
@@ -31,5 +32,13 @@ extension Membership {
             newsroom: "\(home.newsroom)", name: "\(genesis.name)", member: "\(member.id)",
             editor: "\(member.names.editor)", device: "\(member.names.device)", home: path,
             recovery: recovery)
+        guard let namesake = People(known).namesakes(of: member.id).first,
+            let names = roster.members[namesake]?.names
+        else { return }
+        warning =
+            Holder(
+                member: "\(namesake)", editor: "\(names.editor)", device: "\(names.device)",
+                isSelf: false
+            ).namesakeWarning
     }
 }

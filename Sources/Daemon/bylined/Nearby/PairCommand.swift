@@ -101,7 +101,9 @@ struct PairCommand: AsyncParsableCommand {
 
     private func ask(_ question: String) async throws -> String {
         try StandardStream.error.write(question + (isatty(STDIN_FILENO) == 1 ? " " : "\n"))
-        return await onThread { readLine() ?? "" }.lowercased().filter { !$0.isWhitespace }
+        return await onThread { StandardStream.readLine() ?? "" }.lowercased().filter {
+            !$0.isWhitespace
+        }
     }
 
     private static func text(forUnreached hosts: [String]) -> String {

@@ -98,7 +98,7 @@ extension LockLayer {
             }
             if before.isOrphaned && !isOrphaned { out.add(.notify(.restored(after))) }
             if before.claim.revision != after.revision || before.claim.context != after.context
-                || before.claim.changes != after.changes || before.claim.agent != after.agent
+                || before.claim.changes != after.changes || before.claim.metadata != after.metadata
                 || before.claim.clockCorrection != after.clockCorrection
             {
                 out.add(.notify(.amended(after)))

@@ -1,6 +1,6 @@
 /// Finds the article ids that probably mean the same article as another: they differ only in letter
-/// case, word separators, `./`, extra slashes, or a file extension. It serves warnings only, and
-/// decides no lock.
+/// case, word separators, `./`, extra slashes or a file extension, or one is the end of the other's
+/// path. It serves warnings only, and decides no lock.
 package struct LookalikeIndex: Hashable, Sendable {
     /// Each id is listed under its whole spelling, and under that spelling without its extension.
     private var groups: [Key: Set<ArticleID>] = [:]
@@ -17,6 +17,8 @@ package struct LookalikeIndex: Hashable, Sendable {
         case text
         /// Another extension follows it.
         case other
+        /// Directories precede it.
+        case tail
     }
 
     /// Ids that differ only in two of these are alike, whereas `politics.tax` and `politics.vote`
@@ -26,6 +28,8 @@ package struct LookalikeIndex: Hashable, Sendable {
         "mdx", "odt", "org", "pdf", "rst", "rtf", "tex", "txt", "typ", "xml",
     ]
     private static let longestExtension = 5
+    /// The most path components that an editor may have typed without their folder.
+    private static let longestTail = 6
     /// The most ids that one group contributes to a search.
     private static let searched = 64
 
@@ -34,7 +38,8 @@ package struct LookalikeIndex: Hashable, Sendable {
     /// The ids that look like this one, which may include itself.
     package subscript(article: ArticleID) -> Set<ArticleID> {
         let spelling = Self.spelling(of: article)
-        var keys = [Kind.whole, .text, .other].map { Key(spelling: spelling, kind: $0) }
+        var keys = [Kind.whole, .text, .other, .tail].map { Key(spelling: spelling, kind: $0) }
+        keys += Self.tails(of: spelling).map { Key(spelling: $0, kind: .whole) }
         if let stem = Self.stem(of: spelling) {
             keys.append(Key(spelling: stem.spelling, kind: .whole))
             if stem.kind == .text { keys.append(stem) }
@@ -57,6 +62,15 @@ package struct LookalikeIndex: Hashable, Sendable {
     private static func keys(of article: ArticleID) -> [Key] {
         let spelling = spelling(of: article)
         return [Key(spelling: spelling, kind: .whole), stem(of: spelling)].compactMap(\.self)
+            + tails(of: spelling).map { Key(spelling: $0, kind: .tail) }
+    }
+
+    /// The last components of a path: `b/c` and `c` for `a/b/c`.
+    private static func tails(of spelling: String) -> [String] {
+        let bytes = spelling.utf8
+        return bytes.indices.filter { bytes[$0] == UInt8(ascii: "/") }.suffix(longestTail).map {
+            String(decoding: bytes[$0...].dropFirst(), as: UTF8.self)
+        }
     }
 
     /// The id in lower case, without `.` and empty path components, and without separators except

@@ -103,14 +103,19 @@ extension LockLayer {
         Set(sessionTable.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
     }
 
-    /// Answers a claim of an article that this member holds. A new context replaces the old one.
+    /// Answers a claim of an article that this member holds. A given context, desk, title or note
+    /// replaces the old one.
     mutating func join(_ lock: Claim, _ details: ClaimDetails, _ out: inout Outbox) {
         open(lock.article, in: details.session, &out)
         var lock = lockTable.lock(of: lock.article) ?? lock
-        if let context = details.context, context != lock.context {
-            lock.context = context
-            amend(lock, &out)
+        let before = lock
+        lock.context = details.context ?? lock.context
+        if details.agent == lock.agent {
+            lock.metadata.desk = details.desk ?? before.desk
+            lock.metadata.title = details.title ?? before.title
+            lock.metadata.note = details.note ?? before.note
         }
+        if lock != before { amend(lock, &out) }
         out.answer(.held(lock))
     }
 

@@ -81,21 +81,10 @@ public struct People: Sendable {
 
     /// Returns all current and former members that match `word`, sorted. It can be an editor name,
     /// a device name, a displayed name, a key or a key prefix. If nothing matches exactly, a name
-    /// matches in any case.
+    /// matches as it is read, in any case, and failing that by some of its words.
     public func everybody(called word: String) throws(NameError) -> [MemberID] {
-        // order-free: sorted
-        var named = names.keys.filter { id in
-            names[id].map { "\($0.editor)" == word || "\($0.device)" == word } == true
-                || editor(id) == word
-                || word.utf8.count >= Self.fewestDigits && "\(id)".hasPrefix(word.lowercased())
-        }.sorted()
-        if named.isEmpty {
-            let lowered = Self.caseless(word)
-            // order-free: sorted
-            named = names.filter { _, names in
-                [names.editor, names.device].contains { Self.caseless("\($0)") == lowered }
-            }.keys.sorted()
-        }
+        let whole = named(word)
+        let named = whole.isEmpty ? partlyNamed(word) : whole
         guard !named.isEmpty else {
             throw .unknown(word, known: Set(names.values.map(\.editor.description)).sorted())
         }
@@ -104,12 +93,23 @@ public struct People: Sendable {
 
     /// Returns the single current member that matches `word`, by the same rule. If several match,
     /// `speaker` is excluded.
-    public func member(called word: String, by speaker: MemberID) throws(NameError) -> MemberID {
+    ///
+    /// - Parameters:
+    ///   - acceptsPart: false if "Ada" only suggests Ada Lovelace.
+    ///   - choose: selects one of several matches, or returns nil.
+    public func member(
+        called word: String, by speaker: MemberID, acceptsPart: Bool = false,
+        choose: ([MemberID]) -> MemberID? = { _ in nil }
+    ) throws(NameError) -> MemberID {
         let here = roster.orderedIDs.filter { $0 != speaker }.compactMap { editor($0) }.sorted()
         guard let named = try? everybody(called: word) else { throw .unknown(word, known: here) }
         let members = named.filter { roster.includes($0) }
         let others = members.filter { $0 != speaker }
+        if !acceptsPart, !members.isEmpty, self.named(word).isEmpty {
+            throw .partial(word, names: Set(members.compactMap(editor)).sorted())
+        }
         guard others.count < 2 else {
+            if let chosen = choose(others) { return chosen }
             throw .ambiguous(
                 word, choices: others.map { self.uniqueName(for: $0, among: others) }.sorted())
         }
@@ -117,11 +117,52 @@ public struct People: Sendable {
         return member
     }
 
-    /// Returns a name that selects one of several members: its device name, or else its key prefix.
+    /// Returns the other current members whose editors' names read like this member's.
+    public func namesakes(of member: MemberID) -> [MemberID] {
+        func words(_ id: MemberID) -> [String]? { names[id].map { Self.words(in: "\($0.editor)") } }
+        return roster.orderedIDs.filter { $0 != member && words($0) == words(member) }
+    }
+
+    private func named(_ word: String) -> [MemberID] {
+        let all = names.keys.sorted()
+        func spellings(_ id: MemberID) -> [String] {
+            names[id].map { ["\($0.editor)", "\($0.device)", editor(id) ?? ""] } ?? []
+        }
+        let mayBeKey = word.utf8.count >= Self.fewestDigits
+        let exact = all.filter { id in
+            let isKey = mayBeKey && "\(id)".hasPrefix(word.lowercased())
+            return isKey || spellings(id).contains(word)
+        }
+        let typed = Self.words(in: word)
+        guard exact.isEmpty, !typed.isEmpty else { return exact }
+        return all.filter { id in
+            let withDevice = spellings(id).prefix(2).joined(separator: " on ")
+            return (spellings(id) + [withDevice]).map(Self.words).contains(typed)
+        }
+    }
+
+    private func partlyNamed(_ word: String) -> [MemberID] {
+        let typed = Set(Self.words(in: word))
+        guard !typed.isEmpty else { return [] }
+        // order-free: sorted
+        return names.filter { typed.isSubset(of: Self.words(in: "\($1.editor)")) }.keys.sorted()
+    }
+
+    /// Returns a name's words as they are read, without case or invisible characters.
+    private static func words(in name: String) -> [String] {
+        let visible = name.unicodeScalars.filter { !$0.properties.isDefaultIgnorableCodePoint }
+        return caseless(String(visible)).split(whereSeparator: \.isWhitespace).map(String.init)
+    }
+
+    /// Returns a name that selects one of several members: her own name, or else her device's, or
+    /// else her key prefix.
     private func uniqueName(for id: MemberID, among others: [MemberID]) -> String {
-        let device = names[id]?.device
-        let isAlone = !others.contains { $0 != id && names[$0]?.device == device }
-        return isAlone ? device?.description ?? digits(id) : digits(id)
+        func ifUnique(_ name: (Names) -> Text) -> String? {
+            let own = names[id].map(name)
+            return others.count { names[$0].map(name) == own } == 1 ? own?.description : nil
+        }
+        let editor = homonyms.contains(id) ? nil : ifUnique(\.editor)
+        return editor ?? ifUnique(\.device) ?? digits(id)
     }
 
     /// Returns one form for all spellings of a name that differ in case, in any language: İpek and
@@ -137,6 +178,8 @@ public struct People: Sendable {
 public enum NameError: Error, Hashable, Sendable {
     /// No member has this name. `known` lists the valid names.
     case unknown(String, known: [String])
+    /// It is only a part of these names, and a whole one is required.
+    case partial(String, names: [String])
     /// The member with this name was removed. `known` lists the current members.
     case removed(String, known: [String])
     /// Several members have this name. Each of `choices` selects one of them.

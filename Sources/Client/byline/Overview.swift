@@ -74,6 +74,9 @@ struct Overview {
 
     /// Returns a line such as "The Daily Example: Grace and Linus are here, 2 others are not."
     private func newsroom(_ status: Status, _ members: [Presence]) -> String {
+        if let move = status.warningDetails?.first(where: { $0.code == .colleaguesMoved }) {
+            return "\(status.name): \(move.text)."
+        }
         if status.cutOff && status.peers == 0 {
             return "\(status.name): no colleague is reachable from this machine."
         }

@@ -502,6 +502,14 @@ paths:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The link, content: { application/json: { schema: { type: object, required: [url, expires], properties: { url: { type: string }, expires: { $ref: '#/components/schemas/Time' } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/dismiss-move:
+    post:
+      tags: [Documents and this machine]
+      summary: Dismisses the warning `colleaguesMoved` for 90 days.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: Dismissed, content: { application/json: { schema: { type: object } } } }
   /v1/batch/claim:
     post:
       tags: [Locks]
@@ -1182,7 +1190,7 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, colleaguesMoved, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
@@ -1577,6 +1585,7 @@ components:
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
         host: { type: string, description: 'For a seat: the id of the member that hosts it. Since 0.10.0' }
+        rank: { type: integer, description: 'For an admin: her place among the admins, from 1. She can remove only those with a higher number. Since 0.15.0' }
         lastHeard: { $ref: '#/components/schemas/Time', description: 'When this daemon last heard the member; absent if it never has, and for itself. Since 0.13.0' }
     FormerMember:
       type: object

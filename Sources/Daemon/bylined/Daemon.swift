@@ -33,6 +33,7 @@ struct Daemon {
 
     /// Runs until SIGTERM or SIGINT.
     func run() async throws {
+        try HomeSwap(home: location.state).resume()
         let home = try Home.open(at: location.state)
         let lock = try home.lock()
         Language.current = location.language
@@ -83,7 +84,7 @@ struct Daemon {
         await node.releaseInvalidIDs(in: boot)
         let discoveryService = DiscoveryService(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,
-            options: options.network, logger: logger)
+            options: options.network, home: location.state, logger: logger)
         let board = Board(
             ports: options.noBoard ? [] : options.boardPort.map { [$0] } ?? Board.defaultPorts,
             allowing: options.allowedOrigins, home: location.state)
@@ -99,7 +100,7 @@ struct Daemon {
             node: node, newsroom: newsroom, transport: transport, discovery: discoveryService)
         let machineRoutes = settings.map {
             [$0.route(at: location, of: node)] + PageRoutes(home: location).all(of: newsroom)
-                + door.routes
+                + door.routes + [discoveryService.dismissal]
         }
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
@@ -158,6 +159,7 @@ struct Daemon {
         return {
             [
                 unusual.map { DaemonWarning(.unusualPort, $0) }, discovery.warning,
+                discovery.moveWarning,
                 metrics?.warning.map { DaemonWarning(.metricsUnavailable, $0) },
                 seats?.warning.map { DaemonWarning(.gatewayUnavailable, $0) },
             ].compactMap(\.self)

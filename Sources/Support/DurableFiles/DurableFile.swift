@@ -41,6 +41,11 @@ package enum DurableFile {
         }
     }
 
+    /// Gives a file or a directory another name on the same file system.
+    package static func move(_ source: String, to target: String) throws(Failure) {
+        try change(target) { try check(rename(source, target)) }
+    }
+
     /// Deletes a file, if it exists.
     package static func delete(_ path: String) throws(Failure) {
         guard access(path, F_OK) == 0 || errno != ENOENT else { return }

@@ -139,4 +139,33 @@ import Testing
             try await ada.byline(command + " < /dev/zero", exits: 64, saying: "over 16 MiB")
         }
     }
+
+    @Test func `every other admin is told of a recovery, and a second one outranks the first`()
+        async throws
+    {
+        func recover(on machine: TestDaemon) async throws {
+            let request = MemberRequest { ($0.code, $0.confirmed) = (office.recoveryCode, true) }
+            _ = try await machine.request { try await $0.change(.recover, request) }
+            await office.advance(by: .seconds(1))
+        }
+        func told(_ machine: TestDaemon) async throws -> [String] {
+            try await machine.json("notices --keep", as: [Event].self).filter {
+                $0.name == .promoted && $0.member?.isSelf == false
+            }.compactMap(\.member?.device).sorted()
+        }
+        try await recover(on: grace)
+        try await recover(on: maria)
+        try await ada.stop()
+        try await ada.start()
+        #expect(try await told(ada) == ["host-2", "host-4"])
+        #expect(try await told(grace) == ["host-4"])
+        #expect(try await told(maria) + told(laptop) == [])
+        let members = try await ada.json("members", as: [Member].self)
+        #expect(
+            (1...3).map { rank in members.first { $0.rank == rank }?.device } == [
+                "host-4", "host-2", "host-1",
+            ])
+        try await ada.byline(
+            "remove host-4 --yes", exits: 1, saying: "`byline recover`", "--replace")
+    }
 }

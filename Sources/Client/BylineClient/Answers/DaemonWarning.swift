@@ -43,6 +43,8 @@ extension WarningCode {
     public static var deviceOffered: Self { named() }
     /// No admin has been reachable for a long time.
     public static var adminsMissing: Self { named() }
+    /// No colleague is heard, and a machine on this network claims to have left this newsroom.
+    public static var colleaguesMoved: Self { named() }
     /// A member has signed two entries with the same version.
     public static var equivocation: Self { named() }
     /// Two machines use one key.

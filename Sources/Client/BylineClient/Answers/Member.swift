@@ -27,6 +27,8 @@ public struct Member: Codable, Hashable, Sendable {
     public var host: String?
     /// When the local daemon last heard the member; nil if it never has, and for the local member.
     public var lastHeard: Timestamp?
+    /// An admin's place among the admins, from 1. She can remove only those with a higher number.
+    public var rank: Int?
 
     /// Creates a member.
     public init(
@@ -43,7 +45,7 @@ public struct Member: Codable, Hashable, Sendable {
 
     private enum CodingKeys: String, CodingKey {
         case member, editor, device, role, joined, kind, provisional, votes, version, tooOld, host
-        case lastHeard
+        case lastHeard, rank
         case isSelf = "self"
     }
 }

@@ -14,7 +14,9 @@ public struct Membership: Codable, Hashable, Sendable {
     public let home: String
     /// The founder's recovery code. It is not stored anywhere else.
     public let recovery: String?
-    /// A warning that a colleague has the same name.
+    /// The directory that has the newsroom which this one has replaced.
+    public var former: String?
+    /// A warning, as when a colleague has the same name.
     public var warning: String?
 
     /// Creates a membership.

@@ -4,6 +4,11 @@ package struct StoredMembership: Codable, Sendable {
     /// Nil if this machine has left, or was removed.
     package let member: Holder?
     package let colleagues: Int
+    /// The first articles that this machine holds, and those with unsaved changes.
+    package var articles: [String] = []
+    package var unsaved: [String] = []
+    /// The names of the guests whose seats it hosts.
+    package var guests: [String] = []
 
     package init(newsroom: String, member: Holder?, colleagues: Int) {
         (self.newsroom, self.member, self.colleagues) = (newsroom, member, colleagues)
@@ -12,4 +17,12 @@ package struct StoredMembership: Codable, Sendable {
     package var isOnlyMember: Bool { member != nil && colleagues == 0 }
     /// Whether no colleague counts on this home's key.
     package var maySetAside: Bool { member == nil || colleagues == 0 }
+
+    /// Why the newsroom cannot be replaced now; nil if it can.
+    package var unsavedRefusal: String? {
+        guard !unsaved.isEmpty else { return nil }
+        return
+            "you have unsaved changes in \(unsaved.joined(separator: ", ")); save or release them "
+            + "while the daemon runs, and try again"
+    }
 }

@@ -28,6 +28,8 @@ package enum HelperRequest: Codable, Sendable {
     case addFolder(FolderRequest)
     case removeFolder(path: String)
     case start, install, setup, stopDaemon
+    /// Runs the daemon of a home that was set aside for a last time, with these options.
+    case retire(home: String, options: [String])
 }
 
 /// The output of `byline page`.

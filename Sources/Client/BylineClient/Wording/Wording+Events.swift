@@ -60,6 +60,10 @@ extension Wording {
         let values = values(of: event)
         switch event.name {
         case .joined: return t("{name} has joined the newsroom.", ["name": subject(event.member)])
+        case .promoted where event.by == nil && event.member?.isSelf == false:
+            return t(
+                "The recovery code was used to make {name} the most senior admin.",
+                ["name": name(event.member)])
         case .promoted where event.by == nil || isYou(event.by): return t("You are an admin now.")
         case .promoted: return t("{name} made you an admin.", values)
         case .removed where event.why == nil:

@@ -42,6 +42,8 @@ extension Wording {
         case .pendingClaim:
             t("A claim of yours is waiting until most colleagues' machines confirm it.")
         case .deviceOffered: t("Another machine claims to be one of yours.")
+        case .colleaguesMoved:
+            t("Your colleagues may have moved to a new newsroom. Ask one of them.")
         case .adminsMissing:
             t("No admin has been in for a long time, so nobody can add colleagues.")
         case .equivocation: t("This machine has sent messages that contradict each other.")

@@ -19,9 +19,13 @@ struct InitCommand: AsyncParsableCommand {
             dishonest, or `byline recover` replaced machines that still run. A holder who is cut \
             off during a take-over can still save for a few seconds.
 
+            With --replace, a member starts afresh, as when the founder has gone or the policy \
+            must change. Each colleague then follows with `byline join --replace`.
+
             EXAMPLES
               byline init Gazette --name Ada
               byline init Gazette --name Ada --policy quorum
+              byline init "New Gazette" --replace
             """)
 
     @Argument(help: "The newsroom's name.")
@@ -35,23 +39,23 @@ struct InitCommand: AsyncParsableCommand {
             "How claims are decided: advisory or quorum.", valueName: "advisory|quorum"))
     var policy = LockPolicy.advisory
 
+    @OptionGroup var leaving: ReplaceOptions
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let names = try names.names()
         let title = try TypedName.checked(newsroom, "the newsroom's name")
         let home = try daemon.home.location()
-        if let stored = await home.storedMembership() {
-            throw Failure(
-                .other,
-                "\(home.state) already belongs to the newsroom \(stored.newsroom.withoutControls): "
-                    + "choose another home with --home")
+        let former = try await leaving.agreeToLeave(home) {
+            "\(home.state) already belongs to the newsroom \($0.newsroom.withoutControls): "
+                + "leave it with --replace, or choose another home with --home"
         }
-        let membership: Membership = try await DaemonProgram.ask([
-            "init", "--home=\(home.state)", "--name=\(names.editor)",
-            "--device=\(names.device)", "--policy=\(policy.rawValue)", "--",
-            "\(title)",
-        ])
+        let names = try names.names(keeping: former?.member)
+        let options = [
+            "--name=\(names.editor)", "--device=\(names.device)", "--policy=\(policy.rawValue)",
+        ]
+        let named = home.named.map { ["--home=" + $0] } ?? []
+        let (membership, isRunning) = try await leaving.run(
+            ["init"] + named + options + ["--", "\(title)"], in: home, leaving: former)
         try membership.printSummary(
             "Created the newsroom \(membership.name), policy \(policy.rawValue).",
             [
@@ -59,12 +63,12 @@ struct InitCommand: AsyncParsableCommand {
                 "`byline recover` needs it to appoint a new admin:",
                 "    \(membership.recovery ?? "")",
                 "",
-            ], next: "then invite colleagues:    byline invite", as: daemon,
+            ], next: "then invite colleagues:    byline invite", isRunning: isRunning, as: daemon,
             orElse: """
                 the newsroom was created, but the only copy of its recovery code is lost; \
-                before anyone joins, remove \(membership.home) and run `byline init` again
+                before anyone joins, run `byline init` again, with --replace
                 """)
-        if !daemon.json { await warnOfNeighbours(home) }
+        if !daemon.json, former == nil { await warnOfNeighbours(home) }
     }
 
     private func warnOfNeighbours(_ home: HomeLocation) async {

@@ -23,6 +23,7 @@ struct JoinCommand: AsyncParsableCommand {
 
             EXAMPLES
               byline join --nearby
+              byline join --nearby --replace
               byline join
               byline join - --name Grace < code.txt
               byline join --name Grace --peer 10.0.0.5:7947
@@ -62,6 +63,7 @@ struct JoinCommand: AsyncParsableCommand {
             valueName: "name"))
     var interface: [String] = []
 
+    @OptionGroup var leaving: ReplaceOptions
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
@@ -72,9 +74,11 @@ struct JoinCommand: AsyncParsableCommand {
     func run() async throws {
         let inherited = InheritedDescriptors()
         let home = try daemon.home.location()
-        let names = try names.names(isAgent: agent)
-        var code = nearby ? "" : try wholeCode()
-        let mustSetAside = try await agreesToSetAside(home)
+        // A given code is checked first, and one that is typed is asked for last.
+        let given = try code.map { _ in try wholeCode() }
+        let former = try await leaving.agreeToLeave(home) { refusal(of: $0, in: home) }
+        let names = try names.names(isAgent: agent, keeping: former?.member)
+        var code = nearby ? "" : try given ?? wholeCode()
         var options = [
             "--name=\(names.editor)", "--device=\(names.device)",
             "--seconds=\(max(1, Int(timeout.seconds)))",
@@ -88,40 +92,27 @@ struct JoinCommand: AsyncParsableCommand {
             code = invite.code
             options.append("--peer=\(invite.peer)")
         }
-        if mustSetAside {
-            Output.error("byline: the old newsroom is now in \(try await home.setAside())")
-        }
-        let command = ["join"] + options + (agent ? ["--agent"] : [])
+        let command = ["join"] + options + (names.isAgent ? ["--agent"] : [])
         try DaemonProgram.putOnStandardInput(code + "\n")
-        let membership: Membership = try await DaemonProgram.ask(command, with: inherited)
+        let (membership, isRunning) = try await leaving.run(
+            command, in: home, leaving: former, with: inherited)
         try membership.printSummary(
             "Joined the newsroom \(membership.name).",
-            next: "then see who is online:    byline who", as: daemon,
+            next: "then see who is online:    byline who", isRunning: isRunning, as: daemon,
             orElse: "you have still joined; run `\(home.startCommand)`")
     }
 
-    /// Offers to set aside a newsroom that has nobody else to lose.
-    private func agreesToSetAside(_ home: HomeLocation) async throws -> Bool {
-        guard let former = await home.storedMembership() else { return false }
+    /// On a terminal, the only member is offered to leave: her newsroom has nobody else to lose.
+    private func refusal(of former: StoredMembership, in home: HomeLocation) -> String? {
         let newsroom = former.newsroom.withoutControls
-        guard former.maySetAside else {
-            throw Failure(
-                .other,
-                "you are already a member of the newsroom \(newsroom), with the home "
-                    + "\(home.state); to join another one too, choose a new home with --home")
+        guard former.isOnlyMember else {
+            return "you are already a member of the newsroom \(newsroom), with the home "
+                + "\(home.state); to leave it for another one, add --replace; to join another "
+                + "one too, choose a new home with --home"
         }
-        // Without a terminal, a former member needs no confirmation: her key is of no more use.
-        if let answer = Prompt.ask("\(former.consequence.asSentence) Continue? [y/N]") {
-            guard ["y", "yes"].contains(answer.lowercased()) else {
-                throw Failure(.other, "nothing changed")
-            }
-        } else if former.isOnlyMember {
-            throw Failure(
-                .other,
-                "\(home.state) already belongs to the newsroom \(newsroom), whose only member "
-                    + "you are; run `byline leave\(home.option)`, and join again")
-        }
-        return true
+        guard isatty(STDIN_FILENO) != 1 else { return nil }
+        return "\(home.state) already belongs to the newsroom \(newsroom), whose only member you "
+            + "are; add --replace, or run `byline leave\(home.option)` and join again"
     }
 
     private func wholeCode() throws(Failure) -> String {

@@ -12,6 +12,9 @@ struct MembersCommand: AsyncParsableCommand {
             Under the policy `quorum`, a new member becomes a voter once a majority of the current \
             voters has agreed. It can already claim articles before that.
 
+            With several admins, RANK shows their order. An admin can remove only admins with a \
+            higher number.
+
             LAST HEARD is when your own daemon last heard the member.
 
             A member's version is unknown until your daemon has heard from that member's daemon.
@@ -28,6 +31,7 @@ struct MembersCommand: AsyncParsableCommand {
             ($0.editor.lowercased(), $0.device) < ($1.editor.lowercased(), $1.device)
         }
         if daemon.json { return try Output.json(members) }
+        let areRanked = members.count { $0.rank != nil } > 1
         let areVoting = members.contains { $0.votes != nil }
         let rows = members.map { member -> [Cell] in
             let key = String(member.member.prefix(12))
@@ -44,14 +48,14 @@ struct MembersCommand: AsyncParsableCommand {
                 Cell(member.joined.map(\.dayAndMinute) ?? "founder", fit: .minor),
                 Cell(lastHeard(member), fit: .minor),
                 Cell(key, .faint, fit: .whole).orRemark("member \(key)"),
-            ] + (areVoting ? [votes] : [])
-                + [Cell(version, fit: .minor).orRemark(member.tooOld == true ? version : "")]
+            ]
+            let versionCell = Cell(version, fit: .minor).orRemark(
+                member.tooOld == true ? version : "")
+            return cells + (areVoting ? [votes] : []) + [versionCell] + (areRanked ? [rank] : [])
         }
         try Output.table(
             ["EDITOR", "DEVICE", "ROLE", "JOINED", "LAST HEARD", "MEMBER"]
-                + (areVoting ? ["VOTES"] : []) + [
-                    "VERSION"
-                ], rows)
+                + (areVoting ? ["VOTES"] : []) + ["VERSION"] + (areRanked ? ["RANK"] : []), rows)
     }
 
     private func lastHeard(_ member: Member) -> String {

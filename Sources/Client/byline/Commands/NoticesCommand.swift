@@ -21,10 +21,15 @@ struct NoticesCommand: AsyncParsableCommand {
     @Flag(name: .long, help: "Don't mark the notices as seen.")
     var keep = false
 
+    @Flag(
+        name: .long, help: "Also dismiss the warning that colleagues may have moved, for 90 days.")
+    var dismissMove = false
+
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
         try await daemon.home.ask { client in
+            if dismissMove { try await client.dismissMove() }
             let notices = try await client.notices() + client.openAlerts()
             let remedy = "no notice was marked as seen"
             if daemon.json {

@@ -7,8 +7,10 @@ struct PromoteCommand: AsyncParsableCommand {
         abstract: "Make a member an admin.",
         discussion: """
             For admins only. An admin can invite and remove members, and appoint other admins. A \
-            newsroom should have two admins, in case one machine is lost. The only way to undo a \
-            promotion is `byline remove`.
+            second admin helps while the first is away, but cannot remove a more senior admin's \
+            machine. If the founder's is lost, you need `byline recover` with the recovery code, \
+            or a new newsroom: `byline init --replace`. The only way to undo a promotion is \
+            `byline remove`.
 
             EXAMPLES
               byline promote Grace

@@ -4,18 +4,20 @@ internal import BylineClient
 struct RekeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rekey",
-        abstract: "Replace a member's stolen or copied key.",
+        abstract: "Move a member to a new machine, or replace a stolen key.",
         discussion: """
+            Use it when an editor gets a new laptop, or when her key was stolen or copied.
+
             For admins only. The old key is revoked within a second, on every machine that has a \
             copy of it. The last word of the output is an invite code. Give it to the editor in \
             person: the machine that joins with it takes the member's place. It gets the member's \
             articles, unless someone has claimed them since, and is linked to the editor's other \
             machines.
 
-            On the machine that will be used, the editor moves any old home directory aside and \
-            runs `byline join`.
+            On the machine that will be used, the editor runs `byline join`.
 
             EXAMPLES
+              byline rekey Grace --reason "a new laptop"
               byline rekey Grace --reason "the laptop was stolen"
             """)
 

@@ -24,4 +24,8 @@ extension DaemonClient {
         return alerts.reversed().filter { seen.insert([$0.article, $0.name.rawValue]).inserted }
             .reversed()
     }
+
+    func dismissMove() async throws(ClientError) {
+        let _: EmptyResult = try await fetch("/v1/machine/dismiss-move", EmptyResult())
+    }
 }

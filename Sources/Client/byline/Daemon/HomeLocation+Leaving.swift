@@ -1,7 +1,9 @@
 internal import BylineClient
+internal import DocumentIO
+internal import EditorActions
 internal import Glibc
 
-/// Sets aside the newsroom of a machine that was removed, or is its only member.
+/// Sets a home's newsroom aside.
 extension HomeLocation {
     /// Nil if the home has no newsroom that can be read.
     func storedMembership() async -> StoredMembership? {
@@ -14,6 +16,30 @@ extension HomeLocation {
         if let pid = try? await DaemonClient(socketPath: socket).status().pid { kill(pid, SIGTERM) }
     }
 
+    /// Releases the articles of a newsroom that was set aside, and saves its history as CSV.
+    ///
+    /// This runs on a socket of its own. The editor's programs see no release, and so claim their
+    /// open documents again in the new newsroom.
+    func retire(_ options: [String]) async throws {
+        let quiet = ["--home=" + state, "--port=0", "--discovery=off", "--no-board", "--no-notify"]
+        guard await DaemonProgram.launch(quiet + options, serving: socket) else {
+            throw Failure(.noDaemon, nil)
+        }
+        let client = DaemonClient(socketPath: socket)
+        let held = ((try? await client.locks()) ?? []).filter(\.holder.isSelf)
+        let end = ContinuousClock.now + CommandLimits.peerDiscovery
+        while !held.isEmpty, .now < end, (try? await client.status().cutOff) == true {
+            try? await Task.sleep(for: .milliseconds(100))
+        }
+        for lock in held { _ = try? await client.perform(.release, lock.article, LockRequest()) }
+        let file = open(state + "/history.csv", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
+        defer { close(file) }
+        let export = [Files.ownProgram, "history", "--csv", "--home=" + state]
+        let status = await HelperProgram.run(export, output: file)
+        await stopDaemon()
+        guard status == 0 else { throw Failure(.output, nil) }
+    }
+
     /// Stops the daemon, moves its key and its newsroom aside, and returns where they are.
     func setAside() async throws -> String {
         await stopDaemon()
@@ -22,9 +48,21 @@ extension HomeLocation {
 }
 
 extension StoredMembership {
-    /// What ``HomeLocation/setAside()`` would do, for a confirmation.
+    /// What setting it aside would do, for a confirmation.
     var consequence: String {
         let name = newsroom.withoutControls
+        guard maySetAside else {
+            let facts: [String?] = [
+                "you would leave \(name) and its other members",
+                articles.isEmpty ? nil : "you would release \(Phrases.list(articles))",
+                guests.isEmpty
+                    ? nil : "the seats of your guests would end: \(Phrases.list(guests))",
+                "its key, invites, device links and history would be set aside",
+                "your folders, kept versions and settings stay",
+                "colleagues are not protected from one another until all of them have moved",
+            ]
+            return facts.compactMap(\.self).joined(separator: "; ").withoutControls
+        }
         return
             (isOnlyMember ? "you are the only member of \(name)" : "you are no longer in \(name)")
             + ", so its key and history would be set aside; your folders and kept versions stay"

@@ -5,9 +5,11 @@ extension Membership {
     /// Prints the new membership and the next steps. `next` must end with a command, because the
     /// `--home` option is appended to it.
     func printSummary(
-        _ beginning: String, _ notes: [String] = [], next: String, as options: DaemonOptions,
+        _ beginning: String, _ notes: [String] = [], next: String, isRunning: Bool,
+        as options: DaemonOptions,
         orElse remedy: String
     ) throws {
+        if let former { Output.error("byline: the old newsroom is now in \(former)") }
         if let warning { Output.error("byline: warning: \(warning)") }
         if options.json { return try Output.json(self, orElse: remedy) }
         let location = try options.home.location()
@@ -16,7 +18,9 @@ extension Membership {
                 beginning, "You are \(editor) on \(device).",
                 "Your key and the newsroom's state are in \(home).", "",
             ] + notes + [
-                "Next, start the daemon:    \(location.startCommand)", next + location.option,
+                isRunning
+                    ? "The daemon runs again;"
+                    : "Next, start the daemon:    \(location.startCommand)", next + location.option,
             ], orElse: remedy)
     }
 }

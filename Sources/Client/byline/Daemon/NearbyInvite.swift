@@ -68,7 +68,8 @@ struct NearbyInvite {
             }
             guard shown.stage == .asking else { continue }
             Output.prompt(
-                "The six digits on that screen:" + (isatty(STDIN_FILENO) == 1 ? " " : "\n"))
+                "The six digits that \(Self.name(in: shown)) sees now:"
+                    + (isatty(STDIN_FILENO) == 1 ? " " : "\n"))
             if !isReading { Task { continuation.yield(.line(await Prompt.line())) } }
             isReading = true
         }
@@ -90,7 +91,9 @@ struct NearbyInvite {
     private static func report(_ status: DoorStatus, after earlier: DoorStatus) {
         for (index, failure) in status.failures.enumerated().dropFirst(earlier.failures.count) {
             let cause = failure == .wrongDigits ? "the digits differ" : "it was not completed"
-            Output.error("Try \(index + 1) of 3 has failed: \(cause).")
+            Output.error(
+                "Try \(index + 1) of 3 has failed: \(cause). Its digits are void, so do not type "
+                    + "them again. That colleague must begin again, and gets new ones.")
         }
         if status.stage == .asking { Output.error("\(name(in: status)) wants to join.") }
         if status.stage == .accepted {

@@ -73,6 +73,7 @@ struct PageCommand: AsyncParsableCommand {
         case .setup: return try await startup.setup()
         case .install: try await startup.install()
         case .stopDaemon: await home.stopDaemon()
+        case .retire(let aside, let options): try await HomeLocation(home: aside).retire(options)
         }
         return EmptyResult()
     }

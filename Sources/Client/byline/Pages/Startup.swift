@@ -79,9 +79,16 @@ struct Startup {
         _ = try await board()
     }
 
-    private func writeAutostartEntry() throws {
+    /// Whether Byline starts at every login.
+    var isService: Bool { home.hasUnit || !Files.isMissing(autostartEntry) }
+
+    private var autostartEntry: String {
         let environment = ProcessInfo.processInfo.environment
         let settings = environment["XDG_CONFIG_HOME"] ?? FolderSetup.userHome + "/.config"
+        return "\(settings)/autostart/byline\(home.named?.replacing("/", with: "-") ?? "").desktop"
+    }
+
+    private func writeAutostartEntry() throws {
         let command = ([Files.ownProgram, "page", "start", "{}"] + options)
             .map(Self.quotedForDesktop)
         let entry = """
@@ -92,9 +99,8 @@ struct Startup {
             NoDisplay=true
 
             """
-        let name = "byline" + (home.named?.replacing("/", with: "-") ?? "") + ".desktop"
-        try Files.makeDirectory(settings + "/autostart")
-        try Files.replace(settings + "/autostart/" + name, with: Array(entry.utf8), mode: 0o644)
+        try Files.makeDirectory(Path.split(autostartEntry).directory)
+        try Files.replace(autostartEntry, with: Array(entry.utf8), mode: 0o644)
     }
 
     /// Follows the Desktop Entry Specification, "The Exec key".

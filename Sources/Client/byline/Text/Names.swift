@@ -32,8 +32,11 @@ struct NameOptions: ParsableArguments {
         return answer.isEmpty ? TypedName.account : answer
     }
 
-    func names(isAgent: Bool = false) throws(Obstacle) -> Names {
-        let name = if let name { name } else { try askForName() }
-        return try TypedName.names(editor: name, device: device, isAgent: isAgent)
+    /// - Parameter former: this machine in the newsroom that it leaves. Its names are the defaults.
+    func names(isAgent: Bool = false, keeping former: Holder? = nil) throws(Obstacle) -> Names {
+        let name = if let known = name ?? former?.editor { known } else { try askForName() }
+        return try TypedName.names(
+            editor: name, device: device ?? former?.device,
+            isAgent: isAgent || former?.kind == .agent)
     }
 }

@@ -42,6 +42,7 @@ extension LockLayer {
         verification = ClaimVerification(boot.memory.departure)
         revisions = RevisionState(boot.memory.saves)
         inbox = Inbox(boot)
+        passOverOldRecoveries(isStarting: true, &out)
         if needsMajority {
             for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
                 node.clock.merge(promised.lamport)

@@ -28,6 +28,7 @@ extension NewsroomState {
         let wasOutsider = membership.isOutsider
         if let added = membership.merge(new, stranger: stranger, &out) {
             log.countUnknown(added)
+            locking.passOverOldRecoveries(isStarting: false, &out)
             peers.followRoster()
             // Send before closing links, so that a removed member learns the reason.
             out.send(.facts(added), to: peers.linkTable.greeted(except: id))

@@ -7,10 +7,12 @@ public struct Advertisement: Hashable, Sendable {
     public let memberTag: String
     /// The TCP port that the daemon listens on.
     public let port: UInt16
+    /// The tag of the newsroom that this machine has recently left.
+    public let formerTag: String?
 
     /// Creates an advertisement. The values come from this daemon, so an invalid one is a
     /// programmer error.
-    public init(newsroomTag: String, memberTag: String, port: UInt16) {
+    public init(newsroomTag: String, memberTag: String, port: UInt16, formerTag: String? = nil) {
         precondition(
             TXTRecord.isTag(newsroomTag) && TXTRecord.isTag(memberTag),
             "a tag has 1 to \(DiscoveryLimits.tagBytes) visible ASCII characters")
@@ -18,6 +20,7 @@ public struct Advertisement: Hashable, Sendable {
         self.newsroomTag = newsroomTag
         self.memberTag = memberTag
         self.port = port
+        self.formerTag = formerTag.flatMap { TXTRecord.isTag($0) ? $0 : nil }
     }
 }
 

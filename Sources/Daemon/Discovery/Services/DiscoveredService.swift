@@ -11,4 +11,6 @@ public struct DiscoveredService: Hashable, Sendable {
     public let addresses: [String]
     /// The TCP port.
     public let port: UInt16
+    /// The tag of the newsroom that it claims to have left.
+    public var formerTag: String?
 }

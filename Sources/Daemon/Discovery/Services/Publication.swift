@@ -110,7 +110,8 @@ final class Publication {
     private func add(to group: OpaquePointer, on targets: Set<Int32>, name: String) -> CInt {
         let advertisement = coordinator.settings.advertisement
         let record = TXTRecord(
-            newsroomTag: advertisement.newsroomTag, memberTag: advertisement.memberTag)
+            newsroomTag: advertisement.newsroomTag, memberTag: advertisement.memberTag,
+            formerTag: advertisement.formerTag)
         var txt: UnsafeMutablePointer<AvahiStringList>?
         // Avahi prepends to the list.
         for string in record.strings.reversed() { txt = avahi_string_list_add(txt, string) }

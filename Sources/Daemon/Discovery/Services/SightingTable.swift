@@ -69,7 +69,8 @@ struct SightingTable {
         }
         let found = DiscoveredService(
             name: name, newsroomTag: newest.txt.newsroomTag, memberTag: newest.txt.memberTag,
-            addresses: Set(current.map(\.address)).sorted(), port: newest.port)
+            addresses: Set(current.map(\.address)).sorted(), port: newest.port,
+            formerTag: newest.txt.formerTag)
         let isNews = service.reported != found
         service.reported = found
         services[name] = service

@@ -3,11 +3,14 @@
 struct TXTRecord: Hashable, Sendable {
     let newsroomTag: String
     let memberTag: String
+    /// `f=`: the newsroom that the member has left for this one.
+    var formerTag: String?
 
     static let version = "1"
 
     var strings: [String] {
         ["v=\(TXTRecord.version)", "n=\(newsroomTag)", "m=\(memberTag)"]
+            + (formerTag.map { ["f=\($0)"] } ?? [])
     }
 }
 
@@ -29,7 +32,8 @@ extension TXTRecord {
         guard version == TXTRecord.version else { throw .unknownVersion }
         self.init(
             newsroomTag: try TXTRecord.tag(values[UInt8(ascii: "n")], key: "n"),
-            memberTag: try TXTRecord.tag(values[UInt8(ascii: "m")], key: "m"))
+            memberTag: try TXTRecord.tag(values[UInt8(ascii: "m")], key: "m"),
+            formerTag: try? TXTRecord.tag(values[UInt8(ascii: "f")], key: "f"))
     }
 
     static func isTag(_ text: String) -> Bool {

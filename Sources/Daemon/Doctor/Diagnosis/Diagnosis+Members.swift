@@ -74,8 +74,9 @@ extension Diagnosis {
         let finding = Finding(
             .oneAdmin, .note,
             cause: "You are the only admin. While you are away, nobody can add a colleague or "
-                + "remove a stolen machine without the recovery code.",
-            fix: "Appoint a second admin:", commands: ["byline promote NAME\(seen.home.option)"])
+                + "remove an editor's machine without the recovery code.",
+            fix: "Keep the recovery code safe, because no junior admin can remove your machine. "
+                + "Appoint a second admin:", commands: ["byline promote NAME\(seen.home.option)"])
         return [finding]
     }
 

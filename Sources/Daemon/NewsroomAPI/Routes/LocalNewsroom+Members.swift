@@ -151,10 +151,17 @@ extension LocalNewsroom {
 extension NewsroomState {
     /// Returns a fact signed with the recovery code.
     fileprivate func recovery(by code: String, _ body: FactBody) throws(APIError) -> Fact {
+        // Facts do not advance the clock, and the higher stamp is the senior one.
+        let highest = facts.recoveries.reduce(node.clock.now) { max($0, $1.fact.lamport) }
+        guard highest < .max else {
+            throw .forbidden(
+                "an earlier recovery cannot be outranked; start afresh with `byline init --replace`"
+            )
+        }
         let fact: Fact
         do throws(CodeError) {
             fact = try Founding.recovery(
-                code: code, body, in: membership.newsroom, lamport: node.clock.now.advanced())
+                code: code, body, in: membership.newsroom, lamport: highest.advanced())
         } catch {
             throw .badRequest("\(error)")
         }

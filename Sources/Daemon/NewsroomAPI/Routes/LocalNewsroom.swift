@@ -162,7 +162,14 @@ public struct LocalNewsroom: Sendable {
         if let stalled = await node.diskWarning { all.append(stalled) }
         all += sinks.hooks.problems.map { DaemonWarning(.hookProblem, $0) }
         all += board.warnings.map { DaemonWarning(.boardUnavailable, $0) }
-        return all + portWarnings() + folders.warnings(in: state)
+        let hearsNobody =
+            state.peers.connectivity != .cutOff(.listening)
+            && state.peers.membersHere.allSatisfy { $0 == state.member || state.roster.isSeat($0) }
+        let reported = portWarnings()
+        // A move would explain the other warnings.
+        let moves = reported.filter { $0.code == .colleaguesMoved && hearsNobody }
+        return moves + all + reported.filter { $0.code != .colleaguesMoved }
+            + folders.warnings(in: state)
     }
 
     private func summary(of state: NewsroomState, _ warnings: [DaemonWarning]) -> DaemonSummary {

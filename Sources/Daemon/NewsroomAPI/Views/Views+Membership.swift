@@ -48,7 +48,9 @@ extension Views {
             $0.member = who
             $0.by = author
             $0.why = change.why?.description
-            $0.notice = who.isSelf && author?.isSelf != true ? "\(fact.notice)" : nil
+            let isNewsForHer = who.isSelf && author?.isSelf != true
+            let isNewsForAdmins = author == nil && state.membership.isAdmin
+            $0.notice = isNewsForHer || isNewsForAdmins ? "\(fact.notice)" : nil
         }
     }
 
@@ -196,7 +198,8 @@ extension Views {
         case .isAdmin where change == .departure:
             return .forbidden(
                 "you are an admin, and admins cannot leave; ask a more senior admin, or an "
-                    + "admin appointed with the newsroom's recovery code, to remove you")
+                    + "admin appointed with the newsroom's recovery code, to remove you; "
+                    + "or move to another newsroom with `byline join --replace`")
         case .isAdmin: return .forbidden("\(who) \(who.isSelf ? "are" : "is") an admin already")
         case .isSeat where change == .rekeying:
             return .forbidden(
@@ -207,7 +210,8 @@ extension Views {
         case .isSenior:
             return .forbidden(
                 "\(who) was an admin before you, and can be removed only by a more senior "
-                    + "admin, or by an admin appointed with the newsroom's recovery code")
+                    + "admin. With the newsroom's recovery code, run `byline recover` first; "
+                    + "without it, start afresh with `byline init --replace`")
         case .notAMember where who.isSelf:
             return .forbidden(
                 "this machine is no longer a member; to rejoin, ask an admin for an invite code")

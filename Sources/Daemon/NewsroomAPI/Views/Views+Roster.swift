@@ -5,7 +5,8 @@ internal import Replication
 /// Who is a member, who was one, and who should not be.
 extension Views {
     var members: [BylineClient.Member] {
-        state.roster.orderedIDs.compactMap { state.roster.members[$0] }.map { member in
+        let admins = state.facts.adminsByRank
+        return state.roster.orderedIDs.compactMap { state.roster.members[$0] }.map { member in
             var shown = BylineClient.Member(
                 holder(member.id), role: member.role.rawValue,
                 joined: member.joined == .unknown ? nil : timestamp(member.joined),
@@ -15,6 +16,7 @@ extension Views {
             shown.version = state.log.software(of: member.id)
             shown.tooOld = state.peers.isTooOld(member.id) ? true : nil
             shown.lastHeard = state.peers[member.id]?.heardWall.map(timestamp)
+            shown.rank = admins.firstIndex(of: member.id).map { $0 + 1 }
             return shown
         }
     }

@@ -100,7 +100,10 @@ public struct Home: Sendable {
     /// Locks the home for this process, until the lock is released or goes out of scope.
     ///
     /// - Throws: `StorageError.locked`, with the id of the process that holds the lock.
-    public func lock() throws(StorageError) -> HomeLock {
+    public func lock() throws(StorageError) -> HomeLock { try Self.lock(at: path) }
+
+    /// Like ``lock()``, for a home that cannot be opened while its newsroom is being replaced.
+    public static func lock(at path: String) throws(StorageError) -> HomeLock {
         try HomeLock(home: path, path: Home.lockPath(in: path))
     }
 

@@ -13,15 +13,16 @@ struct InitCommand: AsyncParsableCommand {
     @Option var name: String
     @Option var device: String
     @Option var policy: LockPolicy
+    @Flag var replace = false
 
     func run() async throws {
         try await answer {
-            try Membership.found(
+            try await Membership.found(
                 Text(newsroom, limit: VocabularyLimits.nameBytes), policy: policy,
                 by: Names(
                     editor: Text(name, limit: VocabularyLimits.nameBytes),
                     device: Text(device, limit: VocabularyLimits.nameBytes), isAgent: false),
-                at: HomeLocation(home: daemon.home).state)
+                in: HomeLocation(home: daemon.home), replacing: replace)
         }
     }
 }

@@ -19,6 +19,7 @@ struct JoinCommand: AsyncParsableCommand {
     @Option var name: String
     @Option var device: String
     @Flag var agent = false
+    @Flag var replace = false
     @Option var seconds: Int
     /// For a seat: the id of the member on this machine.
     @Option var host: String?
@@ -40,6 +41,9 @@ struct JoinCommand: AsyncParsableCommand {
                 code: try JoinCode(parsing: StandardStream.readLine() ?? ""), names: names,
                 host: host.flatMap(Bytes32.init(hex:)).map(MemberID.init), home: home,
                 options: (configured ?? self).daemon.network, logger: logger)
+            if replace, let change = try NewsroomChange(of: location, isConfirmed: true) {
+                return try await change.join(newcomer, within: .seconds(seconds))
+            }
             try await newcomer.join(within: .seconds(seconds))
             return try Membership(of: home)
         }

@@ -4,6 +4,18 @@ internal import Storage
 internal import Wire
 
 extension Membership {
+    /// Creates a newsroom in a home that is new, or whose editor is a former member or has agreed to
+    /// replace her newsroom.
+    static func found(
+        _ name: Text, policy: LockPolicy, by names: Names, in home: HomeLocation, replacing: Bool
+    ) async throws -> Membership {
+        let mayReplace = replacing || StoredMembership(of: home)?.member == nil
+        guard mayReplace, let change = try NewsroomChange(of: home, isConfirmed: replacing) else {
+            return try found(name, policy: policy, by: names, at: home.state)
+        }
+        return try await change.found(name, policy: policy, by: names)
+    }
+
     /// Creates a newsroom, and a home for its first member.
     static func found(_ name: Text, policy: LockPolicy, by names: Names, at home: String) throws
         -> Membership

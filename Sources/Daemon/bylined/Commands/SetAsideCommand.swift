@@ -10,7 +10,11 @@ struct MembershipCommand: AsyncParsableCommand {
     @ParentCommand var daemon: Bylined
 
     func run() async throws {
-        try await answer { StoredMembership(of: try HomeLocation(home: daemon.home)) }
+        try await answer {
+            let home = try HomeLocation(home: daemon.home)
+            try HomeSwap(home: home.state).resume()
+            return StoredMembership(of: home)
+        }
     }
 }
 
@@ -24,7 +28,8 @@ struct SetAsideCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await answer {
-            try await FormerNewsroom.setAside(from: HomeLocation(home: daemon.home)).path
+            try await NewsroomChange(of: HomeLocation(home: daemon.home), isConfirmed: false)?
+                .leave()
         }
     }
 }

@@ -24,8 +24,8 @@ struct JoinAttempt {
     let names: Names
     /// The member on this machine, if the newcomer is its seat.
     var host: MemberID?
-    let home: String
-    let options: NetworkOptions
+    var home: String
+    var options: NetworkOptions
     let logger: Logger
 
     /// Joins the newsroom and creates the home.

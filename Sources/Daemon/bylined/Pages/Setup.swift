@@ -26,6 +26,7 @@ final class Setup: Service {
     private struct Request: Decodable {
         let name: String
         let invitation, address, newsroom: String?
+        var policy: String?
     }
 
     private struct Account: Codable { let editor, device: String }
@@ -33,6 +34,8 @@ final class Setup: Service {
     private struct State {
         var progress = Progress()
         var nextJoin: (JoinAttempt, address: String?)?
+        /// The editor has agreed to leave her colleagues behind.
+        var isReplacing = false
         var lastUse = ContinuousClock.now
         var isOver = false
     }
@@ -58,6 +61,10 @@ final class Setup: Service {
             },
             Route(.get, "/v1/setup/neighbours") { [self] _ in
                 await NetworkSettings(of: home).neighbours()
+            },
+            Route(.post, "/v1/setup/replace") { [self] _ in
+                state.withLock { $0.isReplacing = true }
+                return progress()
             },
             Route(.post, "/v1/setup/join") { [self] in try await join($0.decode(Request.self)) },
             Route(.post, "/v1/setup/found") { [self] in try await found($0.decode(Request.self)) },
@@ -104,17 +111,22 @@ final class Setup: Service {
     }
 
     private func found(_ request: Request) async throws -> Progress {
-        let names = try Self.names(of: request.name)
+        let names = try Self.checked { try keepingDevice(request.name) }
+        guard let policy = LockPolicy(rawValue: request.policy ?? "advisory") else {
+            throw APIError.badRequest("the policy is advisory or quorum", field: "policy")
+        }
         let name = try Self.checked {
             try TypedName.checked(request.newsroom ?? "", "the newsroom's name")
         }
         let founded: Membership
         do {
-            founded = try Membership.found(name, policy: .advisory, by: names, at: home.state)
+            founded = try await Membership.found(
+                name, policy: policy, by: names, in: home,
+                replacing: state.withLock { $0.isReplacing })
         } catch {
             throw APIError(.failed, "\(error)")
         }
-        state.withLock { $0.progress = Progress(founded: founded) }
+        state.withLock { ($0.progress, $0.isReplacing) = (Progress(founded: founded), false) }
         // The last step reports a failure.
         try? await helper.perform(.install)
         return progress()
@@ -150,6 +162,10 @@ final class Setup: Service {
         try checked { try TypedName.names(editor: editor) }
     }
 
+    private func keepingDevice(_ editor: String) throws -> Names {
+        try TypedName.names(editor: editor, device: StoredMembership(of: home)?.member?.device)
+    }
+
     private func prepare(_ request: Request) async throws -> JoinAttempt {
         let secret = try CodeText.find(in: request.invitation ?? "", as: .join)
         return try Self.checked {
@@ -159,7 +175,7 @@ final class Setup: Service {
                 .compactMap { Endpoint(try PeerAddress($0).description) }
             return JoinAttempt(
                 code: try JoinCode(parsing: CodeText.encode(secret, as: .join)),
-                names: try TypedName.names(editor: request.name), home: home.state,
+                names: try keepingDevice(request.name), home: home.state,
                 options: options, logger: logger)
         }
     }
@@ -169,19 +185,20 @@ final class Setup: Service {
         do { return try make() } catch { throw APIError(.badRequest, "\(error)") }
     }
 
-    /// Joins. If that fails, this machine is in its former newsroom again.
+    /// Joins. If that fails, this machine stays in its newsroom.
     ///
     /// - Parameter address: where a colleague's daemon answers; it becomes a setting.
     private func complete(_ attempt: JoinAttempt, keeping address: String?) async {
         var progress = Progress()
-        var former: FormerNewsroom?
-        let isReplacing = StoredMembership(of: home)?.maySetAside == true
         do {
-            if isReplacing {
-                try await helper.perform(.stopDaemon)
-                former = try await FormerNewsroom.setAside(from: home)
+            if let change = try NewsroomChange(
+                of: home, isConfirmed: state.withLock { $0.isReplacing })
+            {
+                _ = try await change.join(attempt, within: DaemonLimits.setupJoin)
+            } else {
+                try await attempt.join(within: DaemonLimits.setupJoin)
             }
-            try await attempt.join(within: DaemonLimits.setupJoin)
+            state.withLock { $0.isReplacing = false }
             if let address {
                 _ = try? StoredPeers.change(
                     at: home, adding: [PeerAddress.canonical(address)], removing: [])
@@ -189,8 +206,6 @@ final class Setup: Service {
             try? await helper.perform(.install)
         } catch {
             progress.problem = JoinProblem(error)
-            do { try former?.restore() } catch { progress.problem = JoinProblem(error) }
-            if isReplacing { try? await helper.perform(.start) }
         }
         state.withLock { [progress] in ($0.progress, $0.lastUse) = (progress, .now) }
     }

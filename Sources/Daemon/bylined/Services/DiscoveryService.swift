@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import Discovery
+internal import LocalAPI
 internal import Logging
 internal import NIOCore
 internal import Newsroom
@@ -23,6 +24,11 @@ final class DiscoveryService: Service, Sendable {
         /// The discovery whose events count, and its mode.
         var active: (discovery: Discovery, mode: DiscoveryMode)?
         var warning: DaemonWarning?
+        /// The services that claim to have left this newsroom.
+        var moved: Set<String> = []
+        var isMoveDismissed = false
+        /// The former newsroom's tag in the active advertisement.
+        var formerTag: String?
     }
 
     private let node: NodeActor
@@ -30,13 +36,15 @@ final class DiscoveryService: Service, Sendable {
     private let member: MemberTag
     private let port: UInt16
     private let options: NetworkOptions
+    /// Nil while joining.
+    private let home: String?
     private let logger: Logger
     private let backlog = Mutex(DiscoveryBacklog())
 
     /// Creates a service that advertises a daemon listening on `port` and browses for others.
     init(
         node: NodeActor, newsroom: NewsroomID, member: MemberID, port: UInt16,
-        options: NetworkOptions, logger: Logger
+        options: NetworkOptions, home: String? = nil, logger: Logger
     ) {
         self.node = node
         self.port = port
@@ -44,6 +52,9 @@ final class DiscoveryService: Service, Sendable {
         self.logger = logger
         self.newsroom = NewsroomTag(newsroom)
         self.member = MemberTag(member, in: newsroom)
+        self.home = home
+        let isDismissed = storedTag(DatedTag.dismissed) == "\(self.newsroom)"
+        backlog.withLock { $0.isMoveDismissed = isDismissed }
     }
 
     /// The name of the discovery backend in use.
@@ -59,6 +70,28 @@ final class DiscoveryService: Service, Sendable {
 
     /// Why newcomers cannot find this daemon, if that is known.
     var warning: DaemonWarning? { backlog.withLock { $0.warning } }
+
+    /// Anybody can announce a move, so the warning names no newsroom, and changes no lock.
+    var moveWarning: DaemonWarning? {
+        guard backlog.withLock({ !$0.moved.isEmpty && !$0.isMoveDismissed }) else { return nil }
+        return DaemonWarning(
+            .colleaguesMoved,
+            "your colleagues may have moved to a new newsroom, where they do not see your locks. "
+                + "Ask one of them. If they have, run `byline join --replace`; otherwise run "
+                + "`byline notices --dismiss-move`")
+    }
+
+    var dismissal: Route {
+        Route(.post, "/v1/machine/dismiss-move") { [self] _ in
+            if let home { try DatedTag.write("\(newsroom)", as: DatedTag.dismissed, in: home) }
+            backlog.withLock { $0.isMoveDismissed = true }
+            return EmptyResult()
+        }
+    }
+
+    private func storedTag(_ name: String) -> String? {
+        home.flatMap { DatedTag.read(name, in: $0) }
+    }
 
     func run() async throws {
         start(options.discovery)
@@ -87,10 +120,13 @@ final class DiscoveryService: Service, Sendable {
     private var discovery: Discovery? { backlog.withLock { $0.active?.discovery } }
 
     private func start(_ mode: DiscoveryMode) {
+        let formerTag = storedTag(DatedTag.former)
+        backlog.withLock { ($0.formerTag, $0.moved) = (formerTag, []) }
         let discovery = Discovery(
             mode: mode,
             advertisement: Advertisement(
-                newsroomTag: "\(newsroom)", memberTag: "\(member)", port: port),
+                newsroomTag: "\(newsroom)", memberTag: "\(member)", port: port, formerTag: formerTag
+            ),
             interfaces: options.interfaces, logger: logger
         ) { self.take($0, from: mode) }
         let former = backlog.withLock { exchange(&$0.active, with: (discovery, mode)) }?.discovery
@@ -107,6 +143,10 @@ final class DiscoveryService: Service, Sendable {
         let check = FindabilityCheck(
             serviceName: { self.discovery?.serviceName ?? "" }, interfaces: options.interfaces)
         while mode != .off {
+            if backlog.withLock({ $0.formerTag }) != storedTag(DatedTag.former) {
+                await onThread { [discovery] in discovery?.stop() }
+                start(mode)
+            }
             let result = try await check.run()
             let isEmbedded = backlog.withLock { $0.state } == .running(.embedded)
             if case .unanswered = result, mode == .auto, !isEmbedded {
@@ -154,8 +194,12 @@ final class DiscoveryService: Service, Sendable {
             where service.newsroomTag == "\(newsroom)" && service.memberTag != "\(member)":
                 findings.pendingServices[service.name] = service
             // The address book drops unresponsive addresses by itself.
-            case .found(let service): findings.pendingServices[service.name] = nil
-            case .lost(let name): findings.pendingServices[name] = nil
+            case .found(let service):
+                findings.pendingServices[service.name] = nil
+                if service.formerTag == "\(newsroom)" { findings.moved.insert(service.name) }
+            case .lost(let name):
+                findings.pendingServices[name] = nil
+                findings.moved.remove(name)
             }
             guard !findings.pendingServices.isEmpty, !findings.isScheduled else { return false }
             findings.isScheduled = true

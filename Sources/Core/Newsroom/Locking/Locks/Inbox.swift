@@ -30,6 +30,8 @@ public struct Inbox: Hashable, Sendable {
         if case .factSeen(let fact)? = notice.seenRecord { seenFacts.insert(fact) }
     }
 
+    mutating func markSeen(facts: [FactID]) { seenFacts.formUnion(facts) }
+
     func answer(to ask: StampID) -> ReceivedAnswer? {
         if case .answered(let heard)? = notices[ask]?.announcement { heard } else { nil }
     }
@@ -55,10 +57,28 @@ extension LockLayer {
         let changes = [facts.removal(of: member), facts.grant(to: member)].compactMap(\.self)
             .filter { $0.author != member && !inbox.seenFacts.contains($0.id) }
         var derived = changes.map { Announcement.membership(member, $0) }
+        derived += unseenRecoveries.map { Announcement.membership($0.admin, $0.fact) }
         derived += peers.cloneWatch.unseen.map(Announcement.cloned)
         derived += revisions.ledger.unseenForks(for: member).map(Announcement.revisionForked)
         // order-free: callers sort them, or look one up
         return Array(inbox.notices.values) + derived.compactMap(UnseenNotice.init)
+    }
+
+    private var unseenRecoveries: [(fact: Fact, admin: MemberID)] {
+        facts.recoveries.filter { $0.admin != member && !inbox.seenFacts.contains($0.fact.id) }
+    }
+
+    /// Marks the recoveries as seen that are no news for an admin: those that this machine knows
+    /// before her promotion, or at its first start with this rule. That start marks the genesis.
+    package mutating func passOverOldRecoveries(isStarting: Bool, _ out: inout Outbox) {
+        let genesis = (isStarting ? facts.ordered : []).first {
+            if case .genesis = $0.body { true } else { false }
+        }
+        let unmarked = genesis.flatMap { inbox.seenFacts.contains($0.id) ? nil : $0.id }
+        guard unmarked != nil || !membership.isAdmin else { return }
+        let ids = unseenRecoveries.map(\.fact.id) + [unmarked].compactMap(\.self)
+        inbox.markSeen(facts: ids)
+        out.write(ids.map { .factSeen($0) })
     }
 
     private func announced(_ notices: [UnseenNotice]) -> [Announcement] {

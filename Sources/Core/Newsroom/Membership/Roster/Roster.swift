@@ -12,6 +12,8 @@ public struct Member: Hashable, Sendable {
     public internal(set) var role: Role
     /// The distance from the founder in the chain of invites and grants. Lower is more senior.
     public internal(set) var depth: Int
+    /// An admin's rank.
+    var seniority: Seniority?
     /// The time of joining, by the member's wall clock. It is unknown for the founder.
     public let joined: WallTime
     /// The fact with which the member joined, or nil for the founder.

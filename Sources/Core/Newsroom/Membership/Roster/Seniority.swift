@@ -1,4 +1,4 @@
-internal import Replication
+package import Replication
 
 /// An admin's rank among the admins. Lower is more senior, and no two admins have the same rank.
 ///
@@ -28,5 +28,23 @@ struct Seniority: Hashable, Comparable {
     static func < (left: Seniority, right: Seniority) -> Bool {
         (left.depth, left.stamp, left.fact, left.member)
             < (right.depth, right.stamp, right.fact, right.member)
+    }
+}
+
+extension FactSet {
+    /// The admins, the most senior first.
+    package var adminsByRank: [MemberID] {
+        roster.orderedIDs.compactMap { roster.members[$0]?.seniority }.sorted().map(\.member)
+    }
+
+    /// The appointments that the recovery key has signed.
+    package var recoveries: [(fact: Fact, admin: MemberID)] {
+        // order-free: sorted
+        facts.values.filter { $0.author.key == roster.genesis?.recoveryKey }.sorted {
+            $0.id < $1.id
+        }.compactMap { fact in
+            guard case .grant(let grant) = fact.body else { return nil }
+            return (fact, grant.member)
+        }
     }
 }

@@ -1,0 +1,97 @@
+internal import BylineClient
+internal import DurableFiles
+internal import Foundation
+internal import Storage
+
+/// Moves a home's key and newsroom into a directory beside it, and a staged newsroom into their
+/// place. Folders, kept versions, hooks, settings and allowed sites stay.
+///
+/// A file in the staging directory records which half is under way, so that the next start can
+/// complete an interrupted swap. The home has a `byline.sqlite` throughout, or systemd would not
+/// start its daemon.
+struct HomeSwap {
+    private static let database = "byline.sqlite"
+    /// The beginnings of the other names that belong to a newsroom.
+    private static let files = [
+        "identity.key", "joining.key", "backup-before-", "journal.sqlite", "byline.sqlite-",
+        "seats",
+        DatedTag.former,
+    ]
+
+    let home: String
+
+    /// The home in which the next newsroom is founded or joined.
+    var staging: String { home + "/next-newsroom" }
+    /// It has the path of the directory beside the home.
+    private var leaving: String { staging + "/leaving" }
+    private var arriving: String { staging + "/arriving" }
+
+    /// Waits for the daemon, which has been asked to stop.
+    func lock() async throws -> HomeLock {
+        let end = ContinuousClock.now + DaemonLimits.shutdownTimeout
+        while .now < end {
+            if let lock = try? Home.lock(at: home) { return lock }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        return try Home.lock(at: home)
+    }
+
+    /// Commits to the swap, and returns where the old newsroom goes. The caller holds the lock.
+    func begin() throws -> String {
+        let paths = (1...).lazy.map { "\(home).left" + ($0 > 1 ? "-\($0)" : "") }
+        let aside = paths.first { !Self.exists($0) } ?? home
+        // Moving the new directory there shows that the files can follow.
+        for directory in [staging, staging + "/aside"] { mkdir(directory, 0o700) }
+        try Self.move(staging + "/aside", to: aside)
+        try DurableFile.replace(leaving, with: aside.utf8)
+        return aside
+    }
+
+    /// Completes a swap that an earlier process has begun.
+    func resume() throws {
+        guard Self.exists(leaving) || Self.exists(arriving) else { return }
+        let lock = try Home.lock(at: home)
+        try complete()
+        lock.release()
+    }
+
+    /// Every step can be repeated. The caller holds the lock.
+    func complete() throws {
+        let (old, new) = ("\(home)/\(Self.database)", "\(staging)/\(Self.database)")
+        if Self.exists(leaving) {
+            let aside = try String(contentsOfFile: leaving, encoding: .utf8)
+            let kept = "\(aside)/\(Self.database)"
+            if Self.exists(new) { link(old, kept) }
+            try Self.moveFiles(from: home, to: aside)
+            if !Self.exists(kept) { try Self.move(old, to: kept) }
+            try Self.move(leaving, to: arriving)
+        }
+        guard Self.exists(arriving) else { return }
+        try Self.moveFiles(from: staging, to: home)
+        if Self.exists(new) { try Self.move(new, to: old) }
+        try discardStaging()
+    }
+
+    func discardStaging() throws {
+        if Self.exists(staging) { try FileManager.default.removeItem(atPath: staging) }
+    }
+
+    private static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+
+    private static func moveFiles(from source: String, to target: String) throws {
+        for name in try FileManager.default.contentsOfDirectory(atPath: source).sorted()
+        where files.contains(where: name.hasPrefix) {
+            try move("\(source)/\(name)", to: "\(target)/\(name)")
+        }
+    }
+
+    private static func move(_ source: String, to target: String) throws {
+        do {
+            try DurableFile.move(source, to: target)
+        } catch {
+            throw Obstacle(
+                "cannot move \(source) to \(target): \(String(cString: strerror(error.code))); "
+                    + "make that possible, and try again")
+        }
+    }
+}

@@ -1,0 +1,28 @@
+internal import BylineClient
+internal import Newsroom
+internal import Replication
+internal import Storage
+
+extension StoredMembership {
+    /// Nil if the home has no newsroom that can be read.
+    init?(of home: HomeLocation) {
+        guard let boot = try? HomeSurvey.boot(at: home.state) else { return nil }
+        let facts = Dictionary(boot.facts.map { ($0.id, $0) }) { first, _ in first }
+        let roster = Roster(newsroom: boot.newsroom, facts: facts)
+        let member = roster.members[boot.member].map {
+            Holder(
+                member: "\($0.id)", editor: "\($0.names.editor)", device: "\($0.names.device)",
+                isSelf: true, kind: $0.names.isAgent ? .agent : .person)
+        }
+        self.init(
+            newsroom: roster.genesis?.name.description ?? "", member: member,
+            colleagues: roster.orderedIDs.count { $0 != boot.member })
+        let held = boot.ownClaims.filter(\.isHeld)
+        // The answer must fit in a pipe's buffer.
+        articles = held.prefix(100).map { "\($0.article)" }
+        unsaved = held.filter { $0.changes?.state == .unsaved }.prefix(20).map { "\($0.article)" }
+        guests = roster.seats(of: boot.member).compactMap {
+            roster.members[$0]?.names.editor.description
+        }
+    }
+}

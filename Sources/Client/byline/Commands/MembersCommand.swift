@@ -39,7 +39,9 @@ struct MembersCommand: AsyncParsableCommand {
             let votes =
                 member.votes == true
                 ? Cell("yes", fit: .minor) : Cell("not yet").orRemark("does not vote yet")
-            return [
+            let rank = Cell(member.rank.map(String.init) ?? "-").orRemark(
+                member.rank.map { "rank \($0) among the admins" } ?? "")
+            let cells = [
                 Cell(
                     Phrases.editor(member.editor, isSelf: member.isSelf, member.kind), .strong,
                     fit: .name),

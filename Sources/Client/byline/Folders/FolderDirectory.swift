@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import DocumentIO
 internal import Documents
+internal import PrivateFiles
 
 /// An argument that names a directory of a folder, rather than an article.
 struct FolderDirectory {

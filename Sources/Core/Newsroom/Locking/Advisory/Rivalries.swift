@@ -70,15 +70,22 @@ extension LockLayer {
         other.releasedAt.map { peers.localTime($0, of: other.member) < mine.began } ?? false
     }
 
+    private func isOverlap(_ release: Claim, with mine: Claim) -> Bool {
+        let couldSave = release.loss == nil && !release.isMarked
+        let wasKnown = mine.hasPassed(release) || mine.supersedes.first == release.id
+        guard wasKnown else { return couldSave || release.reportsOwnSave }
+        // She knew of that tenure, so only a save that she did not know then is news.
+        let save = revisions.ledger.saves[mine.article]?.last { $0.revision == release.revision }
+        return release.reportsOwnSave && save.map { $0.learned > mine.began } == true
+    }
+
     /// Tells the editor who else has worked on an article that she keeps.
     ///
     /// Ada is cut off. Grace takes the article over, saves and releases it. Ada may keep the lock
     /// when they meet, but her text lacks Grace's changes.
     mutating func reportOverlaps(with mine: Claim, _ out: inout Outbox) {
         for release in rivalries.takeReleases(of: mine.article) {
-            let couldSave = release.loss == nil && !release.isMarked
-            let wasKnown = mine.hasPassed(release) || mine.supersedes.first == release.id
-            guard couldSave || release.reportsOwnSave, !wasKnown,
+            guard isOverlap(release, with: mine),
                 !wasReleased(release, before: mine),
                 !log.pastRuns.hasNotice(of: release.id), inbox.notices[release.id] == nil
             else { continue }

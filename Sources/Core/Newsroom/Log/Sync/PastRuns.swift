@@ -1,4 +1,4 @@
-package import Replication
+import Replication
 
 /// Tracks the claims and releases that this member or its peers lost in a crash.
 public struct PastRuns: Hashable, Sendable {

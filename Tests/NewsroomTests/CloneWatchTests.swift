@@ -42,12 +42,12 @@ import Testing
 
     @Test("Of two machines with one key, the lower-ranked one acts for the member")
     func theLowerRankSpeaks() {
-        for (rank, isYielding) in [(UInt64(1), true), (1_000, false)] {
+        for (rank, isSilent) in [(UInt64(1), true), (1_000, false)] {
             var watch = met()
             #expect(hear(rank, in: &watch) == true)
             #expect(hear(rank, in: &watch) == false, "that it is alive is news once")
-            #expect(watch.isYielding == isYielding)
-            #expect(watch.startRenewal(of: own, answerTime: .seconds(2), at: start) != isYielding)
+            #expect(watch.isSilent == isSilent)
+            #expect(watch.startRenewal(of: own, answerTime: .seconds(2), at: start) != isSilent)
         }
     }
 
@@ -76,7 +76,7 @@ import Testing
         #expect(!isOver(after: .seconds(20)))
         #expect(isOver(after: .seconds(21)))
         watch.markDuplicateGone(answerTime: .seconds(2), at: start + .seconds(21))
-        #expect(!watch.isYielding)
+        #expect(!watch.isSilent)
         #expect(
             watch.startRenewal(of: own, answerTime: .seconds(2), at: start + .seconds(21)) == true)
     }

@@ -73,7 +73,7 @@ final class RecordDraw {
                 (0..<number(3)).map { _ in NetworkID(subnet: name(), gateway: name()) })
         case 6:
             .departure(
-                Departure(
+                Absence(
                     colleaguesPresent: number(2) == 0,
                     unverified: Set((0..<number(3)).map { _ in article() })))
         case 7, 8: .save(save(), evidence: entry().payload.statement)

@@ -63,7 +63,7 @@ extension LockLayer {
         let isBarred =
             switch required.machine {
             case .any: false
-            case .speaker: peers.cloneWatch.isYielding
+            case .speaker: peers.cloneWatch.isSilent
             case .single: peers.isCloned(member)
             }
         return isBarred ? .cloned : nil

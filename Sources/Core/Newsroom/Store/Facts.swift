@@ -131,14 +131,14 @@ extension NewsroomState {
 
     /// Runs after every action, so if two keys redeem one use, the first to be known is admitted.
     mutating func admitNewcomers(_ out: inout Outbox) {
-        guard !roster.provisional.isEmpty, !peers.cloneWatch.isYielding, !log.isDiskRefusing else {
+        guard !roster.provisional.isEmpty, !peers.cloneWatch.isSilent, !log.isDiskRefusing else {
             return
         }
         stage(membership.dueAdmissions(here: peers.membersHere, out.signing), &out)
     }
 
     mutating func removeStrandedSeats(_ out: inout Outbox) {
-        guard !roster.seats.isEmpty, !peers.cloneWatch.isYielding, !log.isDiskRefusing else {
+        guard !roster.seats.isEmpty, !peers.cloneWatch.isSilent, !log.isDiskRefusing else {
             return
         }
         let ending = locking.claims(beatenBy: roster.strandedSeats)

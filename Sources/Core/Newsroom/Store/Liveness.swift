@@ -52,7 +52,7 @@ extension NewsroomState {
                 return false
             }
             if beacon.isGoodbye {
-                followDeparture(peers.markDown(of: other, saysGoodbye: true), &out)
+                followPeerDown(peers.markDown(of: other, saysGoodbye: true), &out)
             } else {
                 heardOf(other, at: heard, &out)
                 if let echoed {
@@ -83,7 +83,7 @@ extension NewsroomState {
         peers.redial(other, &out)
     }
 
-    mutating func followDeparture(_ changes: FailureDetector.Changes?, _ out: inout Outbox) {
+    mutating func followPeerDown(_ changes: FailureDetector.Changes?, _ out: inout Outbox) {
         guard let changes else { return }
         locking.follow(changes, &out)
         log.recordPresenceChange()

@@ -72,7 +72,7 @@ extension NewsroomState {
         case .dialFailed(let endpoint, let isRefused):
             peers.dialFailed(endpoint, isRefused: isRefused, &out)
         case .pathProbed(let endpoint, let isSent):
-            followDeparture(peers.handleProbe(of: endpoint, isSent: isSent, &out), &out)
+            followPeerDown(peers.handleProbe(of: endpoint, isSent: isSent, &out), &out)
         case .networkChanged: changeNetwork(&out)
         case .cardsChanged(let cards): if peers.follow(cards) { changeNetwork(&out) }
         case .networkSurveyed(let survey): peers.endSurvey(with: survey)
@@ -86,7 +86,7 @@ extension NewsroomState {
         case .written(let write, let records): written(write, records, &out)
         case .refused(let write, let records):
             log.failWrite(write, &out)
-            locking.announceUnsaved(records, &out)
+            locking.announceUnwritten(records, &out)
         case .gathered: locking.flushQueuedAcks(&out)
         case .checked(let article, let revision):
             locking.recordSaveActivity(of: article)
@@ -186,7 +186,7 @@ extension NewsroomState {
     /// Handles a completed write, and resumes the effects and commands that waited for it.
     private mutating func written(_ write: UInt64, _ records: [Record], _ out: inout Outbox) {
         let wasRefusing = log.gate.isRefusing
-        let unsaved = log.gate.unsaved
+        let unwritten = log.gate.unwritten
         let commands = log.completeWrite(write, &out)
         for record in records {
             switch record {
@@ -197,7 +197,7 @@ extension NewsroomState {
             default: continue
             }
         }
-        locking.announceSaved(unsaved, &out)
+        locking.announceWritten(unwritten, &out)
         if let durable = membership.durableFacts(upTo: write) {
             adopt(durable, from: nil, &out)
             membership.completeStaging(&out)

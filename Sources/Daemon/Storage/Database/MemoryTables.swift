@@ -32,10 +32,10 @@ extension RecordWriter {
                     "INSERT INTO candidate_networks VALUES (?, ?, ?, ?)",
                     [position, network.subnet.description, network.gateway.description, time])
             }
-        case .departure(let departure):
-            try run("UPDATE meta SET colleagues_present = ?", [departure.colleaguesPresent])
+        case .departure(let absence):
+            try run("UPDATE meta SET colleagues_present = ?", [absence.colleaguesPresent])
             try run("DELETE FROM unverified_claims", [])
-            for article in departure.unverified.sorted() {
+            for article in absence.unverified.sorted() {
                 try run("INSERT INTO unverified_claims VALUES (?)", [article.data])
             }
         case .save(let save, let evidence): try store(save, evidence)
@@ -97,7 +97,7 @@ extension BootReader {
             else { return nil }
             return try? CandidateNetwork(network: network($0), connected: .milliseconds(time))
         }
-        memory.departure = Departure(
+        memory.departure = Absence(
             colleaguesPresent: try meta.number("colleagues_present", as: Int.self) == 1,
             unverified: Set(try rows("unverified_claims").map { try $0.article("article") }))
         let saves = try rows("saves", "ORDER BY article, lamport, member")

@@ -16,7 +16,7 @@ struct StoredMemory: Equatable {
         case .lastSeen(let seen): lastSeen[seen.member] = seen
         case .knownNetworks(let networks): memory.knownNetworks = networks
         case .candidateNetworks(let candidates): memory.candidateNetworks = candidates
-        case .departure(let departure): memory.departure = departure
+        case .departure(let absence): memory.departure = absence
         case .save(let save, _):
             if saves[save.article]?[save.id] == nil {
                 saves[save.article, default: [:]][save.id] = save

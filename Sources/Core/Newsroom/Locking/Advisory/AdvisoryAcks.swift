@@ -27,7 +27,7 @@ extension LockLayer {
     /// that never saw it reuses the term.
     package mutating func flushQueuedAcks(_ out: inout Outbox) {
         let articles = lockTable.takeQueuedAcks()
-        guard !membership.isOutsider, !peers.cloneWatch.isYielding, roster.includes(member) else {
+        guard !membership.isOutsider, !peers.cloneWatch.isSilent, roster.includes(member) else {
             return
         }
         var acks: [PlainAck] = []

@@ -158,7 +158,7 @@ extension LockLayer {
     }
 
     /// Announces the locks of a failed write. A promise stays binding: it may be on the disk.
-    package mutating func announceUnsaved(_ records: [Record], _ out: inout Outbox) {
+    package mutating func announceUnwritten(_ records: [Record], _ out: inout Outbox) {
         for case .promise(let article, _, let claim) in records where claim.member == member {
             node.mark(.ownClaimUnwritten)
             // Peers agree that this member holds the article, but a restart would lose the claim,
@@ -171,8 +171,8 @@ extension LockLayer {
     }
 
     /// Announces the locks whose failed write has succeeded now.
-    package func announceSaved(_ unsaved: Set<StampID>, _ out: inout Outbox) {
-        for claim in unsaved.sorted() where isTrusted {
+    package func announceWritten(_ unwritten: Set<StampID>, _ out: inout Outbox) {
+        for claim in unwritten.sorted() where isTrusted {
             // order-free: a claim belongs to one article
             let lock = lockTable.contests.values.lazy.compactMap(\.lock?.claim)
                 .first { $0.id == claim }

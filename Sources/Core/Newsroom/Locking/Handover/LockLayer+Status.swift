@@ -29,7 +29,7 @@ extension LockLayer {
     }
 
     package mutating func publishStatus(_ out: inout Outbox) {
-        guard !membership.isOutsider, !peers.cloneWatch.isYielding,
+        guard !membership.isOutsider, !peers.cloneWatch.isSilent,
             ownStatus != log.replica.status(of: member)
         else {
             return

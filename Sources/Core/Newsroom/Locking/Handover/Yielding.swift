@@ -152,7 +152,7 @@ extension LockLayer {
     /// Begins and ends yields, and completes the transfers that waited for them.
     package mutating func processHandovers(_ out: inout Outbox) {
         guard !node.isStopping else { return }
-        if !handovers.requesters.isEmpty, membership.isActive, !peers.cloneWatch.isYielding {
+        if !handovers.requesters.isEmpty, membership.isActive, !peers.cloneWatch.isSilent {
             for (lock, requester) in requestedLocks {
                 beginYield(of: lock, to: requester, then: nil, &out)
             }

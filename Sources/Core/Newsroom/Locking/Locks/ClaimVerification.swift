@@ -3,57 +3,57 @@ internal import Replication
 /// Tracks what this node may have missed while it was off, asleep or cut off.
 /// See Architecture.md, Connectivity.
 struct ClaimVerification: Hashable, Sendable {
-    private(set) var departure = Departure()
+    private(set) var absence = Absence()
     /// The value that was last written to disk.
-    private var saved = Departure()
+    private var saved = Absence()
     /// Whether the node has been away since it was last connected.
     private(set) var mayHaveMissedSaves = true
     /// When this member claimed each article, if the node has not been away since.
     private(set) var claimTimes: [ArticleID: Moment] = [:]
 
-    init(_ departure: Departure = Departure()) {
-        self.departure = departure
-        saved = departure
+    init(_ absence: Absence = Absence()) {
+        self.absence = absence
+        saved = absence
     }
 
     /// Records that the node lost contact. Colleagues who remain may take the articles that it
     /// holds.
     mutating func leave(holding articles: Set<ArticleID>) {
         mayHaveMissedSaves = true
-        guard departure.colleaguesPresent else { return }
-        departure.colleaguesPresent = false
-        departure.unverified.formUnion(articles)
+        guard absence.colleaguesPresent else { return }
+        absence.colleaguesPresent = false
+        absence.unverified.formUnion(articles)
     }
 
     mutating func forgetClaimTimes() { claimTimes = [:] }
 
-    mutating func recordColleagues(arePresent: Bool) { departure.colleaguesPresent = arePresent }
+    mutating func recordColleagues(arePresent: Bool) { absence.colleaguesPresent = arePresent }
 
     /// Records that the node has caught up, which verifies all of its claims that are still
     /// deciding.
     mutating func verifyAll() {
         mayHaveMissedSaves = false
-        if !departure.unverified.isEmpty { departure.unverified = [] }
+        if !absence.unverified.isEmpty { absence.unverified = [] }
     }
 
     /// Records that the editor has confirmed a lock.
-    mutating func confirm(_ article: ArticleID) { departure.unverified.remove(article) }
+    mutating func confirm(_ article: ArticleID) { absence.unverified.remove(article) }
 
     mutating func beginTenure(of article: ArticleID, at now: Moment) {
-        departure.unverified.remove(article)
+        absence.unverified.remove(article)
         claimTimes[article] = now
     }
 
     mutating func endTenure(of article: ArticleID) {
-        departure.unverified.remove(article)
+        absence.unverified.remove(article)
         claimTimes[article] = nil
     }
 
     /// Returns the record to persist, if it has changed.
-    mutating func takeChange() -> Departure? {
-        guard departure != saved else { return nil }
-        saved = departure
-        return departure
+    mutating func takeChange() -> Absence? {
+        guard absence != saved else { return nil }
+        saved = absence
+        return absence
     }
 }
 
@@ -62,12 +62,12 @@ extension LockLayer {
 
     /// This member's locks that the editor must claim again before they permit a save.
     var unconfirmedArticles: Set<ArticleID> {
-        peers.connectivity == .alone ? verification.departure.unverified : []
+        peers.connectivity == .alone ? verification.absence.unverified : []
     }
 
     /// Records that this node started, woke, changed networks or has been cut off for a long time.
     package mutating func markClaimsUnverified() {
-        let articles = verification.departure.colleaguesPresent ? heldArticles : []
+        let articles = verification.absence.colleaguesPresent ? heldArticles : []
         verification.leave(holding: articles)
     }
 

@@ -31,7 +31,7 @@ package struct HolderKnowledge: Hashable, Sendable {
 extension LockLayer {
     /// Applies the lock rules to each changed article: withdraws, claims again or acknowledges.
     package mutating func settle(_ articles: some Sequence<ArticleID>, _ out: inout Outbox) {
-        let acknowledges = !membership.isOutsider && !peers.cloneWatch.isYielding
+        let acknowledges = !membership.isOutsider && !peers.cloneWatch.isSilent
         for article in Set(articles).sorted() {
             settleClaim(of: article, &out)
             if acknowledges { rules.acknowledge(&self, article, &out) }

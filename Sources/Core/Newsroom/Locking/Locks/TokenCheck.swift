@@ -122,7 +122,7 @@ extension LockLayer {
         if log.isMute { return .mute }
         if peers.isFarAhead { return .farAhead }
         if unconfirmedArticles.contains(lock.article) { return .unconfirmed }
-        return log.gate.unsaved.contains(lock.id) ? .unwritten : nil
+        return log.gate.unwritten.contains(lock.id) ? .unwritten : nil
     }
 
     /// Whether this node can verify its own locks, apart from `unconfirmedArticles`.
@@ -136,7 +136,7 @@ extension LockLayer {
         guard let before = lastAnnounced.setTrust(trust) else { return }
         for article in lockTable.contests.keys.sorted() {
             guard let claim = lockTable.lock(of: article), claim.member == member,
-                !log.gate.unsaved.contains(claim.id)
+                !log.gate.unwritten.contains(claim.id)
             else { continue }
             // Waiting will not verify this lock, so its editor needs different advice.
             let needsClaim =

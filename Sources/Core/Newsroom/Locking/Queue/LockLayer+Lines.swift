@@ -146,7 +146,7 @@ extension LockLayer {
     /// which its turn has come.
     package mutating func processLines(after action: Action, _ out: inout Outbox) {
         let isActive = log.peers.membership.isActive
-        if isActive && !log.peers.cloneWatch.isYielding {
+        if isActive && !log.peers.cloneWatch.isSilent {
             for article in out.touchedInOrder {
                 forgetDeliveredAnswers(about: article, &out)
                 announceNewAsks(about: article, &out)

@@ -61,7 +61,7 @@ extension LogLayer {
         {
             digest.members[other] = progress
         }
-        if peers.cloneWatch.isYielding, let twin = peers.cloneWatch.twin {
+        if peers.cloneWatch.isSilent, let twin = peers.cloneWatch.twin {
             digest.members[member] = Progress(instance: twin.run, version: twin.version)
         }
         out.send(.digest(digest, factsDigest: facts.digest), to: [id])

@@ -32,7 +32,7 @@ package struct WriteGate: Hashable, Sendable {
     package private(set) var isRefusing = false
     private(set) var retry: Moment?
     /// This member's claims whose write failed.
-    package private(set) var unsaved: Set<StampID> = []
+    package private(set) var unwritten: Set<StampID> = []
 
     package var areOwnClaimsDurable: Bool { binding <= written }
 
@@ -86,7 +86,7 @@ package struct WriteGate: Hashable, Sendable {
         written = write
         isRefusing = false
         retry = nil
-        unsaved = []
+        unwritten = []
         let due = take(write)
         return (due.effects, due.commands.map { ($0.request, $0.command) })
     }
@@ -109,7 +109,7 @@ package struct WriteGate: Hashable, Sendable {
         } + due.commands.map { .answer($0.request, .diskRefused(isDone: false)) }
     }
 
-    mutating func markWriteFailed(_ claim: StampID) -> Bool { unsaved.insert(claim).inserted }
+    mutating func markWriteFailed(_ claim: StampID) -> Bool { unwritten.insert(claim).inserted }
 
     mutating func endPause() { retry = nil }
 

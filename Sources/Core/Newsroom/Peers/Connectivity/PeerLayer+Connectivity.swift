@@ -73,7 +73,7 @@ extension PeerLayer {
         guard monitor.enter(next, at: moment) else { return nil }
         guard monitor.state == .alone else { return FailureDetector.Changes() }
         if roster.hasPeers(of: member) {
-            node.mark(haveAllLeft ? .aloneAfterDepartures : .aloneOnKnownNetwork)
+            node.mark(haveAllLeft ? .aloneAfterGoodbyes : .aloneOnKnownNetwork)
         }
         return detector.showSilentPeersAsGone(roster)
     }

@@ -11,7 +11,7 @@ public struct CloneWatch: Hashable, Sendable {
     /// This daemon's rank. Of two daemons with one key, the lower rank acts for the member.
     private var rank: Instance?
     /// Whether the other daemon has acted for the member since the two met.
-    private var hasYielded = false
+    private var hasBeenSilent = false
     /// When this daemon last started an instance above another daemon's.
     private var lastRenewal: Moment?
 
@@ -28,13 +28,13 @@ public struct CloneWatch: Hashable, Sendable {
         if rank == nil { rank = Instance(start: clock.tick(), nonce: run.nonce) }
     }
 
-    /// The rank to report. A daemon that has yielded also yields to the other's later instances.
+    /// The rank to report. A daemon that has fallen silent stays so for the other's later instances.
     private var shownRank: Instance? {
-        rank.map { hasYielded ? Instance(start: .max, nonce: $0.nonce) : $0 }
+        rank.map { hasBeenSilent ? Instance(start: .max, nonce: $0.nonce) : $0 }
     }
 
     /// Whether another machine with this key acts for the member.
-    package var isYielding: Bool {
+    package var isSilent: Bool {
         guard let twin, twin.isAlive, let other = twin.speaker?.rank, let own = shownRank else {
             return false
         }
@@ -75,7 +75,7 @@ public struct CloneWatch: Hashable, Sendable {
             }
         }
         twin = other
-        if other.isAlive { hasYielded = hasYielded || isYielding }
+        if other.isAlive { hasBeenSilent = hasBeenSilent || isSilent }
         return other.isAlive && !wasAlive
     }
 
@@ -88,7 +88,7 @@ public struct CloneWatch: Hashable, Sendable {
     /// accept its writes. The first of two machines with one key does so, as does a daemon that
     /// finds an old instance that does not answer.
     mutating func startRenewal(of run: Instance, answerTime: Span, at now: Moment) -> Bool {
-        guard let twin, twin.run > run, !isYielding else { return false }
+        guard let twin, twin.run > run, !isSilent else { return false }
         if !twin.isAlive {
             guard now - twin.since >= answerTime,
                 lastRenewal.map({ now - $0 >= NewsroomLimits.renewalPause }) ?? true
@@ -109,7 +109,7 @@ public struct CloneWatch: Hashable, Sendable {
 
     /// Records that the other machine is gone, leaving only an old instance that will not answer.
     mutating func markDuplicateGone(answerTime: Span, at now: Moment) {
-        hasYielded = false
+        hasBeenSilent = false
         twin = twin.map { DuplicateIdentity(run: $0.run, since: now - answerTime) }
         lastRenewal = nil
     }

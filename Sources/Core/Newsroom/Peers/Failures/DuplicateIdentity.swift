@@ -85,7 +85,7 @@ extension PeerLayer {
             updateCloneNotice(of: member, &out)
         }
         // A colleague that is linked only to this machine ignores its older instance.
-        if isUnseen, date != nil, source != nil, cloneWatch.isYielding {
+        if isUnseen, date != nil, source != nil, cloneWatch.isSilent {
             out.send(.beacons([beacon]), to: linkTable.greeted(except: source))
         }
         return isCloned(member)

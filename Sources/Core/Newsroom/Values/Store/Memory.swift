@@ -12,7 +12,7 @@ public struct Memory: Hashable, Sendable, Codable {
     /// Optional, because recordings of earlier versions lack it.
     private var candidates: [CandidateNetwork]?
     /// Whether colleagues were present when the node went away, and the locks that are unverified.
-    public var departure = Departure()
+    public var departure = Absence()
     /// The known saves, by article and then by id.
     public var saves: [Save] = []
     /// Whether the saves in the journal of an earlier version have been read.
@@ -58,7 +58,7 @@ public enum MemoryRecord: Hashable, Sendable, Codable {
     /// Replaces the candidate networks.
     case candidateNetworks([CandidateNetwork])
     /// Replaces the departure.
-    case departure(Departure)
+    case departure(Absence)
     /// Stores a save with the signed entry that reported it, unless it is already stored.
     case save(Save, evidence: SignedStatement)
     /// Deletes a save.

@@ -37,7 +37,7 @@ package enum RareBranch: String, CaseIterable, Sendable {
 
     // Connectivity.
     /// The node is alone, because every peer is known to have left.
-    case aloneAfterDepartures
+    case aloneAfterGoodbyes
     /// The node is alone, because the gateway of a known network answers.
     case aloneOnKnownNetwork
     /// The node lacks a write, and has no link over which to fetch it.

@@ -1,7 +1,7 @@
 internal import Replication
 
 /// The state that a node persists so that it can judge its own claims if it restarts alone.
-public struct Departure: Hashable, Sendable, Codable {
+public struct Absence: Hashable, Sendable, Codable {
     /// Whether colleagues were present when the node was last able to tell.
     public var colleaguesPresent: Bool
     /// This member's locks that colleagues may have taken while the node was away.

@@ -1,8 +1,9 @@
 import Foundation
 import Newsroom
-import Simulator
 import TestSupport
 import Testing
+
+@testable import Simulator
 
 /// A seed gives the same run in any process, although Swift seeds its hashing differently in each.
 @Suite(.slow) struct DeterminismTests {
@@ -10,6 +11,7 @@ import Testing
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.nodes = 4
         options.minutes = 0.25
+        options.hashesEffects = true
         return options
     }
 
@@ -20,9 +22,25 @@ import Testing
         let first = Run.play(options(seed, policy)) { firstLines.append($0) }
         let second = Run.play(options(seed, policy)) { secondLines.append($0) }
         #expect(first.traceHash == second.traceHash)
-        // The hash leaves out the details of announcements.
         #expect(zip(firstLines, secondLines).first(where: !=) == nil)
         #expect(first.actions == second.actions && first.actions > 100)
+    }
+
+    @Test func `the hash changes with any one answer, event, record or journal task`() throws {
+        let (one, other) = (try ArticleID("one"), try ArticleID("other"))
+        let effects: [Effect] = [
+            .answer(RequestID(1), .free), .notify(.line(one)), .write(1, [.forgetOwnClaim(one)]),
+            .journal(.listSaves),
+        ]
+        var variants = effects.indices.map { index in effects.filter { $0 != effects[index] } }
+        variants += [effects, [.notify(.line(one))], [.notify(.line(other))]]
+        variants += [[.answer(RequestID(1), .free)], [.answer(RequestID(1), .cloned)]]
+        let hashes = variants.map { effects in
+            var trace = Trace()
+            trace.mix(effects)
+            return trace.hash
+        }
+        #expect(Set(hashes).count == variants.count)
     }
 
     @Test func `different seeds give different traces`() {

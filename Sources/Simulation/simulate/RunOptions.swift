@@ -55,6 +55,11 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "Let each seed choose its policy and workload.")
     var mixed = false
 
+    @Flag(
+        name: .long,
+        help: "List each seed's hash of all packets, answers, events, records and journal tasks.")
+    var hashes = false
+
     func validate() throws {
         let workloads = [sessions, queue, writers, agents, history, upgraded, week, year]
         if mixed && (workloads.contains(true) || policy != .advisory) {
@@ -95,6 +100,7 @@ struct RunOptions: ParsableArguments {
         options.isUpgraded = upgraded
         options.isWorkingWeek = week
         options.isWorkingYear = year
+        options.hashesEffects = hashes
         options.signatures = signatures.signatures(seed: seed)
         if mixed { Self.mix(&options) }
         return options
@@ -128,6 +134,7 @@ struct RunOptions: ParsableArguments {
         if week { words.append("--week") }
         if year { words.append("--year") }
         if upgraded { words.append("--upgraded") }
+        if hashes { words.append("--hashes") }
         return words + ["--signatures", signatures.rawValue]
     }
 

@@ -19,9 +19,6 @@ struct SeedsCommand: ParsableCommand {
 
     @OptionGroup var runs: RunOptions
 
-    @Flag(name: .long, help: "List every seed with its trace hash (a hash of all node output).")
-    var hashes = false
-
     @Flag(name: .long, help: "Print every event of a single seed.")
     var trace = false
 
@@ -85,7 +82,8 @@ struct SeedsCommand: ParsableCommand {
             return
         }
         var summary = Summary(
-            runs: runs, json: json, listsAll: hashes || seeds == 1, total: progress ? seeds : nil)
+            runs: runs, json: json, listsAll: runs.hashes || seeds == 1,
+            total: progress ? seeds : nil)
         let workers = jobs ?? ProcessInfo.processInfo.activeProcessorCount
         var pool = Pool(
             runs.commandLineArguments, seeds: first...(first + (seeds - 1)), jobs: workers)

@@ -16,6 +16,8 @@ public struct Options: Sendable {
     public var bug: PlantedBug?
     /// How statements are signed.
     public var signatures = Signatures.keyedHash
+    /// Whether the trace hash also covers answers, events, records and the journal, which is slow.
+    public var hashesEffects = false
     /// Whether programs also open and close sessions. This changes the run of a seed.
     public var hasSessions = false
     /// Whether editors also wait in line, ask, answer and give. This changes the run of a seed.

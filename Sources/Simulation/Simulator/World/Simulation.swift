@@ -166,6 +166,7 @@ public final class Simulation {
             actions += 1
             process.updateCodec()
             trace.record(now, host.index, TraceText.line(timed.action, effects))
+            if options.hashesEffects { trace.mix(effects) }
             observe(.reduced(host, timed.action, effects))
             carryOut(effects, of: host, process)
             guard host.process === process else { return }

@@ -1,3 +1,5 @@
+internal import Newsroom
+
 /// The trace of a run: a hash of all nodes' output and, optionally, human-readable lines.
 struct Trace {
     private var mixer = Mixer()
@@ -11,6 +13,16 @@ struct Trace {
         mixer.mix(at.microseconds)
         mixer.mix(host)
         mixer.mix(bytes)
+    }
+
+    /// Hashes the answers, events, records and journal tasks. Packets count when they are sent.
+    mutating func mix(_ effects: [Effect]) {
+        for effect in effects {
+            switch effect {
+            case .answer, .notify, .write, .journal: mixer.mix(contentsOf: effect)
+            default: continue
+            }
+        }
     }
 
     /// Shows a line without changing the hash.

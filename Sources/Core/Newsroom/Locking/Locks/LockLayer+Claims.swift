@@ -140,7 +140,7 @@ extension LockLayer {
         revisions.reduce(.tenureChanged(article))
         recordWorkingCopy(details.revision, of: article)
         answerNewClaim(claim, &out)
-        commitClaim(claim, entry, &out)
+        commitClaim(claim, entry, owners: sessionTable.claimOwners[article], &out)
     }
 
     /// Answers the request for a newly created claim. Under `advisory` it is held immediately.
@@ -192,11 +192,13 @@ extension LockLayer {
     /// Publishes and persists this member's new claim, and promises it if the usual ack rules
     /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
     /// broadcast.
-    private mutating func commitClaim(_ claim: Claim, _ entry: NewsroomEntry, _ out: inout Outbox) {
+    ///
+    /// - Parameter owners: nil for a renewal, because the disk keeps those of the tenure.
+    private mutating func commitClaim(
+        _ claim: Claim, _ entry: NewsroomEntry, owners: ClaimOwners? = nil, _ out: inout Outbox
+    ) {
         updateContest(of: claim)
-        let owners = sessionTable.claimOwners[claim.article].map {
-            Record.claimOwners(claim.article, $0)
-        }
+        let owners = owners.map { Record.claimOwners(claim.article, $0) }
         log.publish(
             [entry],
             recording: [.ownClaim(claim, written: now.wall)] + [owners].compactMap(\.self), &out)

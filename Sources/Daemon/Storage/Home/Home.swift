@@ -5,15 +5,8 @@ public import Wire
 /// A daemon's directory: its identity key, its database, its journal of lock changes, and the lock
 /// that excludes a second daemon. The directory and its contents are private to their owner.
 ///
-/// The man page of `bylined` lists the main files. The others are:
+/// The man page of `bylined` lists its files. Two directories hold more than that page says:
 ///
-/// - `joining.key`: the private key of a join that has failed.
-/// - `backup-before-format-N/`: copies of the databases that an upgrade has changed.
-/// - `declined-folders.json`: the colleagues' folders that the editor does not use.
-/// - `language`: the language that the editor has chosen.
-/// - `desktop-language`: the language in which the menu entry last ran.
-/// - `daemon.lock`: prevents a second daemon from using the home.
-/// - `setup.sock`: the socket of the set-up page's server, while that runs.
 /// - In `versions/`, besides the copies: saves that are not reported yet, open conflicts, what the
 ///   editor's programs have loaded, and which `.byline` files she made.
 /// - In `seats/`, besides the seats' homes: the gateway's socket, its options (`gateway.json`), the

@@ -7,7 +7,7 @@ struct Crash: Hashable, Sendable {
     let at: Moment
 }
 
-/// Tells a crash from a firewall that rejects packets. See Architecture.md, Connectivity.
+/// Tells a crash from a firewall that rejects packets. See Architecture.md, Failure detection.
 ///
 /// Any firewall on the way can reset a link and refuse a dial, this machine's own included. A crash
 /// therefore needs a link that the other side closed, a refused dial, and then a probe that leaves

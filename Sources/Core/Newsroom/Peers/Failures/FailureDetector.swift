@@ -193,7 +193,7 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// Records a network change. The last editor in the office may keep working because the others
-    /// are known to be gone, but only on the same network. See Architecture.md, Connectivity.
+    /// are known to be gone, but only on the same network. See Architecture.md, Failure detection.
     mutating func changeNetwork(_ roster: Roster, at now: Moment) -> Changes {
         hasNetworkChanged = true
         watch.scheduleScan(for: .judging)

@@ -81,6 +81,9 @@ class Node:
     def settle(self):
         """Called after entries were merged. A subclass applies the policy here."""
 
+    def on_tick(self) -> None:
+        """Called several times a second. A subclass checks its timeouts here."""
+
     def on_plain_acks(self, sender, message):
         """Called with a member's acknowledgements. A subclass counts them."""
 
@@ -160,6 +163,7 @@ class Node:
         while True:
             await asyncio.sleep(TICK)
             now, link = time.monotonic(), self.link
+            self.on_tick()
             self._flush()
             if now >= self.beacon_due:
                 self.beacon_due = now + self.period * random.uniform(0.9, 1.1)

@@ -2,6 +2,8 @@
 
 from wire import pb
 
+Claims = dict[bytes, pb.Claim]
+
 
 def claim_id(member, claim):
     return pb.ClaimId(lamport=claim.lamport, member=member)
@@ -11,14 +13,19 @@ def shown(member, claim):
     return f"{claim.lamport}-{member.hex()}"
 
 
-def deciding(claims):
-    """Returns the author of the deciding claim under the advisory policy, or None without claims."""
+def ranked(claims: Claims) -> list[bytes]:
+    """Returns the authors in the advisory policy's deciding order."""
 
-    def rank(member):
+    def rank(member: bytes) -> tuple[int, bool, int, bytes]:
         claim = claims[member]
         return -claim.term, not claim.established, claim.lamport, member
 
-    return min(claims, key=rank, default=None)
+    return sorted(claims, key=rank)
+
+
+def deciding(claims: Claims) -> bytes | None:
+    """Returns the author of the deciding claim under the advisory policy, or None without claims."""
+    return ranked(claims)[0] if claims else None
 
 
 def holder(claims):
@@ -41,20 +48,3 @@ def quorum_holder(claims):
 def next_term(claims, promised, forgotten):
     terms = [term for claim in claims.values() for term in (claim.term, claim.revision.term)]
     return 1 + max(promised, *terms, *forgotten.values(), 0)
-
-
-def loss_reason(me, mine, winner):
-    if claim_id(me, mine) in winner.supersedes:
-        return "takenOver"
-    return "tie" if winner.term == mine.term else "away"
-
-
-def contested(me, claims):
-    """Returns whether another claim forces the author of the deciding claim to claim again."""
-    mine = claims[me]
-    return any(
-        rival.term == mine.term
-        or (rival.lamport >= mine.lamport and claim_id(member, rival) not in mine.supersedes)
-        for member, rival in claims.items()
-        if member != me
-    )

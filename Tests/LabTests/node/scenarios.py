@@ -13,6 +13,7 @@ import random
 import sys
 import tempfile
 import time
+from functools import partial
 
 import keys
 import policy
@@ -54,6 +55,9 @@ class Daemon:
     async def lists(self, node, state):
         return any((row["member"], row["state"]) == (node.me.hex(), state) for row in await self.run("who"))
 
+    async def is_alone(self) -> bool:
+        return (await self.run("status"))["connectivity"] == "alone"
+
     async def is_content(self):
         status = await self.run("status")
         return not status["warnings"] and not status["cutOff"]
@@ -87,6 +91,33 @@ async def check_multicast(node, ada):
 
     await until("the node opens the daemon's packets", lambda: node.packets[ada], node)
     await until("the daemon echoes a beacon that was only multicast", echoed, node)
+
+
+async def check_ties(daemon: Daemon, directory: str, ada: bytes) -> None:
+    """Both claim two articles while Bo is away. Each has the lower stamp for one, and must win it."""
+    bo = Editor(directory, "Bo", address=ADDRESS)
+    bo.synced = True  # Lets him claim before he connects.
+    assert bo.claim("tie-for-bo")
+    await daemon.run("claim", "tie-for-bo", "--above", str(bo.store.clock))
+    await daemon.run("claim", "tie-for-ada")
+    bo.store.observe((await daemon.locks())["tie-for-ada"]["token"])
+    assert bo.claim("tie-for-ada")
+    async with bo:
+        for article, winner, loser in (("tie-for-bo", bo.me, ada), ("tie-for-ada", ada, bo.me)):
+            await until(f"the winner of {article} has renewed", partial(has_won, bo, article, winner), bo)
+            await until("the daemon agrees", partial(daemon.shows, article, winner), bo)
+            claims = bo.replica.claims(article)
+            won, lost = claims[winner], claims[loser]
+            assert lost.loss.reason == "tie", claims
+            assert won.tenure.term == lost.tenure.term == 1, claims
+            assert won.tenure.lamport < lost.lamport < won.lamport, claims
+            assert won.tenure.established == won.term, claims
+
+
+def has_won(node: Editor, article: str, member: bytes) -> bool:
+    """Returns whether the only held claim is the member's established renewal."""
+    held = {author: claim for author, claim in node.replica.claims(article).items() if not claim.released}
+    return set(held) == {member} and held[member].term > 1 and held[member].established
 
 
 async def day(daemon):
@@ -128,6 +159,9 @@ async def day(daemon):
             bo.release("budget")
             await until("the article is free", lambda: daemon.shows("budget", None), bo)
             await until("the daemon has no warning", daemon.is_content, bo)
+
+        await until("the daemon is alone", daemon.is_alone)
+        await check_ties(daemon, directory, ada)
 
 
 def certificate(nodes, author, claim):

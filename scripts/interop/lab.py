@@ -91,6 +91,17 @@ def expect(what: str, probe: Callable[[], object], expected: object) -> None:
 
 
 @contextmanager
+def separated(host: Host, others: list[Host]) -> Iterator[None]:
+    """Drops all packets between the host and the others."""
+    try:
+        for other in others:
+            subprocess.run([LAB, "pair-block", str(host.number), str(other.number)], check=True)
+        yield
+    finally:
+        subprocess.run([LAB, "heal"], check=True)
+
+
+@contextmanager
 def lab(editors: dict[str, Version]) -> Iterator[list[Host]]:
     """Yields one host for each editor. Prints the end of each daemon's log after a failure."""
     with tempfile.TemporaryDirectory() as logs:

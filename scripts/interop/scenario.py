@@ -1,15 +1,20 @@
 """The steps that a newsroom of two versions goes through, and the results that they must have."""
 
+import time
 from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from .lab import Failure, Host, Version, expect, lab
+from .lab import Failure, Host, Version, expect, lab, separated
 
 # The exit status of a refused claim and of a failed check.
 REFUSED = 3
 # Under the policy quorum, a claim waits this long for its majority.
 WAIT = ("--wait", "30s")
+# A daemon that has been in contact for 15 s defends its claim against one of a later term.
+INFORMED_SECONDS = 16
+# A winner may put off her renewal for 5 s, so a conflict has ended only after a longer calm.
+CALM_SECONDS = 7
 
 
 def play(policy: str, first: Version, second: Version) -> None:
@@ -28,6 +33,8 @@ def play(policy: str, first: Version, second: Version) -> None:
             newsroom.take(colleague, article, loser=holder)
             newsroom.ask(holder, article, holder=colleague)
             newsroom.release(holder, article)
+            if policy == "advisory":
+                newsroom.conflict(holder, outsider=colleague)
         newsroom.hand_over(*((ada, grace) if first.name == "this tree" else (grace, ada)))
         newsroom.remove(ada, edsger)
         newsroom.remove(grace, linus)
@@ -104,6 +111,55 @@ class Newsroom:
         current.byline("release", article, "second-story", "--note", "done")
         self.expect_free(article)
         report(f"{current} has unsaved changes, and takes {article} back from {earlier}")
+
+    def conflict(self, insider: Host, outsider: Host) -> None:
+        """A majority acknowledges the insider, while the outsider claims out of reach.
+
+        The outsider claims one article at once, and one after her daemon has noticed the cut. Either
+        editor may win, because daemons before 0.15.0 can displace an acknowledged claim.
+        """
+        early, late = (f"{when}-conflict-of-{insider.editor.lower()}" for when in ("early", "late"))
+        rivals = (insider, outsider)
+        time.sleep(INFORMED_SECONDS)
+        with separated(outsider, [host for host in self.members if host != outsider]):
+            insider.byline("claim", early, late)
+            # With the higher tokens on the other side, the insider must renew in order to win.
+            outsider.byline("claim", early, "--above", str(lock(insider, late)["token"] + 100))
+            expect(f"{outsider} is cut off", lambda: outsider.json("status")["cutOff"], True)
+            outsider.byline("claim", late)
+            expect(f"a majority acknowledges {insider}",
+                   lambda: all(lock(insider, one)["established"] for one in (early, late)), True)
+            tokens = {one: {host: lock(host, one)["token"] for host in rivals} for one in (early, late)}
+        self.expect_membership()
+        expect("all members show the same locks, and keep them", self.is_calm, True)
+        for article in (early, late):
+            winner = self.expect_one_winner(article, tokens[article])
+            report(f"{insider} with a majority and {outsider} both claim {article}, and {winner} wins")
+            self.release(winner, article)
+
+    def is_calm(self) -> bool:
+        def views() -> set[frozenset[str]]:
+            return {frozenset(one["claim"] for one in host.json("locks")) for host in self.members}
+
+        before = views()
+        if len(before) > 1:
+            return False
+        time.sleep(CALM_SECONDS)
+        return views() == before
+
+    def expect_one_winner(self, article: str, tokens: dict[Host, int]) -> Host:
+        """Returns the winner of a settled conflict, given the two rivals' tokens during the cut."""
+        told = [host for host in self.members for notice in host.json("notices", "--keep")
+                if notice["event"] == "lost" and notice["article"] == article]
+        if len(told) != 1 or told[0] not in tokens:
+            raise Failure(f"one rival must be told once that she lost {article}, not {list(map(str, told))}")
+        loser = told[0]
+        (winner,) = tokens.keys() - {loser}
+        self.expect_holder(article, winner)
+        loser.byline("check", article, status=REFUSED)
+        if (token := lock(winner, article)["token"]) <= tokens[loser]:
+            raise Failure(f"{winner} holds {article} with token {token}, but {loser} had {tokens[loser]}")
+        return winner
 
     def release(self, holder: Host, article: str) -> None:
         holder.byline("release", article)

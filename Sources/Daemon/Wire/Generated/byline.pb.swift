@@ -507,7 +507,7 @@ nonisolated struct Byline_V1_ClaimId: Sendable {
   init() {}
 }
 
-/// A member's request to hold an article. Architecture.md has the rules that decide between claims.
+/// A member's request to hold an article. Protocol.md has the rules that decide between claims.
 nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -706,11 +706,45 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._cutOff = newValue}
   }
 
+  /// Unset under the policy quorum, and before 0.15.0.
+  var tenure: Byline_V1_Tenure {
+    get {_storage._tenure ?? Byline_V1_Tenure()}
+    set {_uniqueStorage()._tenure = newValue}
+  }
+  /// Returns true if `tenure` has been explicitly set.
+  var hasTenure: Bool {_storage._tenure != nil}
+  /// Clears the value of `tenure`. Subsequent reads from it will return its default value.
+  mutating func clearTenure() {_uniqueStorage()._tenure = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// How the tenure of a claim began. Its renewals and its release repeat this.
+nonisolated struct Byline_V1_Tenure: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The term of its first claim.
+  var term: UInt64 = 0
+
+  /// The stamp of its first claim.
+  var lamport: UInt64 = 0
+
+  /// The term in which it was first established; 0 if it never was.
+  var established: UInt64 = 0
+
+  /// The held claims of others that the author knew at first, the highest ranking first. Together
+  /// with `Claim.supersedes`, at most 8.
+  var passed: [Byline_V1_ClaimId] = []
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
 }
 
 /// The state of an article's text, as reported by the holder's programs.
@@ -2977,7 +3011,7 @@ nonisolated extension Byline_V1_ClaimId: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Claim"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0\u{3}released_at\0\u{3}cut_off\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0\u{3}clock_correction\0\u{3}released_at\0\u{3}cut_off\0\u{1}tenure\0")
 
   fileprivate class _StorageClass {
     var _article: String = String()
@@ -3009,6 +3043,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _clockCorrection: Int64 = 0
     var _releasedAt: Int64 = 0
     var _cutOff: Bool = false
+    var _tenure: Byline_V1_Tenure? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3048,6 +3083,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _clockCorrection = source._clockCorrection
       _releasedAt = source._releasedAt
       _cutOff = source._cutOff
+      _tenure = source._tenure
     }
   }
 
@@ -3095,6 +3131,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 37: try { try decoder.decodeSingularSInt64Field(value: &_storage._clockCorrection) }()
         case 38: try { try decoder.decodeSingularInt64Field(value: &_storage._releasedAt) }()
         case 39: try { try decoder.decodeSingularBoolField(value: &_storage._cutOff) }()
+        case 40: try { try decoder.decodeSingularMessageField(value: &_storage._tenure) }()
         default: break
         }
       }
@@ -3194,6 +3231,9 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._cutOff != false {
         try visitor.visitSingularBoolField(value: _storage._cutOff, fieldNumber: 39)
       }
+      try { if let v = _storage._tenure {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 40)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3232,10 +3272,56 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._clockCorrection != rhs_storage._clockCorrection {return false}
         if _storage._releasedAt != rhs_storage._releasedAt {return false}
         if _storage._cutOff != rhs_storage._cutOff {return false}
+        if _storage._tenure != rhs_storage._tenure {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Tenure: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Tenure"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}term\0\u{1}lamport\0\u{1}established\0\u{1}passed\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.term) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.lamport) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.established) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.passed) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.term != 0 {
+      try visitor.visitSingularUInt64Field(value: self.term, fieldNumber: 1)
+    }
+    if self.lamport != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lamport, fieldNumber: 2)
+    }
+    if self.established != 0 {
+      try visitor.visitSingularUInt64Field(value: self.established, fieldNumber: 3)
+    }
+    if !self.passed.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.passed, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Tenure, rhs: Byline_V1_Tenure) -> Bool {
+    if lhs.term != rhs.term {return false}
+    if lhs.lamport != rhs.lamport {return false}
+    if lhs.established != rhs.established {return false}
+    if lhs.passed != rhs.passed {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -273,9 +273,15 @@ export interface RequestCreator<Details> {
 export const startEditingArticle: RequestCreator<EditingDetails>;
 /**
  * Dispatching it gives a `Promise<Answer>`, which never fails. It reads only `owner`, and `revision`: what the tab saved
- * last. It has the type of a start, because TypeScript cannot call a union of two different creators.
+ * last. It also has the type of a start, because TypeScript cannot call a union of two different creators.
  */
-export const stopEditingArticle: RequestCreator<EditingDetails>;
+export const stopEditingArticle: StopCreator;
+/** A stop also takes the app's own record, whose other fields, such as `title`, may have any type. */
+export interface StopCreator extends RequestCreator<EditingDetails> {
+  <Returned extends Partial<Action> = {}>(
+    article: string, details?: { [Key in keyof EditingDetails]: Key extends "revision" | "owner" ? EditingDetails[Key] : any }
+  ): RequestAction<{ article: string } & EditingDetails, Returned>;
+}
 
 export interface Permit {
   /** 0 if the editor has chosen to go on without a lock. */
@@ -284,7 +290,7 @@ export interface Permit {
   claim: string;
   /** The revision that the text was made from. */
   revision: string | null;
-  /** With `serverChecksBase`: a random id, which is new for each page and each loaded text. */
+  /** With `serverChecksBase`: a random id, which is new for each page, each `<byline-lock>` and each loaded text. */
   form?: string;
   /** With `serverChecksBase`: it rises with each permit of that form. */
   sequence?: number;
@@ -384,8 +390,10 @@ export interface Byline<Root = any> {
    * - `saved`: a `warning` says if the revision is not recorded yet, or the lock was lost or missing.
    * - `stale`, `staleCopy`: this tab has lost the article, or its text is outdated.
    * - `unverified`, `pending`: the daemon cannot confirm the lock yet.
-   * - `failed`: the daemon did not answer, or the callback threw `error` or took more than a minute.
+   * - `failed`: the daemon did not answer, or the callback threw `error` or took more than a minute. Or
+   *   `<byline-lock>` was replaced, or loaded a text, before the callback could run.
    * - `notOpen`: this tab has not started the article. Save a new article directly, and start it once it has an id.
+   *   If its start was refused and a colleague has the article, `text` names her, and `lock` is hers.
    */
   save(article: string, callback: SaveCallback): Promise<Answer>;
   /**

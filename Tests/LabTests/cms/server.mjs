@@ -16,7 +16,8 @@ const library = fileURLToPath(new URL("../../../Sources/Web/redux", import.meta.
 function mayStore(stored, { revision, form, sequence }) {
   const hasSequences = [sequence, stored.sequence].every((one) => /^\d{1,15}$/.test(one));
   const isSameForm = typeof form === "string" && form !== "" && form === stored.form;
-  if (isSameForm && hasSequences) return Number(sequence) > Number(stored.sequence);
+  const isLastWriter = isSameForm && String(stored.formRevision) === String(stored.revision);
+  if (isLastWriter && hasSequences) return Number(sequence) > Number(stored.sequence);
   return revision === String(stored.revision);
 }
 
@@ -27,7 +28,8 @@ async function article(request, id) {
   const stored = existsSync(path) ? JSON.parse(readFileSync(path)) : { text: "", revision: 0 };
   if (!save) return [200, JSON.stringify(stored)];
   if (!mayStore(stored, save)) return [409, "{}"];
-  const saved = JSON.stringify({ text: save.text, revision: stored.revision + 1, form: save.form, sequence: save.sequence });
+  const revision = stored.revision + 1;
+  const saved = JSON.stringify({ text: save.text, revision, form: save.form, sequence: save.sequence, formRevision: revision });
   writeFileSync(`${path}.new`, saved);
   renameSync(`${path}.new`, path);
   return [200, saved];

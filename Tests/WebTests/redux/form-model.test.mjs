@@ -83,6 +83,7 @@ function serverCheckedSteps(pick) {
   const inTransit = [];
   return {
     backToNewPage: (tab) => tab.entries.length > 0 && tab.backToNewPage(pick(tab.entries.slice(-3))),
+    import: ({ cms }) => cms.import(),
     loseAnswer: ({ page }) => page?.save({ losesAnswer: true }),
     send: ({ page }) => page && inTransit.push(page.send(), page.send()),
     deliver: () => [1, 2].forEach(() => pick(inTransit.slice(-4))?.()),
@@ -146,6 +147,11 @@ function loneSteps({ cms, ada, second, grace }, pick) {
       ada.submit();
       await away(pick([undefined, look]));
       await pick([() => ada.back(), () => ada.backToNewPage()])();
+    },
+    async backAfterSave() {
+      await accepted(ada.page.save());
+      await away(pick([undefined, look]));
+      await ada.backToNewPage();
     },
     async sleep() {
       ada.page.byline.stop();
@@ -221,6 +227,8 @@ for (const [invariant, fault, run, options] of [
   ["F1", "ignores the base", crowdedRun, { rule: (stored, save) => mayStore(stored, { ...save, revision: stored.revision }) }],
   ["F1", "ignores the sequence", loneRun, { rule: (stored, save) => save.form === stored.form || mayStore(stored, save) }],
   ["F1", "ignores which form has saved", crowdedRun, { rule: (stored, save) => mayStore(stored, { ...save, form: stored.form }) }],
+  ["F1", "ignores which revision the form wrote", crowdedRun,
+    { rule: (stored, save) => mayStore({ ...stored, formRevision: stored.revision }, save) }],
   ["F2", "compares only the base", loneRun, { rule: (stored, { revision }) => mayStore(stored, { revision }) }],
   ["F2", "also compares tokens", loneRun, { rule: (stored, save) => save.token >= stored.token && mayStore(stored, save) }],
   ["F2", "has the rule, but the page lacks the option", loneRun, { rule: mayStore, serverChecksBase: false }],

@@ -76,11 +76,14 @@ class CMS {
   store(page, permit, edits = ++page.edits) {
     if (!this.accepts(permit)) return false;
     if (page.text !== this.text || edits < page.storedEdits) this.overwriters.push(page);
-    this.last = permit;
     page.text = ++this.text;
+    this.last = { ...permit, formRevision: this.name(this.text) };
     page.storedEdits = edits;
     return true;
   }
+
+  /** A route that changes the text and its revision, and knows nothing of forms. */
+  import() { this.text += 1; }
 
   editor(name) {
     const browser = { cms: this, daemon: breakable(this.newsroom.join(name)), localStorage: new Storage() };
@@ -120,10 +123,13 @@ class Tab {
   /** What each entry of its history would show. */
   entries = [];
   sessionStorage = new Storage();
+  /** What the form had seen when she left each entry. */
+  #lastTexts = new Map();
 
   constructor(browser) { Object.assign(this, browser); }
 
   leave() {
+    if (this.page) this.#lastTexts.set(this.page.window.navigation.currentEntry.key, this.page.text);
     this.page?.window.dispatchEvent(new Event("pagehide"));
     this.page?.byline.stop();
     this.page = null;
@@ -138,8 +144,11 @@ class Tab {
 
   back(entry = this.entries.at(-1)) { return this.#show(entry, "back_forward"); }
 
-  /** The server sends the page again, with its last revision, and the browser puts the old words into it. */
-  backToNewPage(entry = this.entries.at(-1)) { return this.#show({ ...entry, shown: this.cms.text }, "back_forward"); }
+  /** The server sends the page again, with its last revision, and the browser puts her last words into it. */
+  backToNewPage({ key, text } = this.entries.at(-1)) {
+    this.leave();
+    return this.#show({ key, text: this.#lastTexts.get(key) ?? text, shown: this.cms.text }, "back_forward");
+  }
 
   submit() {
     const { window, byline } = this.page;

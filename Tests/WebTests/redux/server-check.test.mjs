@@ -1,6 +1,7 @@
 // The option `serverChecksBase`, and the server's rule.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setUpByline, startEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
 import { assertOutdated, beyondGrace, leave, mayStore, pass, saveAndLeave, withTabs } from "./model-browser.mjs";
@@ -61,6 +62,42 @@ const cases = {
     await assertOutdated(await ada.backToNewPage());
     await assertOutdated(await ada.backToNewPage());
   },
+  async "an import ends a form's run"({ cms, ada }) {
+    assert.ok(await (await ada.load()).saveByPermit());
+    cms.import();
+    assert.ok(!await ada.page.saveByPermit());
+  },
+  async "she can save after Back to the revision that her form has reported"({ ada }) {
+    assert.ok(await (await ada.load()).save());
+    await leave(ada);
+    assert.ok(await (await ada.backToNewPage()).saveByPermit({ reports: true }));
+    await ada.backToNewPage();
+    assert.ok(await (await ada.backToNewPage()).save() && await ada.page.save());
+  },
+  async "Back is blocked if the page is older or newer than her reported save"({ cms, ada }) {
+    assert.ok(await (await ada.load()).save());
+    await assertOutdated(await ada.back());
+    await assertOutdated(await ada.backToNewPage());
+    assert.ok(await (await ada.load()).save());
+    cms.import();
+    await assertOutdated(await ada.backToNewPage());
+  },
+  async "Back is blocked if she saved after following a link within the page"({ ada }) {
+    (await ada.load()).window.navigation.currentEntry = { key: "#notes" };
+    assert.ok(await ada.page.save());
+    await assertOutdated(await ada.backToNewPage());
+  },
+  async "the save of a locked-out editor names the present holder"({ cms, ada, grace }) {
+    const save = () => ada.page.byline.save("budget", assert.fail);
+    await grace.load();
+    await ada.load();
+    const afterRefusal = await save();
+    const [, duringClaim] = await Promise.all([ada.page.start(), save()]);
+    cms.newsroom.join("Linus").take("budget");
+    await pass();
+    assert.deepEqual([afterRefusal, duringClaim, await save()].map(({ outcome, text }) => [outcome, text.split(" ")[0]]),
+      [["notOpen", "Grace"], ["notOpen", "Grace"], ["notOpen", "Linus"]]);
+  },
   async "a restored page of unknown base is blocked"({ ada }) {
     await assertOutdated(await ada.back({ key: 99, text: 0 }));
   },
@@ -112,17 +149,23 @@ test("a server that compares tokens and the base accepts the new permits", () =>
   }));
 
 test("the rule compares sequences as numbers, and judges a malformed request by its base", () => {
-  const stored = { revision: 5, form: "a", sequence: "9" };
+  const stored = { revision: 5, form: "a", sequence: "9", formRevision: "5" };
   assert.ok(mayStore(stored, { revision: "1", form: "a", sequence: "10" }));
   assert.ok(!mayStore(stored, { revision: "5", form: "a", sequence: 9 }));
   const malformed = [undefined, null, "", "x", "1e9", 10.5, -1, "9".repeat(400)].map((sequence) => ({ form: "a", sequence }));
   for (const [last, save] of [
     ...malformed.flatMap((one) => [[stored, one], [one, { form: "a", sequence: 10 }]]),
+    ...[undefined, null, 4].map((formRevision) => [{ ...stored, formRevision }, { form: "a", sequence: 10 }]),
     ...[undefined, null, "", 0].map((form) => [{ form, sequence: 1 }, { form, sequence: 2 }]),
   ]) {
-    const results = ["5", "4", null, undefined].map((revision) => mayStore({ ...last, revision: 5 }, { ...save, revision }));
+    const results = ["5", "4", null, undefined]
+      .map((revision) => mayStore({ formRevision: 5, ...last, revision: 5 }, { ...save, revision }));
     assert.deepEqual(results, [true, false, false, false], JSON.stringify([last, save]));
   }
+});
+
+test("the example server has the manual's rule", () => {
+  assert.ok(readFileSync(new URL("../../LabTests/cms/server.mjs", import.meta.url), "utf8").includes(String(mayStore)));
 });
 
 test("setUpByline returns a running client with its store", () => withTabs({}, async ({ ada }) => {

@@ -34,6 +34,8 @@ import { StepLoop } from "./step-loop.js";
  * @property {(article: Article) => void} onChange
  * @property {(answer: Answer, lostClaim: string | null) => void} onRefusal once for each refusal or loss
  *
+ * @typedef {EditingDetails & {context?: unknown, isNewForm?: boolean}} StartDetails a <byline-lock> begins a new form
+ *
  * @typedef {object} StopDetails
  * @property {unknown} [revision] what the app saved last
  * @property {string} [owner]
@@ -137,16 +139,18 @@ export class Article {
   beginLoad() { return this.memory.load(this.id, this.lock); }
 
   /**
-   * @param {EditingDetails & {context?: unknown}} details
+   * @param {StartDetails} details
    * @param {Load} [load] given if the text is known to have been loaded
    */
-  start({ revision, owner, ...details }, load) {
+  start({ revision, owner, isNewForm, ...details }, load) {
     // A take-over is wanted only for as long as its start waits.
     if (this.#starts.isEmpty || !this.isOpen) this.#claim.addDetails({ take: false, undo: false });
     this.#claim.addDetails(details);
     const name = revisionName(revision);
+    if (load || isNewForm) this.base.generation += 1;
     if (load) this.base.replaceText(name, load);
-    const isReplaced = load !== undefined || this.base.start({ revision: name, latest: details.latest }, this.beginLoad());
+    const isReplaced = load !== undefined
+      || this.base.start({ revision: name, latest: details.latest, isNewForm }, this.beginLoad());
     if (isReplaced && this.changes.state) this.changes.set(false);
     if (details.confirmed && this.permits.isUnavailable) this.permits.isLockWaived = true;
     this.#demand.start(owner);
@@ -177,15 +181,20 @@ export class Article {
   /**
    * @param {Partial<SaveReport>} save
    * @param {number} edits the count of changes that it includes
+   * @param {number} [generation] of the text that was saved
    */
-  noteSave(save, edits) {
+  noteSave(save, edits, generation = this.base.generation) {
     const report = { base: this.base.revision, claim: this.claim, session: this.session, ...save };
-    this.memory.markSave(this.id, this.base, report.revision);
     // Under a later claim, the daemon would take it for the last save. That claim compares the revisions instead.
     const hasClaim = this.#context.link.isLive && this.lock && this.lock.state !== "pending";
-    if (this.permits.savesWithoutLock && !hasClaim) this.base.advance(report.revision);
-    else this.base.noteSave(report);
-    this.changes.noteSave(edits);
+    if (hasClaim || !this.permits.savesWithoutLock) this.base.unrecorded.push(report);
+    if (generation === this.base.generation) {
+      this.memory.markSave(this.id, this.base, report.revision);
+      this.base.advance(report.revision);
+      this.changes.noteSave(edits);
+    } else {
+      this.memory.markFormerSave(this.id, report.revision);
+    }
     return report;
   }
 

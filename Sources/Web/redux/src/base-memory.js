@@ -115,11 +115,10 @@ export class BaseMemory {
    * @param {Lock} [lock] this tab's
    */
   keep(id, base, lock) {
-    const { entry, records } = this.#visit;
+    const { records } = this.#visit;
     const kept = base.asKept;
     records.set(`form ${id}`, kept);
-    const first = this.#firstLoads.get(id);
-    if (entry && first?.moment === kept.moment) records.set(`page ${entry} ${id}`, { ...kept, mark: first.mark });
+    this.#keepForBack(id, kept);
     if (lock && lock.state !== "pending" && lock.claim !== records.get(`tenure ${id}`)?.claim) {
       records.set(`tenure ${id}`, { claim: lock.claim, term: lock.term, at: Date.now() });
     }
@@ -132,6 +131,17 @@ export class BaseMemory {
     if (base.isServerChecked && ![null, base.revision].includes(recordedRevision(lock))) return;
     const revisions = new Set([...this.revisionsOf(id), base.revision]);
     this.#browser.set(`revisions ${id}`, [...revisions].slice(-rememberedRevisions));
+  }
+
+  /** @type {(id: string, kept: Load) => void} */
+  #keepForBack(id, kept) {
+    const { entry, isAtEntry, records } = this.#visit;
+    const first = this.#firstLoads.get(id);
+    if (!entry || !first) return;
+    const name = `page ${entry} ${id}`;
+    const load = first.moment === kept.moment ? { ...kept, mark: first.mark } : records.get(name);
+    // Back may restore the words that she had when she left the entry.
+    if (load) records.set(name, { ...load, ownRevision: isAtEntry ? kept.ownRevision : undefined });
   }
 
   /**
@@ -160,4 +170,10 @@ export class BaseMemory {
     this.#browser.set(`mark ${id}`, mark);
     this.keep(id, base);
   }
+
+  /**
+   * Tells all tabs, including this one, of the save of a text that no form shows any longer.
+   * @type {(id: string, revision?: string) => void}
+   */
+  markFormerSave(id, revision) { this.#browser.set(`mark ${id}`, { id: randomID(), at: Date.now(), revision }); }
 }

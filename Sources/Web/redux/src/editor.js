@@ -14,8 +14,8 @@ import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
-/** @import { EditingDetails, NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
-/** @import { StopDetails } from "./article.js" */
+/** @import { NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
+/** @import { StartDetails, StopDetails } from "./article.js" */
 /** @import { BaseMemory } from "./base-memory.js" */
 /** @import { Connector } from "./connector.js" */
 /** @import { FormBase, Load } from "./form-base.js" */
@@ -62,7 +62,7 @@ export class Editor {
 
   /**
    * @param {unknown} name
-   * @param {EditingDetails & {context?: unknown}} details
+   * @param {StartDetails} details
    * @param {string[]} [warnings] about the details so far
    * @param {Load} [load] given if the text is known to have been loaded
    * @returns {Promise<Answer>}
@@ -118,14 +118,15 @@ export class Editor {
    */
   async save(name, callback) {
     const article = this.#articles.get(articleID(name));
-    if (!article || !article.isOpen && !article.loss) return notOpen(articleID(name));
+    if (!article) return notOpen(articleID(name));
+    if (!article.isOpen && !article.loss) return notOpen(article.id, article.permits.colleaguesLock);
     const previous = this.#lastSaves.get(article);
     // The app may have read its text already.
-    const { edits } = article.changes;
+    const text = { edits: article.changes.edits, generation: article.base.generation };
     const { connector, http } = this.#parts;
     const saved = article.whileSaving(async () => {
       await previous;
-      return await connector.exclusively(`save ${article.id}`, http.timeout, () => saveArticle(article, callback, edits))
+      return await connector.exclusively(`save ${article.id}`, http.timeout, () => saveArticle(article, callback, text))
         ?? notDone("failed", `another tab is still saving ${article.id}; try again`);
     });
     this.#lastSaves.set(article, saved);

@@ -53,7 +53,7 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   /** A rich-text editor may cancel the event, and change the text itself. */
   #noteInput() {
-    this.#hasDraft = this.#control === null;
+    this.#hasDraft ||= this.#control === null && !shownArticle(this);
     if (this.#bar.guard.isEditable) this.#control?.noteInput();
   }
 

@@ -33,6 +33,7 @@ import { SaveRun } from "./save-run.js";
  * @property {string | null} [revision] of a kept text
  * @property {string | null} [recorded] the daemon's last revision, if it was known
  * @property {string} [firstRevision] the one that a kept text was first loaded with
+ * @property {string} [ownRevision] the last one that the form itself has reported
  * @property {boolean} [isAnswer] whether the server has shown a kept text again, after it was told its base
  * @property {boolean} [isOutdated] whether a kept text was known to break a rule
  */
@@ -88,6 +89,8 @@ export class FormBase {
   awaitsText = false;
   /** Whether a permit was handed out for this text. */
   wasPermitted = false;
+  /** Rises whenever a <byline-lock> brings another text. A save that began earlier says nothing about that text. */
+  generation = 0;
   /** @type {SaveReport[]} */
   unrecorded = [];
   /**
@@ -105,8 +108,10 @@ export class FormBase {
    * @type {keyof doubts | null}
    */
   #doubt = null;
-  /** Whether that rule is known to be broken: by a colleague's lock, a loss, or another tab's reported save. */
+  /** Whether that rule is known to be broken: by a colleague's lock, or a loss. */
   #isCertain = false;
+  /** Whether another form of this browser has reported a save that this text lacks. */
+  #lacksReportedSave = false;
   /**
    * Describes the save that breaks rule 4.
    * @type {string | null}
@@ -120,6 +125,7 @@ export class FormBase {
   #isCompared = true;
   #comparison = "";
   #hasUnreportedSave = false;
+  #beganWithOwnSave = false;
   #wasStopped = false;
   #wasTakenOver = false;
   #serverChecksBase;
@@ -142,10 +148,15 @@ export class FormBase {
   get isServerChecked() {
     const { base } = this.#run;
     if (!this.#serverChecksBase || base === undefined) return false;
-    return !this.isKept || base === this.#load.firstRevision;
+    return !this.isKept || base === this.#load.firstRevision || this.#beganWithOwnSave;
   }
 
-  get #blockingDoubt() { return this.isServerChecked && !this.#isCertain ? null : this.#doubt; }
+  get #isKnownBroken() { return this.#isCertain || this.#lacksReportedSave; }
+
+  get #blockingDoubt() { return this.isServerChecked && !this.#isKnownBroken ? null : this.#doubt; }
+
+  /** Whether the editor may leave it to the server to tell if a colleague has saved. */
+  get mayKeepText() { return this.isServerChecked && this.isChecked && !this.#newerSave && !this.#lacksReportedSave; }
 
   /** Why the text must not be saved, or null. */
   get staleness() {
@@ -171,11 +182,11 @@ export class FormBase {
    * @returns {Load}
    */
   get asKept() {
-    const { moment, mark, tenure, firstRevision } = this.#load;
+    const { moment, mark, tenure, firstRevision, ownRevision } = this.#load;
     const isProven = this.#stage === "passed" && !this.#doubt && !this.staleness;
     const revision = this.#named.length > 0 ? this.revision : null;
-    const isOutdated = this.#isCertain || this.awaitsText;
-    return { kind: "kept", moment, mark, tenure: isProven ? tenure : null, revision, firstRevision, isOutdated };
+    const isOutdated = this.#isKnownBroken || this.awaitsText;
+    return { kind: "kept", moment, mark, tenure: isProven ? tenure : null, revision, firstRevision, ownRevision, isOutdated };
   }
 
   // MARK: Loads
@@ -183,11 +194,11 @@ export class FormBase {
   /**
    * Decides whether a start follows a load. A repeated one does not: a component that mounts again, or a
    * socket that reconnects, still has its old text.
-   * @param {{revision?: string, latest?: boolean}} details
+   * @param {{revision?: string, latest?: boolean, isNewForm?: boolean}} details
    * @param {Load} load as of now
    * @returns {boolean} whether the app has replaced its text
    */
-  start({ revision, latest }, load) {
+  start({ revision, latest, isNewForm }, load) {
     const followsStop = this.#wasStopped;
     this.#wasStopped = false;
     if (this.#stage === "unstarted") {
@@ -204,8 +215,23 @@ export class FormBase {
       this.replaceText(revision, isDeclared ? load : { ...load, kind: "fresh" });
       return isNew;
     }
-    if (isNew) this.#name(revision);
+    if (isNewForm) this.#beginForm(revision);
+    else if (isNew) this.#name(revision);
     return false;
+  }
+
+  /**
+   * A new element inherits the last one's doubts, but not its saves. Ada autosaves revision 2, and the app then
+   * renders its cached revision 1.
+   * @param {string | undefined} revision
+   */
+  #beginForm(revision) {
+    if (revision === undefined) return this.#run.renewID();
+    if (this.#hasUnreportedSave && !this.isNew(revision)) this.#doubt ??= "tab";
+    if (this.#load.kind === "underLock" && revision !== this.revision) this.#load.kind = "fresh";
+    this.#name(revision);
+    this.#hasUnreportedSave = false;
+    this.wasPermitted = false;
   }
 
   noteStop() { this.#wasStopped = true; }
@@ -219,6 +245,7 @@ export class FormBase {
     this.#stage = "unclaimed";
     this.#doubt = this.isKept && !load.tenure ? "kept" : null;
     this.#isCertain = Boolean(load.isOutdated);
+    this.#lacksReportedSave = false;
     if (!this.isKept || load.isAnswer) this.#load.firstRevision = revision;
     this.#wasTakenOver = false;
     this.#hasUnreportedSave = false;
@@ -233,6 +260,9 @@ export class FormBase {
     this.#newerSave = null;
     this.#comparison = "";
     this.#isCompared = revision === undefined;
+    // The words that Back restores are no older than the form's own last save, unless it has shown another text since.
+    this.#beganWithOwnSave = revision === this.#load.ownRevision;
+    if (!this.#beganWithOwnSave) this.#load.ownRevision = undefined;
     if (revision === undefined) return;
     this.#named.unshift(revision);
     // After Back, a browser may put the old text into a page that has the new revision.
@@ -291,6 +321,12 @@ export class FormBase {
     this.#wasTakenOver = true;
   }
 
+  /** The text keeps its base and its run, so the server refuses it if the colleague has saved after all. */
+  keepText() {
+    this.#isCertain = false;
+    this.#wasTakenOver = false;
+  }
+
   // MARK: Saves
 
   /** @param {SaveMark | null} mark the browser's last one */
@@ -299,7 +335,7 @@ export class FormBase {
     const isReported = mark.revision !== undefined;
     if (isReported && mark.revision === this.revision && !this.isKept) this.#load.mark = mark.id;
     else this.#doubt ??= "tab";
-    if (isReported && !this.#run.includes(mark.revision)) this.#isCertain = true;
+    if (isReported && !this.#run.includes(mark.revision)) this.#lacksReportedSave = true;
   }
 
   /** The fields of a new permit that describe the text. */
@@ -311,6 +347,7 @@ export class FormBase {
   /** @param {SaveMark} mark of this form's permit or save, which never outdates it */
   noteOwnMark({ id, revision }) {
     this.#load.mark = id;
+    this.#load.ownRevision = revision ?? this.#load.ownRevision;
     this.#hasUnreportedSave = revision === undefined;
     this.wasPermitted = true;
   }

@@ -141,7 +141,6 @@ export class FormGuard {
   constructor(host, wrapper) {
     this.#host = host;
     this.#wrapper = wrapper;
-    wrapper.inert = true;
   }
 
   get isEditable() { return this.#mode === "editable"; }

@@ -7,6 +7,7 @@ import { asSentence, handoverText, lockView, openRequest } from "./lock-view.js"
 import { findEntity } from "./reducer.js";
 
 /** @import { ExplainedAnswer as Answer, EditingDetails, LockElement } from "../byline-redux.js" */
+/** @import { StartDetails } from "./article.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { Load } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
@@ -62,7 +63,7 @@ export class LockControl {
     const view = lockView(this.#parts.store.state, this.article, {
       step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission,
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
-      savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock,
+      savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
     });
     const text = [view.text, this.#remark].filter(Boolean).join(" ");
     // The app may have saved it in another way.
@@ -75,10 +76,17 @@ export class LockControl {
   get #mayTypeOn() {
     const open = this.#open;
     if (this.#step !== null || !open?.isOpen || open.base.staleness || open.changes.isYielding) return false;
-    if (this.wasEditable) return true;
-    // Her first keys may come before the first claim.
-    const isFocused = this.#element.querySelector(":focus, [autofocus]") !== null;
-    return isFocused && !open.permits.isUnavailable;
+    // Her first keys may come before the first claim, and a script cannot focus a locked form.
+    const awaitsAnswer = !open.permits.isUnavailable || open.lock?.state === "pending";
+    return this.wasEditable || awaitsAnswer;
+  }
+
+  get #mayKeepText() {
+    const open = this.#open;
+    if (!open?.lock || !this.#hasOwnText) return false;
+    const { handover } = open.lock;
+    const hasUnnamedSave = handover?.state === "saved" && !handover.from.self && !handover.revision;
+    return open.base.mayKeepText && !hasUnnamedSave;
   }
 
   get #mayWaiveLock() {
@@ -121,7 +129,10 @@ export class LockControl {
 
   /** @param {EditingDetails} details */
   #startWithText(details) {
-    this.#start(details);
+    // She may have typed before the element was defined.
+    const field = /** @type {HTMLInputElement | null} */ (this.#element.querySelector("input:focus, textarea:focus"));
+    this.wasEditable ||= field?.value !== field?.defaultValue;
+    this.#start({ ...details, isNewForm: true });
     if (!this.#open?.base.isKept) return;
     // After Back or a validation error, the form may have words of hers.
     this.wasEditable = true;
@@ -158,6 +169,7 @@ export class LockControl {
       takeNow: () => this.#acquire({ take: true }),
       confirm: () => this.#editAnyway(),
       load: () => (this.#element.load ? this.#load(null) : this.#parts.editor.visit.requestPage(isKept)),
+      keep: () => this.#keepText(),
       ask: () => this.#queue("ask"),
       wait: () => this.#queue("wait"),
       unwait: () => this.#leaveLine(),
@@ -179,7 +191,7 @@ export class LockControl {
     if (!this.#ended.signal.aborted) this.#onChange();
   }
 
-  /** @type {(details: EditingDetails, load?: Load) => Promise<Answer>} */
+  /** @type {(details: StartDetails, load?: Load) => Promise<Answer>} */
   #start(details, load) { return this.#parts.editor.start(this.article, { ...details, owner: this.#owner }, [], load); }
 
   /** @param {EditingDetails} details */
@@ -214,7 +226,8 @@ export class LockControl {
   }
 
   /**
-   * Gets the article after somebody else had it. The form's text is older, so it stays locked until it is loaded.
+   * Gets the article after somebody else had it. The form's text may be older, so it stays locked until it is
+   * loaded or kept.
    * @param {EditingDetails} details
    */
   async #acquire(details) {
@@ -232,6 +245,13 @@ export class LockControl {
     this.#isLoadDue = mayReplaceText;
     this.#step = answer.outcome === "refused" ? null : "load";
     this.#follow();
+  }
+
+  #keepText() {
+    if (!this.#mayKeepText) return;
+    this.#step = null;
+    this.#open?.base.keepText();
+    this.#parts.editor.setAwaitsText(this.article, false);
   }
 
   /** @param {LockProgress["step"]} next */

@@ -14,6 +14,7 @@ import { createSelectors, isActive } from "./selectors.js";
  * @property {boolean} hasOwnText whether the form may have text that is saved nowhere
  * @property {NewsroomEvent | null} loss the daemon's report of it
  * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
+ * @property {boolean} [mayKeepText] whether she may continue with her text, and leave its check to the server
  * @property {boolean} [needsSubmission] whether it has changes that no yield can save
  * @property {boolean} [mayTypeOn] whether she may type while the lock is not confirmed
  * @property {boolean} [mayWaiveLock] whether she may choose to go on without a lock
@@ -105,12 +106,7 @@ export function lockView(state, article, progress) {
     return { state: "waiting", text: t("This article is passing to a colleague…"), isUrgent: progress.hasOwnText };
   }
   if (progress.step === "busy" || editing !== "held" && editing !== "stale") return claiming();
-  if (progress.step === "load" || editing === "stale") {
-    const cause = progress.hasNewerSave ? t("A newer text has been saved.") : t("A newer text may have been saved.");
-    const news = progress.step === "load" ? t("The article is yours now.") : cause;
-    const text = progress.hasOwnText ? `${news} ${copyAdvice()}` : news;
-    return { state: "outdated", text, choices: [["load", t("Load the current text")]], isUrgent: progress.hasOwnText };
-  }
+  if (progress.step === "load" || editing === "stale") return outdatedView(progress);
   if (findEntity(state.locks, article)?.state === "unverified") {
     const advice = progress.isConfirmationRefused && t("It must reach your colleagues first.");
     const text = joinSentences(t("Byline cannot check whether a colleague has this article."), advice);
@@ -118,6 +114,18 @@ export function lockView(state, article, progress) {
   }
   if (!sliceSelectors.isMine(state, article)) return claiming();
   return editingView(openRequest(state, article), progress);
+}
+
+/** @type {(progress: LockProgress) => LockView} */
+function outdatedView({ step, hasNewerSave, hasOwnText, mayKeepText }) {
+  const cause = hasNewerSave ? t("A newer text has been saved.") : t("A newer text may have been saved.");
+  const news = step === "load" ? t("The article is yours now.") : cause;
+  const advice = mayKeepText
+    ? t("You can keep your text, but you can save it only if nobody has saved a newer one.") : copyAdvice();
+  /** @type {[string, string][]} */
+  const choices = [["load", t("Load the current text")]];
+  if (mayKeepText) choices.push(["keep", t("Keep my text")]);
+  return { state: "outdated", text: joinSentences(news, hasOwnText && advice), choices, isUrgent: hasOwnText };
 }
 
 /** @type {() => [string, string]} */
@@ -177,7 +185,7 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
   /** @type {(news: string, ...choices: [string, string][]) => LockView} */
   const view = (news, ...choices) => ({
     state: isLost ? "lost" : "locked", choices, isUrgent: isLost,
-    text: joinSentences(isLost && lossText(loss), news, isLost && hasOwnText && copyAdvice()),
+    text: joinSentences(isLost && lossText(loss), news, hasOwnText && copyAdvice()),
   });
   if (!lock || !isActive(lock)) return view(t("Nobody is editing it now."), ["edit", t("Edit")]);
   if (lock.holder.self) return view(t("You have it open elsewhere."), ["edit", t("Edit here")]);

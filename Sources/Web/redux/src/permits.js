@@ -28,6 +28,11 @@ export class Permits {
 
   get #storedLock() { return findEntity(this.#parts.store.state.locks, this.#article.id); }
 
+  get colleaguesLock() {
+    const lock = this.#storedLock;
+    return lock && !lock.holder.self && isActive(lock) ? lock : undefined;
+  }
+
   /** This tab's lock, as the daemon has last reported it. */
   get #heldLock() {
     const lock = this.#storedLock;
@@ -48,9 +53,7 @@ export class Permits {
   /** Whether nothing that is known forbids a save, and the server would refuse an outdated text. */
   get mayWaiveLock() {
     const { isOpen, base } = this.#article;
-    const lock = this.#storedLock;
-    const isColleagues = lock !== undefined && !lock.holder.self && isActive(lock);
-    return isOpen && base.isServerChecked && !base.staleness && !isColleagues;
+    return isOpen && base.isServerChecked && !base.staleness && !this.colleaguesLock;
   }
 
   get savesWithoutLock() { return this.isLockWaived && this.mayWaiveLock && !this.#confirmedLock; }

@@ -24,6 +24,9 @@ export class SaveRun {
 
   next() { return { form: this.#form, sequence: ++this.#sequence }; }
 
+  /** Makes the server judge the next save by its base. */
+  renewID() { this.#form = randomID(); }
+
   /** @param {string} revision */
   noteResult(revision) {
     this.#results += 1;

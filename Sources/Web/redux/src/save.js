@@ -5,7 +5,7 @@ import { causeOf, notDone } from "./errors.js";
 import { revisionName } from "./form-base.js";
 import { noLock } from "./permits.js";
 
-/** @import { ExplainedAnswer as Answer, SaveCallback } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, Lock, SaveCallback } from "../byline-redux.js" */
 /** @import { Article } from "./article.js" */
 /** @import { SaveReport } from "./form-base.js" */
 
@@ -15,14 +15,15 @@ const callbackTimeout = 60_000;
 /**
  * @param {Article} article
  * @param {SaveCallback} callback
- * @param {number} edits the count of changes when the app asked for the save
+ * @param {{edits: number, generation: number}} text its count of changes, and its generation, when the app asked for the save
  * @returns {Promise<Answer>}
  */
-export async function saveArticle(article, callback, edits) {
+export async function saveArticle(article, callback, { edits, generation }) {
   article.checkBase();
   const check = article.permits.savesWithoutLock
     ? null : await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
   if (check && !(check.isDone && check.lock)) return check;
+  if (generation !== article.base.generation) return reloadedDuringSave(article.id);
   const claim = check?.lock?.claim ?? article.claim;
   const { session } = article;
   const base = article.base.revision;
@@ -36,7 +37,7 @@ export async function saveArticle(article, callback, edits) {
   });
   // A callback that ends after the timeout still has its revision recorded.
   (async () => callback({ ...permit, signal: controller.signal }))().then((value) => {
-    const report = article.noteSave({ revision: revisionName(value), base, claim, session }, edits);
+    const report = article.noteSave({ revision: revisionName(value), base, claim, session }, edits, generation);
     article.reconcile();
     caller.resolve({ report });
   }, (error) => {
@@ -71,13 +72,13 @@ async function checkSave(article) {
   for (let verify = false; ; verify = true) {
     const isSettled = await article.settle({ verify });
     if (!article.session) {
-      return article.loss ? notDone("stale", article.loss) : notOpen(article.id);
+      return article.loss ? notDone("stale", article.loss) : notOpen(article.id, article.permits.colleaguesLock);
     }
     if (!isSettled) return notDone("failed", article.cause);
     const { claim, base } = article;
     const { revision } = base;
     const answer = await article.ask("check", { claim, revision });
-    if (revision !== base.revision) return notDone("failed", `${article.id} was reloaded during the save; save again`);
+    if (revision !== base.revision) return reloadedDuringSave(article.id);
     base.applyCheck(answer);
     article.checkBase();
     if (article.loss) return notDone("stale", article.loss);
@@ -90,5 +91,14 @@ async function checkSave(article) {
 }
 
 /** @param {string} id */
-export const notOpen = (id) =>
-  notDone("notOpen", `this tab does not have ${id} open; start editing it before you save`);
+const reloadedDuringSave = (id) => notDone("failed", `${id} was reloaded during the save; save again`);
+
+/**
+ * @param {string} id
+ * @param {Lock} [lock] a colleague's
+ */
+export function notOpen(id, lock) {
+  if (!lock) return notDone("notOpen", `this tab does not have ${id} open; start editing it before you save`);
+  const text = `${lock.holder.editor} is editing ${id}; keep a copy of your text, and ask for the article or wait for it`;
+  return { ...notDone("notOpen", text), lock };
+}

@@ -71,6 +71,9 @@ export class Visit {
     });
   }
 
+  /** False after a link within the page, or a router, has added another entry. */
+  get isAtEntry() { return this.#window?.navigation?.currentEntry?.key === this.entry; }
+
   /** @type {(timing: PerformanceNavigationTiming, isRestored?: boolean) => void} */
   #classify({ name, type, redirectCount, startTime }, isRestored) {
     const address = withoutFragment(name);

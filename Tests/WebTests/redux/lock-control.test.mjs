@@ -1,0 +1,178 @@
+// The control of <byline-lock>, in the pages of the model.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
+import { Editor } from "../../../Sources/Web/redux/src/editor.js";
+import { LockControl } from "../../../Sources/Web/redux/src/lock-control.js";
+import { StoreBridge } from "../../../Sources/Web/redux/src/store.js";
+import { assertOutdated, leave, mayStore, pass, revisionKinds, withTabs } from "./model-browser.mjs";
+
+/** Returns the object whose method `call` reaches. A client gives its parts only to real elements. */
+function receiverOf({ prototype }, method, call) {
+  const original = prototype[method];
+  prototype[method] = function () { return this; };
+  const receiver = call();
+  prototype[method] = original;
+  return receiver;
+}
+
+/** Replaces the page's form with an element that has the given text. */
+function mount(page, text = page.loaded) {
+  const { byline, store, cms } = page;
+  const parts = { editor: receiverOf(Editor, "permit", byline.permit), store: receiverOf(StoreBridge, "listen", byline.listen) };
+  const attributes = { revision: cms.name(text) };
+  const element = { getAttribute: (name) => attributes[name], hasAttribute: () => false, querySelector: () => null };
+  if (page.control) page.control.end();
+  else store.dispatch(stopEditingArticle("budget", { owner: "form" }));
+  page.text = text;
+  page.control = new LockControl("budget", element, parts, () => {});
+  page.control.begin(false);
+  return pass(300);
+}
+
+async function open(tab) {
+  await mount(await tab.load());
+  tab.page.control.noteInput();
+  return tab.page;
+}
+
+const press = ({ control }, verb) => Promise.all([control.press(verb), pass(1500)]);
+const verbsOf = ({ control }) => control.view.choices.map(([verb]) => verb);
+
+async function loseAndRegain(page, meanwhile) {
+  const linus = page.cms.newsroom.join("Linus");
+  linus.take("budget");
+  await pass();
+  await meanwhile?.(linus);
+  linus.release("budget");
+  await pass();
+  await press(page, "edit");
+}
+
+const replacements = {
+  async "a new element with the first text does not replace an autosave"({ cms, ada }) {
+    const page = await open(ada);
+    assert.ok(await page.saveByPermit());
+    await mount(page);
+    assert.equal(page.byline.saved("budget", cms.name(1)).isDone, false);
+    assert.ok(!await page.saveByPermit());
+  },
+  async "a new element with the first text is outdated by a reported save"({ ada }) {
+    const page = await open(ada);
+    assert.ok(await page.save());
+    await mount(page);
+    await assertOutdated(page);
+  },
+  async "a cached text is outdated even if it was once loaded under the lock"({ ada, grace }) {
+    await grace.load();
+    const page = await ada.load();
+    await page.start({ take: true });
+    await page.reload({ latest: true });
+    assert.ok(await page.save());
+    await mount(page);
+    await assertOutdated(page);
+  },
+  async "a new element with the current text can save"({ cms, ada }) {
+    const page = await open(ada);
+    for (const save of ["save", "saveByPermit", "save", "save"]) {
+      await mount(page, cms.text);
+      assert.ok(await page[save]());
+    }
+  },
+  async "a new element takes over neither a running save nor a waiting one"({ cms, ada }) {
+    const page = await open(ada);
+    let answer;
+    const saves = [
+      page.byline.save("budget", (permit) => cms.store(page, permit) && new Promise((resolve) => { answer = resolve; })),
+      page.byline.save("budget", () => {}),
+    ];
+    await pass(300);
+    await mount(page);
+    answer(cms.name(1));
+    await pass(300);
+    assert.deepEqual((await Promise.all(saves)).map(({ isDone }) => isDone), [true, false]);
+    await assertOutdated(page);
+    await mount(page, 1);
+    assert.ok(await page.save());
+  },
+  async "a save that was asked for before the element was replaced fails"({ ada }) {
+    const page = await open(ada);
+    const saved = page.byline.save("budget", () => {});
+    await mount(page);
+    assert.match((await saved).text, /was reloaded during the save/);
+  },
+  async "Back is outdated if the page last showed a cached text"({ ada }) {
+    for (const gap of [0, 2000]) {
+      const page = await open(ada);
+      assert.ok(await page.save());
+      page.control.end();
+      if (gap) await pass(gap);
+      await mount(page);
+      await leave(ada);
+      await assertOutdated(await ada.backToNewPage());
+    }
+  },
+};
+
+const losses = {
+  async "she can keep her text after a colleague has saved nothing"({ ada }) {
+    const page = await open(ada);
+    for (const save of ["save", "saveByPermit", "saveByPermit"]) {
+      await loseAndRegain(page);
+      assert.deepEqual([verbsOf(page), page.byline.permit("budget")], [["load", "keep"], null]);
+      await press(page, "keep");
+      assert.equal(page.control.view.state, "editing");
+      assert.ok(await page[save]());
+      page.control.noteInput();
+    }
+  },
+  async "the server refuses a kept text after an unreported save"({ cms, ada }) {
+    const page = await open(ada);
+    assert.ok(await page.saveByPermit());
+    await loseAndRegain(page, () => cms.import());
+    await press(page, "keep");
+    assert.equal(page.byline.permit("budget").revision, cms.name(0));
+    assert.ok(!await page.save());
+  },
+  async "she cannot keep her text after a colleague's reported save"({ cms, ada }) {
+    const page = await open(ada);
+    await loseAndRegain(page, (linus) => linus.save("budget", cms.name(1)));
+    assert.deepEqual(verbsOf(page), ["load"]);
+    await press(page, "keep");
+    await assertOutdated(page);
+  },
+  async "she cannot keep her text after her other tab's reported save"({ ada, second }) {
+    const page = await open(ada);
+    assert.ok(await page.saveByPermit() && await (await second.load()).save());
+    await loseAndRegain(page);
+    assert.deepEqual(verbsOf(page), ["load"]);
+  },
+};
+
+for (const kind of ["numbers", "hashes"]) {
+  const name = revisionKinds[kind];
+  for (const [title, body] of Object.entries({ ...replacements, ...losses })) {
+    test(`${title} (${kind})`, () => withTabs({ name, rule: mayStore }, body));
+  }
+}
+
+for (const [title, body] of Object.entries(replacements)) test(`${title} (without the option)`, () => withTabs({}, body));
+
+test("without the option, she cannot keep her text", () => withTabs({}, async ({ ada }) => {
+  await loseAndRegain(await open(ada));
+  assert.deepEqual(verbsOf(ada.page), ["load"]);
+}));
+
+test("she can type before the claim is answered, and copy her words if it is refused", () =>
+  withTabs({}, async ({ ada, grace }) => {
+    const page = await open(ada);
+    page.control.end();
+    await pass(2000);
+    await grace.load();
+    const answered = mount(page);
+    assert.ok(page.control.view.allowsTyping);
+    page.control.noteInput();
+    await answered;
+    assert.match(page.control.view.text, /^Grace is editing this article\. Your text is still below/);
+  }));

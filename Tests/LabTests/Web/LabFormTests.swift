@@ -21,9 +21,13 @@ extension LabSuite {
             try await Lab.play("alone", of: "forms")
         }
 
-        @Test(arguments: ["outages", "dialogs", "pages", "handing_over"])
+        @Test(arguments: ["outages", "dialogs", "pages", "handing_over", "first_keys", "kept_text"])
         func `a form loses no key and no click`(scenario: String) async throws {
             try await Lab.play(scenario, of: "lone_editor")
+        }
+
+        @Test func `a new element starts from its own revision`() async throws {
+            try await Lab.play("new_element", of: "lone_editor")
         }
 
         @Test(arguments: ["advisory", "quorum"])

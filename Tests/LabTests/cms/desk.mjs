@@ -1,4 +1,5 @@
 // Serves desk.html, and appends each submitted form to a file: node desk.mjs PORT FILE
+// The cookie `revision` stands for the stored revision.
 
 import { appendFileSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -7,8 +8,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 const [port, submissions] = process.argv.slice(2);
 
+const desk = (revision) =>
+  readFileSync(new URL("desk.html", import.meta.url), "utf8").replace('revision="1"', `revision="${revision}"`);
+
 async function answer(request, path) {
-  if (path === "/") return readFileSync(new URL("desk.html", import.meta.url));
+  if (path === "/") return desk(request.headers.cookie?.match(/revision=(\d+)/)?.[1] ?? 1);
   if (path === "/slow") await sleep(2000);
   if (request.method === "POST") appendFileSync(submissions, `${await text(request)}\n`);
   if (!path.endsWith(".js")) return "<!doctype html><h1>Done</h1>";

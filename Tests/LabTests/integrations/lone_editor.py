@@ -254,6 +254,96 @@ def without_a_lock(ada, grace):
     assert not page.errors, page.errors
 
 
+def first_keys(ada, grace):
+    page = Desk.of(ada, grace)
+
+    def type_while_connecting(when):
+        page.open(f"focus={when}", "offline")
+        if when == "later":
+            page.run("() => document.forms[0].title.focus()")
+        page.paste("Budget")
+        assert page.texts("input") == ["Budget"], when
+        page.run("() => connect()")
+
+    for when in ("now", "later"):
+        type_while_connecting(when)
+        page.is_in("editing")
+        assert page.save()["title"] == "Budget"
+
+    grace.byline("take", ARTICLE, "--yes", "--now")
+    ada.sees("Grace", article=ARTICLE)
+    type_while_connecting("later")
+    page.sees(f"{BAR} p", "Grace is editing", "Your text is still below")
+    page.sees("input:read-only:focus", "Budget")
+    page.cannot_submit()
+    assert page.run("() => byline.save('budget', () => 2)")["text"].startswith("Grace is editing")
+    assert not page.errors, page.errors
+
+
+def kept_text(ada, grace):
+    page = Desk.of(ada, grace)
+
+    def lose_and_regain(*release_options):
+        grace.byline("take", ARTICLE, "--yes", "--now")
+        page.click(f"{BAR} [data-verb=wait]")
+        page.sees(f"{BAR} p", "You are next")
+        grace.byline("release", ARTICLE, *release_options)
+        page.is_in("outdated")
+        page.cannot_submit()
+        return page.texts(f"{BAR} [data-verb]")
+
+    page.open("checks")
+    page.fill("textarea", "Saved.")
+    assert page.run("() => byline.save('budget', () => (document.cookie = 'revision=2', 2))")["isDone"]
+    page.paste(" Later words.")
+    page.go(f"{SITE}/done")
+    page.back()
+    page.is_in("editing")
+    form = page.save()
+    assert (form["text"], form["byline_base"]) == ("Saved. Later words.", "2"), form
+
+    page.open("checks")
+    page.fill("textarea", "Her words")
+    assert lose_and_regain() == ["Load the current text", "Keep my text"]
+    page.photograph("keep-my-text")
+    page.click(f"{BAR} [data-verb=keep]")
+    page.is_in("editing")
+    page.paste(" stay.")
+    form = page.save()
+    assert (form["text"], form["byline_base"]) == ("Her words stay.", "2"), form
+
+    page.open("checks")
+    page.fill("textarea", "Too late.")
+    assert lose_and_regain("--revision", "3") == ["Load the current text"]
+    assert not page.errors, page.errors
+
+
+def new_element(ada, grace):
+    page = Desk.of(ada, grace)
+
+    def permit():
+        page.is_in("editing")
+        return page.run("() => byline.permit('budget')")
+
+    def replace(revision):
+        markup = f'<byline-lock article="budget" revision="{revision}" fields><form></form></byline-lock>'
+        page.run("(markup) => { document.querySelector('byline-lock').outerHTML = markup; }", markup)
+
+    page.open("checks")
+    first = permit()
+    page.run("() => document.body.append(document.querySelector('byline-lock'))")
+    assert permit()["form"] == first["form"]
+    replace(1)
+    second = permit()
+    assert second["form"] != first["form"] and second["revision"] == "1", second
+    assert page.run("() => byline.save('budget', () => 2)")["isDone"]
+    replace(1)
+    page.is_in("outdated")
+    page.cannot_submit()
+    replace(2)
+    assert permit()["revision"] == "2" and not page.errors, page.errors
+
+
 if __name__ == "__main__":
-    scenarios = (outages, dialogs, pages, handing_over, without_a_lock)
+    scenarios = (outages, dialogs, pages, handing_over, without_a_lock, first_keys, kept_text, new_element)
     main({scenario.__name__: scenario for scenario in scenarios})

@@ -57,6 +57,8 @@ export interface Member extends Omit<Holder, "agent"> {
   away?: AwayNote;
   /** For a guest, the member whose machine has her seat. */
   host?: string;
+  /** An id that the linked machines of one editor share. Equal names alone do not make one person. */
+  person?: string;
 }
 export interface Lock {
   article: string;

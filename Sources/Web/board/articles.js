@@ -5,7 +5,7 @@ import { isSeat } from "./connection.js";
 import { button, element, openMenu } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
 import { t, tc, tn } from "./language.js";
-import { avatar, colourOf } from "./people.js";
+import { avatar, faceOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
 import { isWithoutFolders } from "./state.js";
@@ -170,7 +170,7 @@ export class Articles {
       /** @param {Row} now */
       update(now) {
         row = now;
-        const person = now.person && `${now.person.editor} ${colourOf(now.person.editor)}`;
+        const person = now.person && JSON.stringify(faceOf(now.person));
         const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], now.mainLabel, person].join(
           "\n",
         );
@@ -185,7 +185,7 @@ export class Articles {
           setText(part, text);
         desk.hidden = !now.desk;
         desk.setAttribute("aria-label", t("Show the desk {desk}", { desk: now.desk }));
-        face.replaceChildren(now.person ? avatar(now.person.editor) : "");
+        face.replaceChildren(now.person ? avatar(now.person) : "");
         face.hidden = !person;
         const label = now.mainLabel ?? labels[now.verbs[0]].replace(/\s*…/, "");
         setText(main, label);

@@ -7,6 +7,7 @@ import { now } from "./clock.js";
 import { isSeat, version } from "./connection.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
+import { editorsOf } from "./editors.js";
 import { offerCards } from "./folders.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { guestCards } from "./guest.js";
@@ -20,11 +21,11 @@ import { alertKey } from "./state.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
-/** @import { NewsroomEvent } from "../redux/byline-redux.js" */
+/** @import { Holder, NewsroomEvent } from "../redux/byline-redux.js" */
 /** @import { Board, Dispatch } from "./state.js" */
 /** @typedef {{label: string, verb: string, style?: string, run: () => unknown}} Choice */
 /**
- * @typedef {{key: string, kind: string, headline: string, advice?: string, editor?: string, article?: string,
+ * @typedef {{key: string, kind: string, headline: string, advice?: string, who?: Holder | null, article?: string,
  *   choices: Choice[], ended?: string, asker?: string, until?: number | null}} Card `ended` is what its place says
  *   once it has gone
  */
@@ -67,7 +68,7 @@ function requestCard(question, board) {
   return {
     key: requestKey(article, by?.member ?? ""),
     kind: "request",
-    editor: by?.editor,
+    who: by,
     article,
     asker: words.holder(by),
     until,
@@ -99,7 +100,7 @@ const yieldCards = ({ yields, locks }) =>
     .map(([article, { to, until }]) => ({
       key: requestKey(article, to.member),
       kind: "yield",
-      editor: to.editor,
+      who: to,
       choices: [],
       headline: t("Save {article} now.", { article: words.articleName(article) }),
       advice: t("It goes to {name} in {duration}.", {
@@ -121,7 +122,7 @@ function eventCard(event, key, choices) {
     key,
     article,
     choices,
-    editor: by?.editor,
+    who: by,
     kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event.event) ? "note" : "alarm",
     headline: eventText(event),
     advice: at && !isTakeover(event) ? words.capital(words.timeLabel(at)) : "",
@@ -195,9 +196,9 @@ function guestAlertCard(alert, dispatch) {
  */
 function tourCard({ locks, members, self }, dispatch) {
   const own = locks.find(({ holder }) => holder.self);
-  const others = [...new Set(members.filter((one) => !one.self).map(({ editor }) => words.clean(editor)))];
+  const others = editorsOf(members).filter(({ isSelf }) => !isSelf).map(({ label }) => label);
   const done = { label: t("Got it"), verb: "seen", run: () => dispatch("board/toured", false) };
-  const card = { key: "tour", kind: "note", editor: self.editor, choices: [done] };
+  const card = { key: "tour", kind: "note", who: self, choices: [done] };
   if (others.length === 0) {
     return {
       ...card,
@@ -336,7 +337,8 @@ function cardView({ key }) {
     update(card) {
       if (item.isConnected && card.kind !== shown.kind)
         item.style.height = card.choices.length ? "" : `${item.getBoundingClientRect().height}px`;
-      if (card.editor !== shown?.editor) face.replaceChildren(card.editor ? avatar(card.editor) : "");
+      const picture = card.who ? avatar(card.who) : new Text();
+      if (!picture.isEqualNode(face.firstChild)) face.replaceChildren(picture);
       setText(headline, card.headline);
       setText(advice, card.advice ?? "");
       item.dataset.kind = card.kind;

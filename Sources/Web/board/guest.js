@@ -55,7 +55,7 @@ export function guestCards({ self, locks, folders, dismissed }, dispatch) {
     cards.push({
       key: "habit",
       kind: "note",
-      editor: self.editor,
+      who: self,
       headline: t("Welcome, {name}. Claim an article here before you open it.", { name: self.editor }),
       advice: t("Byline cannot see what you open. Release the article when you have saved and closed it."),
       choices: [{ label: t("Got it"), verb: "seen", run: dismiss("habit") }],

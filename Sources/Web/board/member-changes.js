@@ -2,7 +2,8 @@
 
 import { request } from "./api.js";
 import { Sheet, field, paragraph } from "./controls.js";
-import { make } from "./dom.js";
+import { make, setText } from "./dom.js";
+import { editorID } from "./editors.js";
 import { t } from "./language.js";
 import { say } from "./toast.js";
 import { checkedName } from "./typed-names.js";
@@ -30,15 +31,23 @@ export async function mayRemove(one) {
   }
 }
 
-/** @param {Person} self */
-export function openRename({ editor }) {
+/** @type {(self: Person, members: Person[]) => void} */
+export function openRename(self, members) {
+  const { editor } = self;
   const rename = async (/** @type {Record<string, string>} */ values) => {
     const name = checkedName(values.name);
     if (name !== editor) await request("/v1/members/rename", { editor: name });
     say(t("Your colleagues now see you as {name}.", { name }));
   };
   const entry = field(t("Your name"), "name", { value: editor, required: true, maxlength: 64 });
-  new Sheet(t("Change your name")).fill([entry], [{ label: t("Use this name"), run: rename }]);
+  const warning = make("p", { class: "problem", role: "status" });
+  const colleagues = members.filter((one) => editorID(one) !== editorID(self)).map(({ member }) => member);
+  entry.addEventListener("input", ({ target }) => {
+    const namesakes = words.namesakes(/** @type {HTMLInputElement} */ (target).value);
+    const machines = words.list(namesakes.filter(({ member }) => colleagues.includes(member)).map(words.machine));
+    setText(warning, machines && t("The newsroom already has {machines}. Colleagues may confuse you.", { machines }));
+  });
+  new Sheet(t("Change your name")).fill([entry, warning], [{ label: t("Use this name"), run: rename }]);
   entry.querySelector("input")?.select();
 }
 

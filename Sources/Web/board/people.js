@@ -3,48 +3,31 @@
 import { request } from "./api.js";
 import { Sheet, button, element, field } from "./controls.js";
 import { make, reconcile } from "./dom.js";
+import { assignFaces, editorID, editorsOf, preferredFace } from "./editors.js";
 import { openInvite } from "./invite.js";
 import { t, tc } from "./language.js";
 import { mayRemove, openChange, openRename } from "./member-changes.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
+/** @import { Face } from "./editors.js" */
 /** @import { Board, Person } from "./state.js" */
+/** @typedef {{editor: string, member?: string}} Who */
 
-const colourCount = 8;
 /** People who have a button in the masthead. */
 const shownPeople = 7;
 
-/** @type {Map<string, number>} */
-let colours = new Map();
+/** @type {Map<string, Face>} */
+let faces = new Map();
 
-/** @type {(editor: string) => number} */
-const preferredColour = (editor) =>
-  [...editor].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 0) % colourCount;
+/** @type {(who: Who) => Face} */
+export const faceOf = ({ editor, member = "" }) => faces.get(member) ?? preferredFace(editor);
 
-/** @type {(editor: string) => number} */
-export const colourOf = (editor) => colours.get(editor) ?? preferredColour(editor);
-
-/** @type {(editor: string) => HTMLElement} */
-export const avatar = (editor) =>
-  make("span", {
-    class: "avatar",
-    "data-colour": String(colourOf(editor)),
-    "aria-hidden": "true",
-    text: words.capital([...words.clean(editor)][0] ?? ""),
-  });
-
-/**
- * Gives each editor the same colour on every board, and one of their own while there are enough.
- * @param {string[]} editors
- */
-function assignColours(editors) {
-  colours = new Map();
-  for (const editor of editors.toSorted()) {
-    const steps = [...Array(colourCount).keys()].map((step) => (preferredColour(editor) + step) % colourCount);
-    const taken = new Set(colours.values());
-    colours.set(editor, steps.find((colour) => !taken.has(colour)) ?? steps[0]);
-  }
+/** @type {(who: Who) => HTMLElement} */
+export function avatar(who) {
+  const { initials, colour } = faceOf(who);
+  const letters = make([...initials].length > 1 ? "small" : "span", { text: initials });
+  return make("span", { class: "avatar", "data-colour": String(colour), "aria-hidden": "true" }, letters);
 }
 
 /** @param {Person} one */
@@ -86,45 +69,38 @@ export class People {
   render({ members, self }) {
     if (members === this.#members) return;
     this.#members = members;
-    const editors = [...new Set(members.map(({ editor }) => editor))];
-    assignColours(editors);
-    const isHere = (/** @type {string} */ editor) =>
-      members.some((one) => one.editor === editor && one.state !== "gone");
-    const shown = [...editors.filter(isHere), ...editors.filter((editor) => !isHere(editor))].slice(0, shownPeople);
+    const editors = editorsOf(members);
+    faces = assignFaces(editors);
+    const shown = editors.toSorted((a, b) => Number(b.isHere) - Number(a.isHere)).slice(0, shownPeople);
     const items = editors
       .filter((editor) => shown.includes(editor))
-      .map((editor) => ({
-        editor,
-        face: avatar(editor),
-        isHere: isHere(editor),
-        isSelf: editor === self?.editor,
-        isAway: hasAwayNote(members.filter((one) => one.editor === editor)),
-        label: `${words.clean(editor)}, ${members
-          .filter((one) => one.editor === editor)
-          .map(whereabouts)
-          .join("; ")}`,
+      .map(({ machines, label, ...editor }) => ({
+        ...editor,
+        face: avatar(machines[0]),
+        isAway: hasAwayNote(machines),
+        label: `${label}, ${machines.map(whereabouts).join("; ")}`,
       }));
     if (editors.length > shown.length) {
       const face = make("span", { class: "avatar", text: `+${editors.length - shown.length}` });
-      items.push({ editor: "", face, isHere: false, isSelf: false, isAway: false, label: t("Everybody") });
+      items.push({ id: "", name: "", face, isHere: false, isSelf: false, isAway: false, label: t("Everybody") });
     }
     /** @typedef {typeof items[number]} Item */
     reconcile(
       element("people"),
       this.#views,
       items,
-      (/** @type {Item} */ { editor }) => editor,
-      (/** @type {Item} */ { editor }) => {
-        const opener = button("", () => this.#open(editor), { "data-editor": editor });
+      (/** @type {Item} */ { id }) => id,
+      (/** @type {Item} */ { id }) => {
+        const opener = button("", () => this.#open(id));
         return {
           element: make("li", {}, opener),
           /** @param {Item} item */
-          update({ face, label, isHere, isSelf, isAway }) {
+          update({ name, face, label, isHere, isSelf, isAway }) {
             if (!face.isEqualNode(opener.firstChild)) opener.replaceChildren(face);
             Object.assign(opener, { title: label, ariaLabel: label });
             const ownCaption = isSelf ? tc("label", "you") : "";
             const caption = isAway ? tc("label", "away") : ownCaption;
-            Object.assign(opener.dataset, { here: isHere, self: isSelf, away: isAway, caption });
+            Object.assign(opener.dataset, { editor: name, here: isHere, self: isSelf, away: isAway, caption });
           },
         };
       },
@@ -133,22 +109,22 @@ export class People {
     element("invite").hidden = self?.role !== "admin";
   }
 
-  /** @param {string} editor empty for everybody */
-  #open(editor) {
-    const sheet = new Sheet(editor ? words.clean(editor) : t("Everybody"));
-    sheet.load(t("Loading…"), () => this.#fill(sheet, editor));
+  /** @param {string} id an editor's; empty for everybody */
+  #open(id) {
+    const sheet = new Sheet(editorsOf(this.#members).find((editor) => editor.id === id)?.label ?? t("Everybody"));
+    sheet.load(t("Loading…"), () => this.#fill(sheet, id));
   }
 
   /**
    * @param {Sheet} sheet
-   * @param {string} editor
+   * @param {string} id
    */
-  async #fill(sheet, editor) {
+  async #fill(sheet, id) {
     const { members, self } = this.#board();
-    const listed = members.filter((one) => !editor || one.editor === editor);
-    const views = await Promise.all(listed.map((one) => machineView(one, this.#board, !editor)));
+    const listed = members.filter((one) => !id || editorID(one) === id);
+    const views = await Promise.all(listed.map((one) => machineView(one, this.#board, !id)));
     const list = make("ul", { class: "list" }, ...views);
-    if (editor !== self.editor) return sheet.fill([list]);
+    if (!id || !listed.some((one) => one.self)) return sheet.fill([list]);
     const setNote = async (/** @type {string | undefined} */ note) => {
       await request("/v1/presence/away", { note });
       say(note ? t("Colleagues see your note until you next claim an article.") : t("You are back."));
@@ -190,7 +166,7 @@ async function machineView(one, board, isNamed) {
   const act = (verb, text, run) => button(text, run, { class: "quiet", "data-verb": verb });
   const isPromotable = mayChange && one.role !== "admin" && !one.host;
   const acts = [
-    one.self && !one.host && act("rename", t("Change name…"), () => openRename(one)),
+    one.self && !one.host && act("rename", t("Change name…"), () => openRename(one, members)),
     isPromotable && act("promote", t("Make admin…"), () => openChange(one, "promote", board)),
     isRemovable && act("remove", t("Remove…"), () => openChange(one, "remove", board)),
   ];

@@ -2,6 +2,7 @@
 
 import { signedOut, unreachable } from "./api.js";
 import { isSeat } from "./connection.js";
+import { editorsOf } from "./editors.js";
 import { t, tn } from "./language.js";
 import * as words from "./words.js";
 
@@ -57,13 +58,13 @@ function faultStatus({ code = "", editorText }) {
  * @returns {Status}
  */
 function companyStatus({ members }) {
-  const here = [...new Set(members.filter((one) => !one.self && one.state !== "gone").map(({ editor }) => editor))];
+  const here = editorsOf(members).filter(({ isSelf, isHere }) => isHere && !isSelf);
   if (here.length === 0) return { tone: "good", text: t("Only you are in") };
   return {
     tone: "good",
     text:
       here.length === 1
-        ? t("Connected to {name}", { name: here[0] })
+        ? t("Connected to {name}", { name: here[0].label })
         : tn("Connected to {count} colleague", "Connected to {count} colleagues", here.length),
   };
 }

@@ -178,7 +178,7 @@ export const countdown = (seconds) =>
 
 // MARK: People and articles
 
-/** @type {Named[]} */
+/** @type {Holder[]} */
 let members = [];
 /** @type {Map<string, number>} */
 let machines = new Map();
@@ -188,7 +188,7 @@ let folderPrefix = "";
 /**
  * Takes note of the members, because a machine is named only if its editor has two, and a folder only if
  * the newsroom has two.
- * @param {(Named & {folders?: string[]})[]} all
+ * @param {(Holder & {folders?: string[]})[]} all
  */
 export function learn(all) {
   members = all;
@@ -262,11 +262,17 @@ export const withRealName = (message, article) =>
   clean(fullNames.has(article) ? message.replaceAll(withoutFolder(article), () => articleName(article)) : message);
 
 /**
+ * The member that a signature such as "Grace on laptop" names.
+ * @param {string} signature
+ */
+export const signer = (signature) => members.find(({ editor, device }) => signature === `${editor} on ${device}`);
+
+/**
  * The short name of a text's author.
  * @param {string} signature such as "Grace on laptop"
  */
 export function author(signature) {
-  const member = members.find(({ editor, device }) => signature === `${editor} on ${device}`);
+  const member = signer(signature);
   return member ? name(member) : isolated(signature);
 }
 

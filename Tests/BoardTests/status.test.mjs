@@ -21,6 +21,7 @@ test("the status is green only while a connected daemon says that she is protect
 test("a fault has the daemon's sentence and one button, even if its code is unknown", () => {
   for (const [code, ...expected] of [
     ["excluded", "bad", "rejoin"],
+    ["colleaguesMoved", "warning", "rejoin"],
     ["watcherStopped", "warning", "start"],
     ["folderUnavailable", "warning", "choose"],
     ["folderMissing", "warning", "choose"],

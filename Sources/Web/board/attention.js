@@ -13,7 +13,7 @@ import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { guestCards } from "./guest.js";
 import { openInvite } from "./invite.js";
 import { t, tn } from "./language.js";
-import { eventText, isTakeover, requestAdvice } from "./messages.js";
+import { eventText, isRecovery, isTakeover, requestAdvice } from "./messages.js";
 import { avatar } from "./people.js";
 import { isAimingAt, settle } from "./pointer.js";
 import { hasRowForConflict } from "./rows.js";
@@ -118,12 +118,13 @@ const yieldCards = ({ yields, locks }) =>
  */
 function eventCard(event, key, choices) {
   const { article, by, at } = event;
+  const isNote = ["answered", "fileNote", "fileArrived", "promoted"].includes(event.event) && !isRecovery(event);
   return {
     key,
     article,
     choices,
     who: by,
-    kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event.event) ? "note" : "alarm",
+    kind: isNote ? "note" : "alarm",
     headline: eventText(event),
     advice: at && !isTakeover(event) ? words.capital(words.timeLabel(at)) : "",
   };

@@ -23,7 +23,7 @@ import { t, translatePage } from "./language.js";
 import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
-import { eventText } from "./messages.js";
+import { eventText, isRecovery } from "./messages.js";
 import { News } from "./news.js";
 import { askToNotify, notify, notifyOnce } from "./notifications.js";
 import { isOwnError } from "./own-errors.js";
@@ -76,6 +76,7 @@ class Page {
     notify: () => askToNotify().then(() => this.#plan()),
     examine: () => openDoctor(async () => this.#commands.rejoin()),
     rejoin: async () => location.assign(`${(await request("/v1/machine/setup", {})).url}&rejoin`),
+    dismissMove: () => request("/v1/machine/dismiss-move", {}),
     choose: () => new FolderChooser(this.#board(), this.#dispatch).suggest(),
     signOut: () => openSignOut(this.#board()),
   };
@@ -85,6 +86,7 @@ class Page {
     this.#isFirstRun = isFirstRun;
     const buttons = {
       "status-action": "",
+      "dismiss-move": "dismissMove",
       "add-folder": "choose",
       "first-folder": "choose",
       "sign-out": "signOut",
@@ -143,7 +145,7 @@ class Page {
     if (event.event === "lost") unsay();
     // The status announces a loss of protection itself.
     if (isRepeated || !event.editorText || event.event === "unprotected") return;
-    const voice = urgentEvents.includes(event.event) ? urgently : politely;
+    const voice = urgentEvents.includes(event.event) || isRecovery(event) ? urgently : politely;
     if (["given", "joined", "yield"].includes(event.event)) say(eventText(event), "good", voice);
     else voice.speak(eventText(event));
   }
@@ -223,11 +225,13 @@ class Page {
 }
 
 /** @param {ReturnType<typeof selectStatus>} status */
-function renderStatus({ tone, text, label = "", verb = "" }) {
+function renderStatus({ tone, text, label = "", verb = "", isDismissible = false }) {
   element("status").dataset.tone = tone;
   setText(element("status-text"), text);
   setText(element("status-action"), label);
   Object.assign(element("status-action"), { hidden: !label }).dataset.verb = verb;
+  element("dismiss-move").hidden = !isDismissible;
+  element("status").classList.toggle("dismissible", isDismissible);
 }
 
 /**

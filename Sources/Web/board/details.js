@@ -7,7 +7,7 @@ import { make, reconcile, setText } from "./dom.js";
 import { openRemoval, setDeclined } from "./folders.js";
 import { t, tn } from "./language.js";
 import { mayAskToNotify } from "./notifications.js";
-import { conflictsOf, hasWarning } from "./state.js";
+import { conflictsOf } from "./state.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
@@ -22,7 +22,7 @@ const [warningViews, folderViews, declinedViews] = [new Map(), new Map(), new Ma
  * @param {Dispatch} dispatch
  */
 export function renderDetails(board, dispatch) {
-  const { daemon, self, members, folders } = board;
+  const { daemon, self, folders } = board;
   const conflicts = new Set(conflictsOf(board).map(({ text }) => text));
   const warnings = [...new Set(daemon.warnings)].filter((text) => !conflicts.has(text));
   setText(
@@ -41,7 +41,6 @@ export function renderDetails(board, dispatch) {
   }));
   const about = t("Byline {version}, policy {policy}.", { version: daemon.version, policy: daemon.policy });
   setText(element("self"), self ? `${words.machine(self)}. ${about}` : about);
-  element("rejoin").hidden = members.length > 1 && !hasWarning(board, "excluded");
 }
 
 /**

@@ -51,6 +51,11 @@ export function openRename(self, members) {
   entry.querySelector("input")?.select();
 }
 
+const promotionFacts = [
+  t("Only removing the member undoes this."),
+  t("A new admin cannot remove a more senior admin's machine, even if it is lost. Keep the recovery sheet for that."),
+];
+
 /**
  * What the page itself knows of a removal.
  * @param {Person} one
@@ -106,7 +111,7 @@ export function openChange(one, verb, board) {
   };
   sheet.load(t("Loading…"), async () => {
     const { sideEffects = [] } = await change(one, verb);
-    const facts = isRemoval ? removalFacts(one, board()) : [t("Only removing the member undoes this.")];
+    const facts = isRemoval ? removalFacts(one, board()) : promotionFacts;
     sheet.fill(
       [
         paragraph(plan),

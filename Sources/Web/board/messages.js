@@ -9,6 +9,7 @@ import * as words from "./words.js";
 const noGuest = t("This guest has been removed from this machine.");
 const noMember = t("This colleague is no longer a member.");
 const notAdmin = t("Only an admin can do that.");
+const seniorAdmin = t("You cannot remove this member. That needs a more senior admin, or the recovery sheet.");
 
 /**
  * The errors whose own message is English, or names a command, by route and code.
@@ -30,7 +31,7 @@ const errors = {
     forbidden: t("You cannot make this member an admin. Another admin may have changed something just now."),
     noEditor: noMember,
   },
-  "/v1/members/remove": { forbidden: t("You cannot remove this member. Ask a more senior admin."), noEditor: noMember },
+  "/v1/members/remove": { forbidden: seniorAdmin, noEditor: noMember },
   "/v1/seats/add": { forbidden: t("Only an admin can add a guest here. Ask your administrator.") },
   "/v1/seats/link": { noEditor: noGuest },
   "/v1/seats/remove": {
@@ -59,6 +60,12 @@ export function answerText({ text, warning, editorText }, article) {
  * @type {(event: NewsroomEvent) => boolean}
  */
 export const isTakeover = ({ event, reason }) => event === "lost" && reason === "takenOver";
+
+/**
+ * Whether the recovery code has made another member an admin.
+ * @type {(event: NewsroomEvent) => boolean}
+ */
+export const isRecovery = ({ event, by, member }) => event === "promoted" && !by && !member?.self;
 
 /** @param {NewsroomEvent} event */
 export function eventText(event) {

@@ -11,6 +11,8 @@ import * as words from "./words.js";
 /** @type {(text: string, className?: string) => HTMLElement} */
 const news = (text, className = "lead") => make("p", { text, class: className, role: "alert" });
 
+const voidDigits = t("The last digits did not match. Do not type them again: every try has new ones.");
+
 /** @param {() => void} useCode opens the dialog for invitations */
 export function openDoor(useCode) {
   const sheet = new Sheet(t("Add a colleague"));
@@ -29,11 +31,13 @@ export function openDoor(useCode) {
 function show(status, sheet, useCode) {
   const names = { name: status.editor, machine: status.device };
   const code = { label: t("Send a code instead"), verb: "code", style: "quiet", run: useCode };
+  const isAfterMistake = status.failures.at(-1) === "wrongDigits";
   switch (status.stage) {
     case "waiting":
       return sheet.fill(
         [
           status.failures.length > 0 && news(failureText(status.failures), "problem"),
+          isAfterMistake && paragraph(voidDigits),
           paragraph(t("Waiting for your colleague…"), "lead"),
           paragraph(t("Your colleague chooses Byline in the application menu, and presses this newsroom's name.")),
           paragraph(t("For five minutes, everybody on this network can see that name and yours."), "faint"),
@@ -43,9 +47,10 @@ function show(status, sheet, useCode) {
     case "asking":
       return sheet.fill(
         [
+          isAfterMistake && news(voidDigits, "finding"),
           news(t("{name} on {machine} wants to join.", names)),
           namesakeView(status.editor),
-          field(t("The six digits on your colleague's screen"), "digits", {
+          field(t("The six digits that {name} sees now", names), "digits", {
             class: "digits",
             inputmode: "numeric",
             required: true,

@@ -4,16 +4,18 @@ import { request, signIn, signedOut } from "./api.js";
 import { reloadOnNewLink } from "./connection.js";
 import { causeOf, codeGroups, element, paragraph, valuesOf } from "./controls.js";
 import { examine, examining, findingView } from "./doctor.js";
-import { setText } from "./dom.js";
+import { make, setText } from "./dom.js";
 import { t, translatePage } from "./language.js";
+import { leavingRefusal, leftBehind } from "./setup.leaving.js";
 import { visit } from "./setup.nearby.js";
 import { chooseListedDoor, isCodeFolded, listDoors } from "./setup.welcome.js";
 import { checkedName } from "./typed-names.js";
 
+/** @import { Membership } from "./setup.leaving.js" */
 /**
  * @typedef {object} Progress
  * @property {boolean} hasNewsroom
- * @property {{newsroom: string, member?: object, colleagues: number}} [membership]
+ * @property {Membership} [membership]
  * @property {boolean} isJoining
  * @property {{text: string, needsAddress: boolean}} [problem]
  * @property {{name: string, recovery: string}} [founded]
@@ -27,6 +29,9 @@ let keeper = 0;
 
 /** @type {(id: string) => HTMLFormElement} */
 const form = (id) => /** @type {HTMLFormElement} */ (element(id));
+
+/** @type {(step: string) => HTMLInputElement} */
+const nameField = (step) => /** @type {HTMLInputElement} */ (form(step).elements.namedItem("name"));
 
 /**
  * @param {string} step
@@ -47,6 +52,38 @@ function complain(step, text) {
 
 const showWelcome = () => show("welcome", isCodeFolded() ? "input" : "textarea");
 
+function showFounding() {
+  nameField("founding").value = nameField("welcome").value;
+  show("founding");
+}
+
+/** @type {(membership: Membership, problem?: string) => void} */
+function showLeaving(membership, problem = "") {
+  setText(element("leaving-title"), t("Leave {newsroom} for another newsroom", { newsroom: membership.newsroom }));
+  element("left-behind").replaceChildren(...leftBehind(membership).map((text) => make("li", { text })));
+  show("leaving", "h1");
+  complain("leaving", leavingRefusal(membership) || problem);
+}
+
+/** @param {string} [next] the step that she has chosen */
+async function agreeToLeave(next) {
+  // She may have typed or saved since the page was opened.
+  const { membership } = await request("/v1/setup");
+  if (membership && leavingRefusal(membership)) return showLeaving(membership);
+  await request("/v1/setup/replace", {});
+  return next === "founding" ? showFounding() : showWelcome();
+}
+
+/**
+ * Shows the controls that only a machine with a newsroom has.
+ * @param {Progress} progress
+ */
+function showMemberControls({ membership }) {
+  for (const one of document.querySelectorAll(".stay, #policy")) {
+    Object.assign(one, { hidden: !membership, disabled: !membership });
+  }
+}
+
 /** @param {string} text */
 function refuse(text) {
   clearInterval(keeper);
@@ -58,17 +95,13 @@ function refuse(text) {
 /** @param {Progress} progress */
 async function follow(progress) {
   const { hasNewsroom, membership, isJoining, problem, founded } = progress;
+  sessionStorage.removeItem("rejoin");
   if (founded) return showSheet(founded);
-  const mayLeave = membership && (!membership.member || membership.colleagues === 0);
-  const isLeaving = Boolean(mayLeave && (sessionStorage.getItem("rejoin") || problem));
-  if (hasNewsroom && !isLeaving) return finish();
+  const hasFailedToLeave = membership && problem;
+  if (hasNewsroom && !hasFailedToLeave) return finish();
   showWelcome();
-  for (const id of ["leaving", "stay"]) element(id).hidden = !isLeaving;
-  element("to-founding").hidden = isLeaving || isJoining;
-  setText(
-    element("leaving"),
-    t("Joining sets {newsroom} aside. Your documents and their versions stay.", { newsroom: membership?.newsroom }),
-  );
+  showMemberControls(progress);
+  element("to-founding").hidden = isJoining;
   complain("welcome", problem?.text ?? "");
   if (problem?.needsAddress) element("address").hidden = false;
   setText(element("joining"), isJoining ? t("Looking for your colleagues…") : "");
@@ -81,7 +114,7 @@ async function follow(progress) {
 
 /** @param {import("./setup.nearby.js").Door} door */
 async function joinNearby(door) {
-  const name = /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name"));
+  const name = nameField("welcome");
   if (form("welcome").ariaBusy === "true" || !name.reportValidity()) return;
   form("welcome").ariaBusy = "true";
   complain("welcome", "");
@@ -127,7 +160,7 @@ async function finish() {
 
 /**
  * @param {string} step
- * @param {(values: Record<string, string>) => Promise<unknown>} submit
+ * @param {(values: Record<string, string>, button?: string) => Promise<unknown>} submit gets the button's value
  */
 function onSubmit(step, submit) {
   // She reads the advice about an address while she types it.
@@ -139,7 +172,7 @@ function onSubmit(step, submit) {
     if (form(step).ariaBusy === "true") return;
     if (step === "welcome" && isCodeFolded()) return chooseListedDoor();
     form(step).ariaBusy = "true";
-    await submit(valuesOf(form(step))).catch((error) =>
+    await submit(valuesOf(form(step)), event.submitter?.getAttribute("value") ?? "").catch((error) =>
       form(step).hidden || !form(step).querySelector(".problem")
         ? refuse(causeOf(error))
         : complain(step, causeOf(error)),
@@ -155,25 +188,23 @@ async function start() {
   onSubmit("welcome", async (values) =>
     follow(await request("/v1/setup/join", { ...values, name: checkedName(values.name) })),
   );
-  onSubmit("founding", async ({ name, newsroom }) =>
-    follow(await request("/v1/setup/found", { name: checkedName(name), newsroom: checkedName(newsroom) })),
+  onSubmit("founding", async ({ name, newsroom, policy }) =>
+    follow(await request("/v1/setup/found", { name: checkedName(name), newsroom: checkedName(newsroom), policy })),
   );
+  onSubmit("leaving", (_, next) => agreeToLeave(next));
   onSubmit("recovery", finish);
   onSubmit("starting", finish);
   element("print").addEventListener("click", () => print());
-  element("stay").addEventListener("click", finish);
+  for (const stay of document.querySelectorAll(".stay")) stay.addEventListener("click", finish);
   element("to-welcome").addEventListener("click", showWelcome);
-  element("to-founding").addEventListener("click", () => {
-    /** @type {HTMLInputElement} */ (form("founding").elements.namedItem("name")).value =
-      valuesOf(form("welcome")).name ?? "";
-    show("founding");
-  });
+  element("to-founding").addEventListener("click", showFounding);
   keeper = setInterval(
     () => request("/v1/setup").catch(() => refuse(signedOut)),
     keepingPause,
   );
   const [progress, account] = await Promise.all([request("/v1/setup"), request("/v1/setup/account").catch(() => ({}))]);
-  /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name")).value = account.editor ?? "";
+  const { membership, problem: failure, founded } = progress;
+  nameField("welcome").value = membership?.member?.editor ?? account.editor ?? "";
   if (!progress.hasNewsroom) {
     request("/v1/setup/neighbours").then(
       (hosts) => {
@@ -183,7 +214,10 @@ async function start() {
     );
   }
   listDoors(joinNearby);
-  return follow(progress);
+  const wantsToLeave = sessionStorage.getItem("rejoin") || failure;
+  if (founded || !membership || !wantsToLeave) return follow(progress);
+  showMemberControls(progress);
+  return showLeaving(membership, failure?.text);
 }
 
 translatePage();

@@ -7,14 +7,15 @@ import { t, tn } from "./language.js";
 import * as words from "./words.js";
 
 /** @import { Board, Protection } from "./state.js" */
-/** @typedef {{tone: string, text: string, label?: string, verb?: string}} Status */
+/** @typedef {{tone: string, text: string, label?: string, verb?: string, isDismissible?: boolean}} Status */
 
 /**
  * By the protection's code. The doctor explains every other code.
- * @type {Record<string, {label: string, verb: string}>}
+ * @type {Record<string, Partial<Status>>}
  */
 const remedies = {
   excluded: { label: t("Join again"), verb: "rejoin" },
+  colleaguesMoved: { label: t("Join another newsroom"), verb: "rejoin", isDismissible: true },
   watcherStopped: { label: t("Start"), verb: "start" },
   folderUnavailable: { label: t("Find it…"), verb: "choose" },
   folderMissing: { label: t("Choose…"), verb: "choose" },

@@ -1,0 +1,36 @@
+// What a member reads before she starts or joins another newsroom.
+
+import { t } from "./language.js";
+import * as words from "./words.js";
+
+/**
+ * @typedef {object} Membership
+ * @property {string} newsroom
+ * @property {{editor: string}} [member] absent if this machine has left, or was removed
+ * @property {number} colleagues
+ * @property {string[]} articles
+ * @property {string[]} unsaved
+ * @property {string[]} guests
+ */
+
+/** @param {Membership} membership */
+export function leftBehind({ member, colleagues, articles, guests }) {
+  const hasColleagues = Boolean(member) && colleagues > 0;
+  return [
+    hasColleagues && t("Colleagues are not protected from one another until all of them have moved."),
+    articles.length > 0 && t("Your articles are released: {articles}.", { articles: words.someArticles(articles) }),
+    guests.length > 0 && t("Your guests lose their access: {names}.", { names: words.list(guests) }),
+    t("Invitations and links between your machines stay behind. The history is kept in a file."),
+  ].filter(Boolean);
+}
+
+/**
+ * Why she cannot leave now; empty if she can.
+ * @param {Membership} membership
+ */
+export function leavingRefusal({ unsaved }) {
+  if (unsaved.length === 0) return "";
+  return t("You have unsaved changes in {articles}. Save them, and try again.", {
+    articles: words.someArticles(unsaved),
+  });
+}

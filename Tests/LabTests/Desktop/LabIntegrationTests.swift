@@ -85,12 +85,13 @@ extension Lab {
         ].allSatisfy(FileManager.default.fileExists)
 
     /// Runs a scenario of a script in `integrations` for Ada and Grace. It starts their daemons.
+    /// With `emptyHosts`, the scenario gets that many hosts without a newsroom instead.
     static func play(
         _ scenario: String, of script: String, policy: String = "advisory",
-        python: String = "/usr/bin/python3", seconds: Int = 300
+        python: String = "/usr/bin/python3", seconds: Int = 300, emptyHosts: Int? = nil
     ) async throws {
-        try await with(hosts: 2) { lab in
-            try await lab.found(["Ada", "Grace"], policy: policy)
+        try await with(hosts: emptyHosts ?? 2) { lab in
+            if emptyHosts == nil { try await lab.found(["Ada", "Grace"], policy: policy) }
             let path = "Tests/LabTests/integrations/\(script).py"
             let outcome = try await Command(
                 ["timeout", "\(seconds)", python, "-B", path, scenario]

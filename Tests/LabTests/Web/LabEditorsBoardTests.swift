@@ -56,7 +56,7 @@ extension LabSuite {
             try await Lab.play("clicks", of: "first_run")
         }
 
-        @Test(arguments: ["refusals", "wrong_turn"])
+        @Test(arguments: ["refusals", "wrong_turn", "fresh_start"])
         func `after a refused code or a wrong choice, the first run can still be completed`(
             scenario: String
         ) async throws {

@@ -21,7 +21,8 @@ class Desktop:
     """An account that has never used Byline. Its browser is a script that passes links to a `Page`."""
 
     def __init__(self, machine, environment=()):
-        machine.stop_daemon()
+        if machine.daemon:
+            machine.stop_daemon()
         self.machine, self.page = machine, None
         self.home = machine.scratch / "home"
         self.links = record_opening(self.home, "x-scheme-handler/http")
@@ -43,6 +44,11 @@ class Desktop:
 
     def run(self, *words, **options):
         return subprocess.run(self.command(*words), text=True, capture_output=True, timeout=60, **options)
+
+    def byline(self, *words, typed=""):
+        result = self.run("byline", *words, "--json", input=typed)
+        assert result.returncode == 0, result
+        return json.loads(result.stdout)
 
     def run_entry(self, path):
         line = re.search("^Exec=(.*)", path.read_text(), re.MULTILINE)[1]
@@ -282,6 +288,7 @@ def wrong_turn(*machines):
     page.sees(".finding[data-code=other-newsroom]", "another newsroom is on this network")
     page.click("dialog button", "Join another newsroom")
     page.sees("#leaving", "Gazette")
+    page.click("#leaving button", "Join another newsroom")
     fail_to_rejoin(page, grace, expired)
     page.fill("[name=invitation]", ada.invite())
     page.click("#welcome [type=submit]")
@@ -293,7 +300,7 @@ def wrong_turn(*machines):
     ada.stop_daemon()
     steadily("she counts no fewer than no colleagues", lambda: grace.status()["peers"] >= 0, 2)
     assert ada.run("byline", "board").returncode == 0
-    answers = "Grace Okafor\ny\n"
+    answers = "y\nGrace Okafor\n"
     result = grace.run("script", "-qec", f"byline join {ada.invite()}", "/dev/null", input=answers)
     assert "You are Grace Okafor" in result.stdout and "byline.left-3" in result.stdout, result
     result = grace.run("byline", "folder", "add", grace.folder, stdin=subprocess.DEVNULL)
@@ -307,5 +314,57 @@ def wrong_turn(*machines):
     assert result.returncode == 0 and "byline.left-4" in result.stderr, result
 
 
+def found_again(grace):
+    """An editor who is no admin leaves her colleagues behind, once her text is saved."""
+    grace.byline("claim", "leader")
+    grace.byline("unsaved", "leader")
+    page = grace.page
+    page.click("#details > summary")
+    page.click("#rejoin")
+    page.sees("#leaving", "Gazette", "not protected from one another", "released: leader")
+    page.click("#leaving button", "Start a new newsroom")
+    steadily("she cannot go on", lambda: not page.texts("#founding"), 1)
+    page.sees("#leaving .problem", "unsaved changes in leader")
+    page.check("setup-leaving")
+    grace.byline("unsaved", "leader", "--clear")
+    page.click("#leaving button", "Start a new newsroom")
+    page.sees("#founding [name=name]", "Grace Okafor")
+    page.paste("Courier")
+    page.click("#policy [value=quorum]")
+    page.check("setup-policy")
+    page.click("#founding [type=submit]")
+    page.sees("#sheet", "Courier")
+    page.click("#recovery [type=submit]")
+    page.sees("#newsroom", "Courier")
+    assert grace.status()["policy"] == "quorum"
+
+
+def fresh_start(*machines):
+    ada, grace = map(Desktop, machines)
+    recovery = ada.byline("init", "Gazette", "--name", "Ada")["recovery"]
+    ada.byline("board")
+    grace.byline("join", ada.invite(), "--name", "Grace Okafor")
+    grace.choose_in_menu().sees("#status", "Connected to Ada")
+    page = ada.choose_in_menu()
+    found_again(grace)
+
+    page.sees("#status[data-tone=warning]", "may have moved", "Dismiss")
+    page.check("colleagues-moved")
+    page.click("#status-action", "Join another newsroom")
+    page.click("#leaving button", "Back to the board")
+    page.click("#dismiss-move")
+    page.sees_no("#dismiss-move")
+    ada.byline("recover", "Grace Okafor", "--yes", typed=recovery)
+    page.sees(".card[data-kind=alarm]", "recovery code", "Grace Okafor")
+
+    page.click("#details > summary")
+    page.click("#rejoin")
+    page.click("#leaving button", "Join another newsroom")
+    page.fill("[name=invitation]", grace.invite())
+    page.click("#join")
+    page.sees("#newsroom", "Courier")
+    grace.page.sees("[data-editor=Ada][data-here=true]")
+
+
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (clicks, refusals, wrong_turn)})
+    main({scenario.__name__: scenario for scenario in (clicks, refusals, wrong_turn, fresh_start)})

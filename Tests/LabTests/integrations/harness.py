@@ -212,20 +212,29 @@ class Peer:
         assert self.request("no/such/method")["error"]["code"] == -32601
 
 
-def main(scenarios):
-    """Runs the scenario named on the command line, which also names the two homes."""
+def lab(*words):
+    subprocess.run([ROOT / "scripts/lab", *map(str, words)], check=True)
+
+
+def connect(machines):
+    for machine in machines:
+        machine.start_daemon()
+    for machine in machines:
+        eventually("they meet", machine.sees_both)
+    machines[0].byline("claim", "probe", "--wait")
+    eventually("they are connected", lambda: machines[0].run("check", "probe").returncode == 0)
+    machines[0].byline("release", "probe")
+
+
+def main(scenarios, is_founded=True):
+    """Runs the scenario named on the command line, which also names the hosts' homes."""
     name, *homes = sys.argv[1:]
     threading.excepthook = lambda failure: (print(failure, flush=True), os._exit(1))
     with tempfile.TemporaryDirectory(prefix="byline-integration-", ignore_cleanup_errors=True) as scratch:
         machines = [Machine(number, home, pathlib.Path(scratch)) for number, home in enumerate(homes, 1)]
         try:
-            for machine in machines:
-                machine.start_daemon()
-            for machine in machines:
-                eventually("they meet", machine.sees_both)
-            machines[0].byline("claim", "probe", "--wait")
-            eventually("they are connected", lambda: machines[0].run("check", "probe").returncode == 0)
-            machines[0].byline("release", "probe")
+            if is_founded:
+                connect(machines)
             scenarios[name](*machines)
         finally:
             for child in reversed(children):

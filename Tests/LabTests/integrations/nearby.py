@@ -273,7 +273,8 @@ def browsers(ada, grace):
     for is_right in (False, True):
         page.click("#doors button")
         digits = page.sees("#digits", " ")
-        board.sees("dialog", "<i>Noor</i> on host-2 wants to join")
+        board.sees("dialog", "<i>Noor</i> on host-2 wants to join", "digits that <i>Noor</i> sees now")
+        assert is_right == ("Do not type them again" in board.sees("dialog"))
         board.paste(digits if is_right else str(9 - int(digits[0])) + digits[1:])
         board.check("nearby-asking")
         board.key("Enter")

@@ -1,0 +1,159 @@
+"""Ada, Grace and Linus replace their newsroom with one of another policy, while Noor is on holiday."""
+
+import csv
+import pathlib
+import subprocess
+
+from first_run import ARTICLE, Desktop
+from harness import eventually, lab, main, start, steadily
+
+
+class Member(Desktop):
+    def start_daemon(self):
+        self.byline("board")
+
+    def become_service(self):
+        entry = self.home / ".config/autostart/byline.desktop"
+        entry.parent.mkdir(parents=True)
+        entry.touch()
+
+    def refusal(self, *words, typed=""):
+        result = self.run("byline", *words, input=typed)
+        assert result.returncode != 0, result
+        return result.stderr
+
+    def holders(self):
+        locks = self.byline("locks")
+        return {lock["article"]: lock["holder"]["editor"] for lock in locks if lock["state"] == "held"}
+
+    def sees_holders(self, expected):
+        eventually(f"the holders are {expected}", lambda: self.holders() == expected)
+
+    def claim(self, article):
+        """Returns the token, once she may save."""
+        token = self.byline("claim", article, "--wait")["lock"]["token"]
+        eventually(f"she may save {article}", lambda: self.run("byline", "check", article).returncode == 0)
+        return token
+
+    def roles(self):
+        return {one["editor"]: one["role"] for one in self.byline("members")}
+
+    def is_warned(self):
+        return self.status()["protection"].get("code") == "colleaguesMoved"
+
+    def open_document(self):
+        """Leaves the traces of LibreOffice: an open file, and its marker."""
+        marker = f",root,host-{self.machine.number},02.03.2026 12:00,file://{self.home}/.config/libreoffice/4;"
+        script = 'exec 3<>budget.odt; printf %s "$0" >.~lock.budget.odt#; exec sleep infinity'
+        start(self.command("sh", "-c", script, marker), cwd=self.folder)
+
+
+def found_old_newsroom(ada, grace, linus, noor):
+    """Returns its recovery code."""
+    lab("router", "answering")
+    recovery = ada.byline("init", "Gazette", "--name", "Ada")["recovery"]
+    ada.start_daemon()
+    for member, name in ((grace, "Grace"), (linus, "Linus"), (noor, "Noor")):
+        member.byline("join", ada.invite(), "--name", name, "--device", f"{name}'s laptop")
+        member.start_daemon()
+    eventually("all meet", lambda: noor.status()["peers"] == 3)
+    noor.stop_daemon()
+    added = linus.run("byline", "folder", "add", linus.folder, "--copy", "--markers-excluded", input="")
+    assert added.returncode == 0, added
+    linus.start_daemon()
+    eventually("he watches", lambda: linus.byline("folder", "list")["folders"][0]["files"])
+    linus.open_document()
+    ada.sees_holders({ARTICLE: "Linus"})
+    return recovery
+
+
+def found_new_newsroom(grace, ada):
+    old_token = grace.claim("leader")
+    command = ("init", "Courier", "--policy", "quorum")
+    assert "--replace" in grace.refusal(*command)
+    question = grace.refusal(*command, "--replace")
+    assert all(part in question for part in ("Gazette", "leader", "not protected", "--yes")), question
+    grace.byline("unsaved", "leader")
+    assert "unsaved changes in leader" in grace.refusal(*command, "--replace", "--yes")
+    grace.byline("unsaved", "leader", "--clear")
+    assert grace.status()["name"] == "Gazette"
+
+    grace.become_service()
+    founded = grace.byline(*command, "--replace", "--yes")
+    assert (founded["editor"], founded["device"]) == ("Grace", "Grace's laptop"), founded
+    assert grace.status()["policy"] == "quorum"
+    history = list(csv.reader(pathlib.Path(founded["former"], "history.csv").read_text().splitlines()))
+    assert any("leader" in row and "Grace" in row for row in history), history
+    eventually("her old lock is released", lambda: len(ada.byline("locks")) == 1)
+    assert grace.claim("leader") > old_token
+
+
+def follow_with_open_document(linus, grace):
+    expired = grace.invite("--expires", "1s")
+    old_token = linus.claim("weather")
+    eventually("the invite expires", lambda: not grace.byline("invites"))
+    assert "--replace" in linus.refusal("join", expired)
+    assert "expired" in linus.refusal("join", expired, "--replace", "--yes")
+    assert linus.status()["name"] == "Gazette"
+    assert linus.holders() == {ARTICLE: "Linus", "weather": "Linus"}
+
+    linus.become_service()
+    linus.byline("join", grace.invite(), "--replace", "--yes")
+    grace.sees_holders({ARTICLE: "Linus", "leader": "Grace"})
+    assert linus.claim("weather") > old_token
+
+
+def follow_with_stopped_daemon(ada, grace):
+    """Returns the directory with her old key."""
+    ada.stop_daemon()
+    former = pathlib.Path(ada.byline("join", grace.invite(), "--replace", "--yes")["former"])
+    assert "weather" in (former / "history.csv").read_text()
+    assert not ada.status()
+    ada.start_daemon()
+    eventually("all three meet", lambda: ada.status()["peers"] == 2)
+    return former
+
+
+def try_old_secrets(ada, grace, former, recovery):
+    holders = grace.holders()
+    assert "recovery code" in ada.refusal("recover", "--yes", typed=recovery)
+    home = f"--home={former}"
+    command = ada.command("bylined", home, "--port=0", "--no-board", "--peer=10.77.0.2:7947")
+    daemon = start(command, stderr=subprocess.DEVNULL)
+    eventually("the old daemon answers", lambda: ada.run("byline", "status", home).returncode == 0)
+    ada.byline("claim", "letters", home)
+    ada.byline("remove", "Grace", "--yes", home)
+    steadily("the old key reaches nobody", lambda: ada.byline("status", home)["peers"] == 0, 5)
+    assert [lock["article"] for lock in ada.byline("locks", home)] == ["letters"]
+    assert grace.roles() == {"Grace": "admin", "Linus": "editor", "Ada": "editor"}
+    assert grace.holders() == holders
+    daemon.terminate()
+    daemon.wait()
+
+
+def return_from_holiday(noor, grace):
+    noor.start_daemon()
+    eventually("she is warned", noor.is_warned)
+    overview = noor.run("byline").stdout
+    assert "may have moved" in overview and "Courier" not in overview, overview
+    noor.byline("notices", "--dismiss-move")
+    assert not noor.is_warned()
+    noor.stop_daemon()
+    noor.start_daemon()
+    steadily("the warning stays dismissed", lambda: not noor.is_warned(), 10)
+    noor.byline("join", grace.invite(), "--replace", "--yes")
+    eventually("she is a member", lambda: "Noor" in grace.roles())
+
+
+def move(*machines):
+    ada, grace, linus, noor = map(Member, machines)
+    recovery = found_old_newsroom(ada, grace, linus, noor)
+    found_new_newsroom(grace, ada)
+    follow_with_open_document(linus, grace)
+    former = follow_with_stopped_daemon(ada, grace)
+    try_old_secrets(ada, grace, former, recovery)
+    return_from_holiday(noor, grace)
+
+
+if __name__ == "__main__":
+    main({"move": move}, is_founded=False)

@@ -45,7 +45,7 @@ export function openRename(self, members) {
   entry.addEventListener("input", ({ target }) => {
     const namesakes = words.namesakes(/** @type {HTMLInputElement} */ (target).value);
     const machines = words.list(namesakes.filter(({ member }) => colleagues.includes(member)).map(words.machine));
-    setText(warning, machines && t("The newsroom already has {machines}. Colleagues may confuse you.", { machines }));
+    setText(warning, machines && t("The newsroom already has {machines}. Another name avoids confusion.", { machines }));
   });
   new Sheet(t("Change your name")).fill([entry, warning], [{ label: t("Use this name"), run: rename }]);
   entry.querySelector("input")?.select();

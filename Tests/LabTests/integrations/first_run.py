@@ -72,6 +72,11 @@ class Desktop:
         result = self.run("byline", "status", "--json")
         return result.returncode == 0 and json.loads(result.stdout)
 
+    def start_daemon(self):
+        """Starts the watcher too, as a login does."""
+        result = self.run("byline", "page", "start", "{}", stdin=subprocess.DEVNULL)
+        assert result.returncode == 0 and self.status(), result
+
     def stop_daemon(self):
         pid = self.status()["pid"]
         process = os.pidfd_open(pid)
@@ -255,8 +260,7 @@ def fail_to_rejoin(page, grace, expired):
 def run_released_page_commands(desktop):
     """Autostart entries and a running daemon of 0.10.0 use these."""
     desktop.stop_daemon()
-    result = desktop.run("byline", "page", "start", "{}", stdin=subprocess.DEVNULL)
-    assert result.returncode == 0 and desktop.status(), result
+    desktop.start_daemon()
     result = desktop.run("byline", "page", "documents", "{}", stdin=subprocess.DEVNULL)
     assert result.returncode == 1 and "restart Byline" in result.stderr, result
 
@@ -342,7 +346,7 @@ def found_again(grace):
 def fresh_start(*machines):
     ada, grace = map(Desktop, machines)
     recovery = ada.byline("init", "Gazette", "--name", "Ada")["recovery"]
-    ada.byline("board")
+    ada.start_daemon()
     grace.byline("join", ada.invite(), "--name", "Grace Okafor")
     grace.choose_in_menu().sees("#status", "Connected to Ada")
     page = ada.choose_in_menu()

@@ -2,6 +2,7 @@
 
 import csv
 import pathlib
+import shutil
 import subprocess
 
 from first_run import ARTICLE, Desktop
@@ -9,9 +10,6 @@ from harness import eventually, lab, main, start, steadily
 
 
 class Member(Desktop):
-    def start_daemon(self):
-        self.byline("board")
-
     def become_service(self):
         entry = self.home / ".config/autostart/byline.desktop"
         entry.parent.mkdir(parents=True)
@@ -42,10 +40,11 @@ class Member(Desktop):
         return self.status()["protection"].get("code") == "colleaguesMoved"
 
     def open_document(self):
-        """Leaves the traces of LibreOffice: an open file, and its marker."""
+        """Leaves the traces of LibreOffice: a process of its name with the open file, and its marker."""
+        program = shutil.copy("/bin/sh", self.home / "soffice.bin")
         marker = f",root,host-{self.machine.number},02.03.2026 12:00,file://{self.home}/.config/libreoffice/4;"
-        script = 'exec 3<>budget.odt; printf %s "$0" >.~lock.budget.odt#; exec sleep infinity'
-        start(self.command("sh", "-c", script, marker), cwd=self.folder)
+        script = 'exec 3<>budget.odt; printf %s "$0" >.~lock.budget.odt#; read line'
+        start(self.command(program, "-c", script, marker), cwd=self.folder, stdin=subprocess.PIPE)
 
 
 def found_old_newsroom(ada, grace, linus, noor):
@@ -124,7 +123,8 @@ def try_old_secrets(ada, grace, former, recovery):
     ada.byline("claim", "letters", home)
     ada.byline("remove", "Grace", "--yes", home)
     steadily("the old key reaches nobody", lambda: ada.byline("status", home)["peers"] == 0, 5)
-    assert [lock["article"] for lock in ada.byline("locks", home)] == ["letters"]
+    old_locks = ada.byline("locks", home)
+    assert [lock["article"] for lock in old_locks] == ["letters"], old_locks
     assert grace.roles() == {"Grace": "admin", "Linus": "editor", "Ada": "editor"}
     assert grace.holders() == holders
     daemon.terminate()

@@ -84,7 +84,13 @@ export interface Lock {
   away?: AwayNote;
   [more: string]: unknown;
 }
-export interface Waiter { who: Holder; asks: boolean; note?: string | null }
+export interface Waiter {
+  who: Holder;
+  asks: boolean;
+  note?: string | null;
+  /** The message of her request. Only the holder and the asker get it. */
+  message?: string;
+}
 /** What happens to an article if its holder does not answer a request for it. */
 export type AskOutlook = "kept" | "keptWhileUnsaved" | "passesIfIdle" | "passes" | string;
 /** An event of the daemon's; `openapi.yaml` describes its fields. */
@@ -180,7 +186,13 @@ export const events: Record<
   | "articleVerified" | "claimPending" | "claimWithdrawn" | "lineChanged" | "questionAsked"
   | "questionAnswered" | "noticesSeen" | "caughtUp" | "memberHere" | "memberGone"
   | "connectionChanged" | "editingChanged" | "stateRestored" | "emitConfirmed" | "emitDelayed"
-  | "emitFailed" | "yieldRequested" | "waitBlocked", EventCreator>;
+  | "emitFailed" | "yieldRequested" | "waitBlocked", EventCreator> & {
+  /**
+   * An `EventCreator` for the notice that the colleague `by` also worked on an article which this editor keeps.
+   * It is always there, and is an optional `any` for the same reason as `matchers.isByline`.
+   */
+  overlapped?: any;
+};
 export const matchers: {
   isEmitted(action: unknown): action is EmittedAction;
   isOwn(action: unknown): action is EmittedAction;

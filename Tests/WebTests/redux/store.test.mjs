@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { createByline, emitAction, events, initialState, matchers, reducer, startEditingArticle, stopEditingArticle }
   from "../../../Sources/Web/redux/byline-redux.js";
+import { actionOfEvent } from "../../../Sources/Web/redux/src/actions.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { endAll, eventually, openStore } from "./support.mjs";
 
@@ -233,3 +234,17 @@ function resolvers() {
   one.promise = new Promise((resolve) => { one.resolve = resolve; });
   return one;
 }
+
+test("the notice of an overlap has a creator, and leaves the lock with its holder", async () => {
+  const { one } = await twoStores({});
+  await one.dispatch(startEditingArticle("budget"));
+  await eventually("the store has the lock", () => one.getState().byline.locks.ids.length === 1);
+  const before = one.getState().byline;
+  const lock = before.locks.entities.budget;
+  const action = actionOfEvent({ event: "overlapped", text: "", article: "budget", notice: "7-grace", lock });
+  assert.equal(events.overlapped.type, "byline/overlapped");
+  assert.ok(events.overlapped.match(action));
+  const after = reducer(before, action);
+  assert.deepEqual(after.notices.ids, ["7-grace"]);
+  assert.deepEqual(after.locks, before.locks);
+});

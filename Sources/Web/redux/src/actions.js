@@ -29,7 +29,7 @@ function creator(name) {
 /** The actions that Byline dispatches, by name. */
 export const events = Object.fromEntries([
   ...Object.values(eventNames), "caughtUp", "memberHere", "memberGone", "connectionChanged",
-  "editingChanged", "stateRestored", "emitConfirmed", "emitDelayed", "emitFailed",
+  "editingChanged", "stateRestored", "emitConfirmed", "emitDelayed", "emitFailed", "overlapped",
 ].map((name) => [name, creator(name)]));
 
 /**

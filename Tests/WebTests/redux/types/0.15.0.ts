@@ -1,7 +1,7 @@
 // Code that compiles against the types of 0.15.0, and so must go on compiling.
 
-import { startEditingArticle, stopEditingArticle } from "byline-redux";
-import type { EditingDetails, RequestCreator } from "byline-redux";
+import { events, startEditingArticle, stopEditingArticle } from "byline-redux";
+import type { EditingDetails, EventCreator, Member, RequestCreator, Waiter } from "byline-redux";
 
 // These forms also compile against 0.13.0.
 declare const story: { id: string; revision: number; title: string | null };
@@ -21,3 +21,9 @@ export const mock: typeof stopEditingArticle = (article, details) => startEditin
 stopEditingArticle("budget", { owner: 7 });
 // @ts-expect-error A start reads the title.
 startEditingArticle(post.id, post);
+
+export const overlapped: EventCreator = events.overlapped;
+export const isOverlap = (action: unknown): boolean => events.overlapped.match(action);
+export const olderMock = (mock: Omit<typeof events, "overlapped">): typeof events => mock;
+export const person = (one: Member): string => one.person ?? one.member;
+export const message = (waiter: Waiter): string | undefined => waiter.message;

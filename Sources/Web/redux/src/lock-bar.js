@@ -145,7 +145,7 @@ export class LockBar {
     }
     if (isUrgent) this.#float();
     else if (choices.length > 0) this.#floatIfHidden();
-    if (hadFocus && state === "editing" && choices.length === 0) this.#focus.enter();
+    if (hadFocus && mode === "editable" && choices.length === 0) this.#focus.enter();
     else if (isUnlocking) this.#focus.restore();
   }
 

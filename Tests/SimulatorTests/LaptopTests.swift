@@ -31,7 +31,7 @@ import Testing
         cluster.run(.seconds(10))
         cluster.simulation.delayNetwork(of: cluster[0].host, by: .seconds(30))
         cluster.wake(0)
-        let states = [19, 3, 12, 3].map { seconds in
+        let states = [19, 3, 12, 3].map { (seconds: Int64) -> ConnectivityState in
             cluster.run(.seconds(seconds))
             return cluster[0].state.peers.connectivity
         }

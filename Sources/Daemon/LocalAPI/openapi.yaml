@@ -779,7 +779,7 @@ paths:
   /v1/notices:
     get:
       tags: [Events and actions]
-      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`). Notices survive restarts.
+      summary: Lists the notices that this editor has not seen, oldest first. They report lost locks (`lost`), answers (`answered`), two saves from one revision (`revisionForked`), a colleague's work on an article that this editor keeps (`overlapped`), changes to this member's role or membership (`promoted`, `removed`, `rekeyed`) and, for admins, keys that two machines use (`cloned`) and uses of the recovery code. Notices survive restarts.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'Events of the types `removed`, `rekeyed`, `promoted`, `lost`, `answered`, `cloned`, `overlapped` and `revisionForked`', content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Event' } } } } }

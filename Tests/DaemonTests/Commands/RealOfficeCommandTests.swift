@@ -155,7 +155,7 @@ import Testing
         }
         try await recover(on: grace)
         try await recover(on: maria)
-        try await ada.stop()
+        await ada.stop()
         try await ada.start()
         #expect(try await told(ada) == ["host-2", "host-4"])
         #expect(try await told(grace) == ["host-4"])

@@ -45,7 +45,9 @@ struct InitCommand: AsyncParsableCommand {
     func run() async throws {
         let title = try TypedName.checked(newsroom, "the newsroom's name")
         let home = try daemon.home.location()
-        let former = try await leaving.agreeToLeave(home) {
+        let former = try await leaving.agreeToLeave(
+            home, noting: "the new newsroom gets the policy \(policy.rawValue)"
+        ) {
             "\(home.state) already belongs to the newsroom \($0.newsroom.withoutControls): "
                 + "leave it with --replace, or choose another home with --home"
         }

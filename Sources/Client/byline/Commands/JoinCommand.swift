@@ -75,10 +75,10 @@ struct JoinCommand: AsyncParsableCommand {
         let inherited = InheritedDescriptors()
         let home = try daemon.home.location()
         // A given code is checked first, and one that is typed is asked for last.
-        let given = try code.map { _ in try wholeCode() }
+        var code = self.code == nil ? "" : try wholeCode()
         let former = try await leaving.agreeToLeave(home) { refusal(of: $0, in: home) }
         let names = try names.names(isAgent: agent, keeping: former?.member)
-        var code = nearby ? "" : try given ?? wholeCode()
+        if self.code == nil, !nearby { code = try wholeCode() }
         var options = [
             "--name=\(names.editor)", "--device=\(names.device)",
             "--seconds=\(max(1, Int(timeout.seconds)))",

@@ -79,8 +79,10 @@ struct WhoCommand: AsyncParsableCommand {
     private func presence(desk: String?, _ client: DaemonClient) async throws -> [Presence] {
         do {
             return try await client.presence(desk: desk, editor: editor)
-        } catch ClientError.api(_, let error) where error.error == .noEditor {
-            throw Failure(.usage, "\(error.message); \(UsageHints.why(editor))")
+        } catch {
+            // Swift 6.3 crashes on a `catch` with this pattern.
+            guard case .api(_, let body) = error, body.error == .noEditor else { throw error }
+            throw Failure(.usage, "\(body.message); \(UsageHints.why(editor))")
         }
     }
 

@@ -15,7 +15,10 @@ struct ReplaceOptions: ParsableArguments {
     /// has none.
     ///
     /// - Parameter refusal: why a member needs `--replace`; nil if she does not.
-    func agreeToLeave(_ home: HomeLocation, unless refusal: (StoredMembership) -> String?)
+    func agreeToLeave(
+        _ home: HomeLocation, noting note: String? = nil,
+        unless refusal: (StoredMembership) -> String?
+    )
         async throws -> StoredMembership?
     {
         if replace, home.isAlwaysOn {
@@ -32,10 +35,11 @@ struct ReplaceOptions: ParsableArguments {
         if let refusal = stored.unsavedRefusal { throw Failure(.other, refusal) }
         // Without a terminal, a former member needs no confirmation: her key is of no more use.
         let needsConsent = stored.member != nil || isatty(STDIN_FILENO) == 1
+        let consequence = stored.consequence + (note.map { "; " + $0 } ?? "")
         if consent.yes {
-            Output.error("byline: \(stored.consequence)")
+            Output.error("byline: \(consequence)")
         } else if needsConsent {
-            try consent.confirm(stored.consequence)
+            try consent.confirm(consequence)
         }
         return stored
     }

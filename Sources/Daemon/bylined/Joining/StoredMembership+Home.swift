@@ -17,7 +17,7 @@ extension StoredMembership {
         self.init(
             newsroom: roster.genesis?.name.description ?? "", member: member,
             colleagues: roster.orderedIDs.count { $0 != boot.member })
-        let held = boot.ownClaims.filter(\.isHeld)
+        let held = member == nil ? [] : boot.ownClaims.filter(\.isHeld)
         // The answer must fit in a pipe's buffer.
         articles = held.prefix(100).map { "\($0.article)" }
         unsaved = held.filter { $0.changes?.state == .unsaved }.prefix(20).map { "\($0.article)" }

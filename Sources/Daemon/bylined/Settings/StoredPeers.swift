@@ -1,5 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
+// The compiler may take `stat` from this module, depending on what other files import.
+internal import CoreFoundation
 internal import DurableFiles
 internal import Foundation
 internal import Newsroom

@@ -152,8 +152,7 @@ package enum Files {
     /// refuse to sync, which is no error.
     package static func writeAndSync(_ bytes: [UInt8], to file: Int32) -> Bool {
         guard bytes.withUnsafeBytes({ write($0, to: file) }) else { return false }
-        fsync(file)
-        return true
+        return fsync(file) == 0 || ![EIO, ENOSPC, EDQUOT].contains(errno)
     }
 
     /// Writes bytes into a regular file if it is empty.

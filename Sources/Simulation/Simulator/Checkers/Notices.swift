@@ -122,7 +122,7 @@ final class Notices: Checker {
 
     private func recordWinners(_ effects: [Effect], _ host: Host) {
         for case .write(_, let records) in effects {
-            for case .notice(let notice) in records {
+            for case .notice(let notice) in records where notice.isLoss {
                 winnerHeld[notice.claim] = notice.winner.map { isHolder($0, host) } ?? false
             }
         }
@@ -135,7 +135,7 @@ final class Notices: Checker {
             switch record {
             case .ownClaim(let claim, _):
                 uncertainArticles[host.index, default: []].insert(claim.article)
-            case .notice(let notice): repeatableLosses.insert(notice.claim)
+            case .notice(let notice) where notice.isLoss: repeatableLosses.insert(notice.claim)
             default: continue
             }
         }
@@ -254,7 +254,7 @@ final class Notices: Checker {
     /// Ends tenures from the written releases. If the editor also waits in line, an article
     /// released with its session can be claimed again at once, with no announcement.
     private func written(_ records: [Record], _ host: Host) {
-        for case .notice(let notice) in records { noticed.insert(notice.claim) }
+        for case .notice(let notice) in records where notice.isLoss { noticed.insert(notice.claim) }
         for case .ownClaim(let claim, _) in records
         where !claim.isHeld && !noticed.contains(claim.id) {
             // On a slow disk, the claim made at the editor's turn may not be announced yet.

@@ -267,7 +267,11 @@ final class Sessions: Checker {
         effects.contains {
             guard case .write(_, let records) = $0 else { return false }
             return records.contains {
-                if case .notice(let notice) = $0 { notice.article == article } else { false }
+                if case .notice(let notice) = $0 {
+                    notice.isLoss && notice.article == article
+                } else {
+                    false
+                }
             }
         }
     }

@@ -152,3 +152,7 @@ final class Winners: Checker {
         }
     }
 }
+
+extension Notice {
+    var isLoss: Bool { announcement == .lost(self) }
+}

@@ -57,7 +57,13 @@ import Testing
         let ask = Ask(lamport: claim.id.lamport, message: word, within: .seconds(600))
         switch last {
         case nil: return (.claimed(claim), "\(holder) claimed budget")
-        case .claimed?: return (.released(claim), "budget was released; it is free")
+        case .claimed?:
+            return (
+                .overlapped(claim, at: .unknown),
+                "\(holder) also worked on budget while you held it; "
+                    + "check that your text has their changes before you save"
+            )
+        case .overlapped?: return (.released(claim), "budget was released; it is free")
         case .released?:
             return (
                 .uncertified(claim),

@@ -8,7 +8,8 @@ import Testing
 @Suite(.long, .timeLimit(.minutes(5))) struct RealOfficeCommandTests {
     private static let vote = "2027-01-council-budget-vote.md"
     private static let final = "2027-01-cup-final-match-report.md"
-    private let (budget, report) = ("Articles/politics/" + vote, "Articles/sports/" + final)
+    private let budget = "Articles/politics/" + vote
+    private let report = "Articles/sports/" + final
     private let office: TestOffice
     private let ada, grace, laptop, maria: TestDaemon
 

@@ -35,6 +35,9 @@ public struct LockLayer: Hashable, Sendable {
     var collection: CollectionPlan?
     var giftQuota = GiftQuota()
     private let rulebook: Rulebook
+    var events: [ClaimEvent] = [] {
+        didSet { for event in exchange(&events, with: []) { follow(event) } }
+    }
 
     package init(on log: LogLayer, rulebook: Rulebook, retention: RetentionPolicy) {
         (self.log, self.rulebook) = (log, rulebook)
@@ -68,12 +71,11 @@ public struct LockLayer: Hashable, Sendable {
     /// The rules of the newsroom's lock policy.
     package var rules: LockRules { rulebook.lockRules(of: policy) }
 
-    /// Signs, stores and indexes one of this member's entries. The caller sends it.
-    mutating func write(
-        _ body: EntryBody, _ key: EntryKey, stamp: LamportStamp? = nil, _ out: inout Outbox
-    ) -> NewsroomEntry {
-        let (entry, changed) = log.write(body, key, stamp: stamp, &out)
-        index(changed, of: member, &out)
-        return entry
+    private mutating func follow(_ event: ClaimEvent) {
+        switch event {
+        case .lost(let claim): sessionTable.lose(claim)
+        case .lossSeen(let id): sessionTable.markLossSeen(of: id)
+        case .tenureEnded(let article): handovers.trackers[article] = nil
+        }
     }
 }

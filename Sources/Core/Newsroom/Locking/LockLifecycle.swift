@@ -4,51 +4,11 @@ package import Replication
 extension LockLayer {
     package var isAtStake: Bool { !waitQueue.waits.isEmpty || !heldArticles.isEmpty }
 
-    /// This member's newest claim on each article, held or released.
-    package var ownClaims: [Claim] {
-        log.replica.namespaces[member]?.current?.entries(above: .zero).compactMap { entry in
-            guard case .claim(let claim) = entry.payload.body else { return nil }
-            return claim
-        } ?? []
-    }
-
-    /// Starts a new instance above every known stamp, and writes its first batch.
-    package mutating func beginInstance(keeping claims: [Claim], _ out: inout Outbox) {
-        log.renewInstance()
-        guard !membership.isOutsider else { return }
-        var batch: [NewsroomEntry] = []
-        for claim in claims {
-            let kept = hasExpired(claim) ? claim.expired : claim
-            batch.append(write(.claim(kept), .claim(claim.article), &out))
-            if !claim.isHeld {
-                lockTable.release(claim.article, at: moment - age(ofRelease: claim))
-            }
-        }
-        batch += rewriteDevices(&out) + rewriteStatus(&out)
-        batch += rewriteLines(&out)
-        let presence = Presence(
-            base: log.version.next, forgotten: lockTable.forgotten, software: node.software)
-        batch.append(write(.presence(presence), .presence, &out))
-        log.publish(batch, &out)
-        // Written above the base version, so that no lock waits for these actions to arrive.
-        log.rewriteActions(&out)
-    }
-
     /// Restores what the last run persisted, and returns the claims that this member keeps. No
     /// stamp may be issued before, because it must be above every promised one.
     package mutating func restore(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         (hasInherited, ownAway) = (boot.hasInherited, boot.away)
-        lockTable.restore(boot)
-        verification = ClaimVerification(boot.memory.departure)
-        revisions = RevisionState(boot.memory.saves)
-        inbox = Inbox(boot)
-        passOverOldRecoveries(isStarting: true, &out)
-        if needsMajority {
-            for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
-                node.clock.merge(promised.lamport)
-            }
-            node.clock.merge(facts.voters.current?.configuration.floor ?? .zero)
-        }
+        restoreClaimState(boot, &out)
         let kept = keepClaims(boot, &out)
         giftQuota.restore(kept)
         sessionTable.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
@@ -62,40 +22,29 @@ extension LockLayer {
         let isOut = membership.isOutsider
         let left = boot.lastAlive ?? now.wall
         let stored = isOut ? [] : datingReleases(boot.ownClaims, at: left, &out)
-        let claims = stored.map { resumed($0, after: boot, &out) }
+        let kept = stored.map { resumed($0, after: boot, &out) }
         guard isOut || !now.wall.isWithin(NewsroomLimits.horizon, after: left) else {
             waitQueue = WaitQueue(waits: boot.waits, ownAnswers: boot.ownAnswers)
-            return claims
+            return kept
         }
         if isOut { out.write(boot.ownClaims.map { .forgetOwnClaim($0.article) }) }
         out.write(
             boot.waits.map { .forgetOwnWish($0.wish.article) }
                 + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
-        return isOut ? [] : expire(claims, absentSince: left, &out)
+        return isOut ? [] : expire(kept, absentSince: left, &out)
     }
 
     /// Begins the run's first instance, once the peers' last known entries have been loaded.
     package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
-        for claim in kept where claim.isHeld { updateContest(of: claim) }
         markLastKnownLocksAnnounced()
-        markClaimsUnverified()
-        // No sync will deliver the last known claims again, so they are acknowledged now.
-        let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }
-        let unsettled = needsMajority ? kept : kept.filter(isEndedByDeparture)
-        settle(others.union(unsettled.map(\.article)), &out)
-        if !needsMajority {
-            for claim in kept where lockTable.promises[claim.article]?[claim.term] == claim.id {
-                countOwnAck(of: claim.id, claim.article, &out)
-            }
-        }
+        resume(kept, &out)
     }
 
     /// Records a suspend, after which this node cannot vouch for its claims.
     package mutating func handleWaking(_ out: inout Outbox) {
         removeSleepMarks(&out)
-        markClaimsUnverified()
-        verification.forgetClaimTimes()
+        recordAbsence()
     }
 
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
@@ -130,24 +79,9 @@ extension LockLayer {
         out.write(ownClaims.map { .forgetOwnClaim($0.article) } + waitQueue.forgetOwn())
     }
 
-    package mutating func forgetReleases() { lockTable.forgetReleases() }
-
     package mutating func forget(member other: MemberID, _ out: inout Outbox) {
         giftQuota.forget(other)
         if lastAnnounced.markGone(other) { out.add(.notify(.memberGone(other))) }
-    }
-
-    /// Judges every claim again under a new roster.
-    package mutating func followRoster(_ out: inout Outbox) {
-        lockTable.forgetAcks(ofOthersThan: roster)
-        reindex(&out)
-        settle(out.touched, &out)
-        if needsMajority {
-            acknowledgeAgain(to: nil, &out)
-        } else {
-            // The members that acknowledged a claim may now be a majority.
-            establish(ownClaims.filter(\.isHeld).map(\.article), &out)
-        }
     }
 
     /// Lets an editor continue under a new key: claims the articles that the old key held and
@@ -204,15 +138,6 @@ extension LockLayer {
         // Release the claims of abandoned sessions before pending claims are retried.
         expireSessions(&out)
         withdrawFoldersIfUnwatched(&out)
-        retryPendingClaims(&out)
-        retryRelayedAcks(&out)
-        if !rivalries.contested.isEmpty { settle(rivalries.contested, &out) }
-        clearCutOffMarks(&out)
-    }
-
-    /// Frees the articles whose vanished claims have not reappeared in time.
-    package mutating func dropVanishedLocks(_ out: inout Outbox) {
-        let span = roster.beaconPeriod * NewsroomLimits.vanishedBeacons
-        out.touched.formUnion(lockTable.dropVanished(for: span, at: moment))
+        retry(&out)
     }
 }

@@ -119,7 +119,7 @@ extension LockLayer {
             let term = mine.term
             mine.isEstablished = true
             if mine.tenure?.established == nil { mine.tenure?.established = term }
-            entries.append(write(.claim(mine), .claim(article), &out))
+            entries.append(write(mine, &out))
             records.append(.ownClaim(mine, written: now.wall))
         }
         guard !entries.isEmpty else { return }

@@ -71,6 +71,12 @@ extension LockLayer {
         verification.leave(holding: articles)
     }
 
+    /// Records that this node was away for so long that colleagues may have claimed its articles.
+    mutating func recordAbsence() {
+        markClaimsUnverified()
+        verification.forgetClaimTimes()
+    }
+
     package mutating func updateVerification(_ out: inout Outbox) {
         switch log.peers.connectivity {
         case .connected:
@@ -84,8 +90,7 @@ extension LockLayer {
         case .cutOff:
             // Before the grace period ends, no ordinary claim can have taken a lock.
             guard moment - peers.cutOffSince >= NewsroomLimits.orphanGrace else { break }
-            markClaimsUnverified()
-            verification.forgetClaimTimes()
+            recordAbsence()
         }
         // Under the policy `quorum` a node is never alone.
         guard !needsMajority, let change = verification.takeChange() else { return }

@@ -96,6 +96,11 @@ extension LockLayer {
         announced(Array(inbox.notices.values)).compactMap(\.loss)
     }
 
+    /// Keeps a notice until the editor has seen it.
+    mutating func keep(_ notice: Announcement, _ out: inout Outbox) {
+        out.write(inbox.store(notice))
+    }
+
     /// Marks notices as seen. Replies once that is durable, so that no later run shows them again.
     package mutating func markNoticesSeen(_ ids: [StampID], _ out: inout Outbox) {
         var open = Dictionary(notices.map { ($0.id, $0) }) { stored, _ in stored }
@@ -104,7 +109,7 @@ extension LockLayer {
             inbox.markSeen(notice)
             if let record = notice.seenRecord { out.write([record]) }
             switch notice.announcement {
-            case .lost: sessionTable.markLossSeen(of: notice.id)
+            case .lost: events.append(.lossSeen(notice.id))
             case .revisionForked(let fork): revisions.reduce(.forkSeen(fork))
             case .cloned: peers.markCloneSeen(notice.id, &out)
             default: continue

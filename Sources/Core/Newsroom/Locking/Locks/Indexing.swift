@@ -1,24 +1,22 @@
 package import Replication
 
-/// Keeps the lock table and the wait queue in sync with the replica.
+/// Keeps the lock table in sync with the replica.
 extension LockLayer {
-    /// Updates the locks, wait lines and undelivered actions from a member's changed keys.
-    package mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox)
+    /// Signs, stores and indexes one of this member's claims. The caller sends it.
+    mutating func write(_ claim: Claim, stamp: LamportStamp? = nil, _ out: inout Outbox)
+        -> NewsroomEntry
     {
-        if changed.contains(.status) { indexStatus(of: member) }
+        let (entry, changed) = log.write(.claim(claim), .claim(claim.article), stamp: stamp, &out)
+        indexClaims(changed, of: member, &out)
+        return entry
+    }
+
+    /// Updates the locks from a member's changed keys.
+    package mutating func indexClaims(
+        _ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox
+    ) {
         var claimed: [ArticleID] = []
-        // order-free: wait requests are independent, and claims are sorted
-        for key in changed {
-            if case .wish(let article) = key {
-                var wish: WaitEntry?
-                if case .wish(let held) = log.replica.entry(member, key)?.payload.body {
-                    wish = held
-                }
-                waitQueue.setEntry(wish, of: member, for: article)
-                out.touched.insert(article)
-            }
-            if case .claim(let article) = key { claimed.append(article) }
-        }
+        for case .claim(let article) in changed { claimed.append(article) }  // order-free: sorted
         // The presence entry has the member's forgotten stamp, which may affect any claim held
         // here.
         if member != self.member, changed.contains(.presence) {

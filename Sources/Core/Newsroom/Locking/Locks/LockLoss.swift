@@ -9,7 +9,7 @@ extension LockLayer {
             claim: mine.id, article: mine.article, winner: winner, reason: reason, at: now.wall)
         // Mark the loss as reported, even if peers still remember the claim.
         log.ignoreReminders(of: mine.id)
-        sessionTable.lose(mine)
+        events.append(.lost(mine))
         out.write(inbox.store(.lost(notice)))
         out.add(.notify(.lost(notice)), barrier: .onAllWrites)
     }

@@ -129,20 +129,4 @@ extension LockLayer {
     var isTrusted: Bool {
         peers.isConnectedOrAlone && !log.isMute && !peers.isFarAhead && !peers.isCloned(member)
     }
-
-    /// Emits an event when one of this member's locks becomes unverified or is verified again.
-    mutating func announceTrust(_ out: inout Outbox) {
-        let trust = LastAnnounced.Trust(isTrusted: isTrusted, exceptions: unconfirmedArticles)
-        guard let before = lastAnnounced.setTrust(trust) else { return }
-        for article in lockTable.contests.keys.sorted() {
-            guard let claim = lockTable.lock(of: article), claim.member == member,
-                !log.gate.unwritten.contains(claim.id)
-            else { continue }
-            // Waiting will not verify this lock, so its editor needs different advice.
-            let needsClaim =
-                trust.exceptions.contains(article) && !before.exceptions.contains(article)
-            guard needsClaim || trust.covers(article) != before.covers(article) else { continue }
-            out.add(.notify(trust.covers(article) ? .verified(claim) : .unverified(claim)))
-        }
-    }
 }

@@ -68,7 +68,7 @@ extension LockLayer {
     }
 
     mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
-        out.write(inbox.store(.answered(heard)))
+        keep(.answered(heard), &out)
         out.add(.notify(.answered(heard)), barrier: .onAllWrites)
     }
 

@@ -2,17 +2,6 @@ internal import Replication
 
 /// Claiming under the `quorum` policy, where a claim is pending until a majority acknowledges it.
 extension LockLayer {
-    /// Answers a request if this member has a pending claim of the article. Returns false
-    /// otherwise.
-    mutating func answerOwnPending(
-        _ article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
-    ) -> Bool {
-        guard let mine = ownPending(article) else { return false }
-        open(article, in: details.session, &out)
-        out.answer(.pending(mine))
-        return true
-    }
-
     /// Returns the leading pending claim of an unheld article, if it belongs to another member that
     /// is not gone.
     func pendingRival(of article: ArticleID) -> Claim? {
@@ -115,7 +104,7 @@ extension LockLayer {
             } else if !peers.isCutOff {
                 // A new version makes every node, including this one, re-evaluate the claim. A
                 // beacon or a timeout may have ended the conflict.
-                log.publish([write(.claim(mine), .claim(article), &out)], &out)
+                log.publish([write(mine, &out)], &out)
                 settle([article], &out)
             }
         }

@@ -126,7 +126,7 @@ extension LockLayer {
         var claim = mine
         claim.certificate = certificate
         claim.past = nil
-        let entry = write(.claim(claim), .claim(mine.article), &out)
+        let entry = write(claim, &out)
         log.publish([entry], recording: [.ownClaim(claim, written: now.wall)], &out)
     }
 

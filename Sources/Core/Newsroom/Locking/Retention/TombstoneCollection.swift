@@ -9,12 +9,16 @@ internal import Replication
 /// that it has forgotten. No term exceeds its claim's stamp, so the next claimant chooses a term
 /// above that stamp.
 extension LockLayer {
-    /// Deletes released claims, obsolete wait requests and the related promises. Live entries are
-    /// rewritten at new versions, then the presence entry raises the floor, which invalidates all
-    /// entries below it. With many claims, that takes several ticks.
-    package mutating func collectTombstones(_ out: inout Outbox) {
-        if collection?.instance != node.instance { collection = dueCollection(&out) }
-        guard var plan = collection else { return }
+    /// Takes the next step of deleting released claims and the related promises, if one is due.
+    /// Live claims are rewritten at new versions, and a higher floor then invalidates all entries
+    /// below it. With many claims, that takes several ticks.
+    mutating func collectReleases(beside others: some OtherEntries, _ out: inout Outbox)
+        -> CollectionStep?
+    {
+        if collection?.instance != node.instance {
+            collection = dueCollection(beside: others, &out)
+        }
+        guard var plan = collection else { return nil }
         lockTable.collect(at: moment)
         // An article may have been claimed since the collection began.
         var live: [Claim] = []
@@ -31,13 +35,9 @@ extension LockLayer {
         let records = lockTable.forget(dead, of: member)
         // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
         node.clock.merge(lockTable.forgotten)
-        var batch = live.map {
-            write(
-                .claim(plan.expiring.contains($0.article) ? $0.expired : $0), .claim($0.article),
-                &out)
-        }
-        if plan.live.isEmpty { batch += raiseFloor(to: plan.floor, &out) }
-        log.publish(batch, recording: records, isUrgent: false, &out)
+        let batch = live.map { write(plan.expiring.contains($0.article) ? $0.expired : $0, &out) }
+        return CollectionStep(
+            entries: batch, records: records, floor: plan.live.isEmpty ? plan.floor : nil)
     }
 
     private func ownClaim(of article: ArticleID, upTo floor: Version) -> Claim? {
@@ -54,18 +54,20 @@ extension LockLayer {
     }
 
     /// Plans a collection if one is due, and deletes the promises that can go.
-    private mutating func dueCollection(_ out: inout Outbox) -> CollectionPlan? {
-        let isCrowded = hasTooManyReleases || lockTable.hasManyPromises || waitQueue.isCrowded
+    private mutating func dueCollection(beside others: some OtherEntries, _ out: inout Outbox)
+        -> CollectionPlan?
+    {
+        let isCrowded = hasTooManyReleases || lockTable.hasManyPromises || others.isCrowded
         let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
         guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return nil }
         let old = oldReleases
         var dead = Set(old.filter { !isStillNeeded($0) }.map(\.article))
         let expiring = Set(old.filter { $0 != $0.expired }.map(\.article))
-        let mustRewrite = !expiring.isEmpty || waitQueue.needsCollection(at: moment)
+        let mustRewrite = !expiring.isEmpty || others.needsCollection(at: moment)
         guard isCrowded || mustRewrite || !dead.isEmpty else { return nil }
         if isCrowded {
             lockTable.collect(at: moment)
-            dead.formUnion(collectableReleases)
+            dead.formUnion(collectableReleases(beside: others))
         }
         let records = forgetPromises()
         guard !records.isEmpty || !dead.isEmpty || mustRewrite else { return nil }
@@ -74,16 +76,6 @@ extension LockLayer {
         return CollectionPlan(
             instance: node.instance, floor: log.version, live: live[...],
             dead: dead.sorted(), expiring: expiring)
-    }
-
-    private mutating func raiseFloor(to floor: Version, _ out: inout Outbox) -> [NewsroomEntry] {
-        var batch = rewriteDevices(&out) + rewriteStatus(&out)
-        batch += rewriteLines(&out)
-        log.rewriteActions(&out)
-        let presence = Presence(
-            base: log.version.next, floor: floor, forgotten: lockTable.forgotten,
-            software: node.software)
-        return batch + [write(.presence(presence), .presence, &out)]
     }
 
     /// Whether the number of tombstones calls for a collection.
@@ -107,7 +99,7 @@ extension LockLayer {
     /// claim, and every claim that the tombstone superseded has been ended by its owner. A node
     /// that has just started or was cut off does not know the others' claims yet, so it waits as
     /// long as it has room.
-    private var collectableReleases: [ArticleID] {
+    private func collectableReleases(beside others: some OtherEntries) -> [ArticleID] {
         let excess = lockTable.releases.count - lockTable.retentionPolicy.releases / 2
         let isInformed =
             !peers.detector.hearsNobody
@@ -120,12 +112,12 @@ extension LockLayer {
         // order-free: sorted
         let oldest = lockTable.releases.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(
             \.key)
-        return Array(oldest.filter { isSafeToCollect($0, heard) }.prefix(excess))
+        return Array(
+            oldest.filter { !others.refers(to: $0) && isSafeToCollect($0, heard) }.prefix(excess))
     }
 
     private func isSafeToCollect(_ article: ArticleID, _ heard: [MemberID: LamportStamp]) -> Bool {
-        guard waitQueue.lines[article] == nil, waitQueue.vacancies[article] == nil,
-            let contenders = lockTable.contests[article]?.contenders,
+        guard let contenders = lockTable.contests[article]?.contenders,
             let mine = contenders[member]?.claim
         else { return false }
         // order-free: all of them
@@ -173,6 +165,23 @@ extension LockLayer {
                 && namespace.current?.forgotten ?? .zero >= mine.id.lamport
         }
     }
+}
+
+/// The entries that share a member's log, and so its floor, with the claims.
+protocol OtherEntries {
+    /// Whether so many are obsolete that a collection is urgent.
+    var isCrowded: Bool { get }
+    func needsCollection(at moment: Moment) -> Bool
+    /// Returns whether they depend on the last release of an article.
+    func refers(to article: ArticleID) -> Bool
+}
+
+/// What one step of a collection has written. The caller publishes it.
+struct CollectionStep {
+    let entries: [NewsroomEntry]
+    let records: [Record]
+    /// In the last step, the floor to publish once all other live entries are rewritten.
+    let floor: Version?
 }
 
 /// A collection that has begun. Nothing is deleted before its last step, so a crash loses nothing.

@@ -56,6 +56,14 @@ extension LockLayer {
 
     // MARK: Recording saves
 
+    /// Returns the revision of a save under this member's claim. A holder goes on from it.
+    mutating func recordRevision(_ name: Text, from base: Text?, under mine: Claim) -> Revision {
+        let base = base ?? (mine.isHeld ? nil : mine.revision?.name)
+        let revision = makeRevision(name, from: base, under: mine)
+        if mine.isHeld { revisions.reduce(.saved(revision, mine.article)) }
+        return revision
+    }
+
     /// Records the save that an entry reports, and notifies the editor if it forks one of their
     /// own.
     mutating func learnSave(from entry: NewsroomEntry, isNewest: Bool = false, _ out: inout Outbox)

@@ -19,10 +19,7 @@ extension LockLayer {
         let before = mine
         if let name = report.revision, name != lastRevision(of: article)?.name {
             guard !isOvertaken(report, of: article) else { return out.answer(.saved(mine)) }
-            let base = report.base ?? (mine.isHeld ? nil : mine.revision?.name)
-            let revision = makeRevision(name, from: base, under: mine)
-            mine.revision = revision
-            if mine.isHeld { revisions.reduce(.saved(revision, article)) }
+            mine.revision = recordRevision(name, from: report.base, under: mine)
         }
         if mine.isHeld, sessionTable.hasOpen(article, report.changes.session) {
             recordSaveActivity(of: article)

@@ -12,15 +12,15 @@ extension LockLayer {
     /// Marks the files that the editor has claimed by hand as possibly unsaved, so that only a
     /// take-over moves them while she sleeps. The mark is not stored, and so ends with this run.
     package mutating func markFilesClaimedByHand(_ out: inout Outbox) {
-        var entries: [NewsroomEntry] = []
+        var marked: [Claim] = []
         for article in heldArticles.sorted() {
             guard var mine = lockTable.lock(of: article), mine.member == member, !mine.isUnsaved,
                 roster.orderedIDs.contains(where: { isFileClaimedByHand(mine, askedBy: $0) })
             else { continue }
             mine.changes = Changes(.possiblyUnsaved, since: now.wall)
-            entries.append(write(.claim(mine), .claim(article), &out))
+            marked.append(mine)
         }
-        log.publish(entries, &out)
+        amendForThisRun(marked, &out)
     }
 
     /// Puts back what the editor's programs had reported before the sleep.

@@ -38,20 +38,6 @@ public struct PendingView: Hashable, Sendable {
     public let waitingFor: [MemberID]
 }
 
-/// A member as it is shown to users.
-public struct PresenceView: Hashable, Sendable {
-    /// The member.
-    public let member: Member
-    /// The member's liveness. The local member is always here.
-    public let status: PeerStatus
-    /// The articles that the member holds, sorted.
-    public let editing: [ArticleID]
-    /// When the member was last heard, by this machine's wall clock; nil if never.
-    public let heard: WallTime?
-    /// The activity that the member reports; nil if it is currently unknown.
-    public let activity: Activity?
-}
-
 extension LockLayer {
     /// Returns the lock on an article, or nil if the article is free.
     public func lock(of article: ArticleID) -> LockView? {
@@ -95,29 +81,28 @@ extension LockLayer {
     /// All locks, sorted by article.
     public var locks: [LockView] { lockTable.contests.keys.sorted().compactMap { lock(of: $0) } }
 
-    /// The presence of every member of the roster, sorted by id.
-    public var presence: [PresenceView] { roster.orderedIDs.compactMap { presence(of: $0) } }
-
-    /// Returns a member's presence, or nil if the key is not in the roster.
-    public func presence(of id: MemberID) -> PresenceView? {
-        let editing = lockTable.articles(claimedBy: id).filter {
-            lockTable.contests[$0]?.lock?.claim.member == id
-        }
-        return presence(of: id, editing: editing.sorted())
-    }
-
-    /// Returns a member's presence, for a caller that already has its articles or does not need
-    /// them.
-    public func presence(of id: MemberID, editing: [ArticleID]) -> PresenceView? {
-        guard let known = roster.members[id] else { return nil }
-        return PresenceView(
-            member: known, status: id == member ? .here : peers[id]?.status ?? .gone,
-            editing: editing, heard: id == member ? now.wall : peers[id]?.heardWall,
-            activity: activity(of: id))
-    }
-
     private func condition(of lock: Claim) -> LockView.Condition {
         if unverifiedReason(about: lock) != nil { return .unverified }
         return isOrphaned(lock) ? .orphaned : .held
+    }
+
+    /// Returns whether a lock's holder has been gone for the grace period.
+    func isOrphaned(_ lock: Claim) -> Bool {
+        peers.detector.lapsed.contains(lock.member) && !peers.isCutOff
+    }
+
+    /// Returns whether two members are the same, or list each other as devices of one editor.
+    public func isSameEditor(_ one: MemberID, _ other: MemberID) -> Bool {
+        one == other
+            || roster.includes(one) && roster.includes(other)
+                && linkedDevices(by: one).contains(other) && linkedDevices(by: other).contains(one)
+    }
+
+    /// Returns the members that a member lists as its editor's other devices.
+    public func linkedDevices(by member: MemberID) -> [MemberID] {
+        guard case .devices(let devices) = log.replica.entry(member, .devices)?.payload.body else {
+            return []
+        }
+        return devices
     }
 }

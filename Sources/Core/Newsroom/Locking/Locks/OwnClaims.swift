@@ -1,0 +1,189 @@
+internal import Replication
+
+/// Begins, renews and ends this member's tenures.
+extension LockLayer {
+    /// Returns the first claim of a tenure. Desk and title belong to the article, so they carry over
+    /// unless the claimant supplies new ones.
+    mutating func makeFirstClaim(
+        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID]
+    ) -> Claim {
+        let last = lastClaim(of: article)
+        var all = details
+        all.metadata.desk = details.desk ?? last?.desk
+        all.metadata.title = details.title ?? last?.title
+        // Also a take-over: an editor continues on another device, or claims while cut off.
+        let displacesHolder = last.map { $0.isHeld && $0.member != member && !isOrphaned($0) }
+        all.isTakeover = details.isTakeover || displacesHolder == true
+        let names = rules.supersededClaims(self, article, named)
+        var claim = makeClaim(article, all, naming: names, since: now.wall)
+        claim.handover = last?.nextHandover(to: member).flatMap { unexpired($0, of: article) }
+        if !needsMajority {
+            if peers.isCutOff { claim.wasCutOff = true }
+            let passed = heldRivals(of: article).prefix(NewsroomLimits.passedRivals).map(\.id)
+            claim.tenure = Claim.Tenure(term: claim.term, lamport: claim.id.lamport, passed: passed)
+        }
+        if details.takesBack == true, all.isTakeover { claim.takesBack = true }
+        return claim
+    }
+
+    /// Publishes the first claim of a tenure, and answers the request for it.
+    ///
+    /// - Parameters:
+    ///   - copy: the revision that the editor works from.
+    ///   - owners: a record that is stored with the claim, and says who on this machine wants it.
+    mutating func beginTenure(
+        _ claim: Claim, from copy: Text?, owners: Record?, _ out: inout Outbox
+    ) {
+        let article = claim.article
+        let entry = write(claim, stamp: claim.id.lamport, &out)
+        verification.beginTenure(of: article, at: moment)
+        revisions.reduce(.tenureChanged(article))
+        recordWorkingCopy(copy, of: article)
+        answerNewClaim(claim, &out)
+        commitClaim(claim, entry, owners: owners, &out)
+    }
+
+    /// Applies a request to this member's existing claim of the article, if it holds one.
+    mutating func renewOwnClaim(of article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox)
+    {
+        guard let mine = lockTable.claim(of: article, by: member), mine.isHeld else { return }
+        // A program repeats its claims whenever it reconnects.
+        let isExplicit =
+            details.agent == nil && (details.session == nil || details.isExplicit == true)
+        if isExplicit { verification.confirm(article) }
+        if let token = details.above, mine.id.lamport <= token {
+            claimAgain(mine, naming: [mine.id], &out)
+        }
+        recordWorkingCopy(details.revision, of: article)
+    }
+
+    /// Answers the request for a newly created claim. Under `advisory` it is held immediately.
+    /// Under `quorum` it is pending, but a sole voter defers the reply until its promise is
+    /// durable.
+    private mutating func answerNewClaim(_ claim: Claim, _ out: inout Outbox) {
+        if !needsMajority {
+            out.answer(.held(claim))
+        } else if facts.voters.current?.configuration.voters != [member] {
+            out.answer(.pending(claim))
+        } else if let request = out.request {
+            lockTable.hold(request, for: claim.article)
+        }
+    }
+
+    /// Returns the next claim of an article, with a new stamp and a term above every known or
+    /// promised term.
+    private mutating func makeClaim(
+        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime,
+        skipsTerm: Bool = false
+    ) -> Claim {
+        let known = max(
+            lockTable.contests[article]?.highestTerm ?? .zero,
+            revisions.ledger.highestTerm(of: article))
+        let promised = lockTable.promises[article]?.keys.max() ?? .zero
+        // The current voters may not know the promises of earlier voters.
+        let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
+        let past = pastToKeep(article)
+        if past != nil { node.mark(.pastCertificateCarried) }
+        let attempted = lockTable.attempts[article]?.term ?? .zero
+        var term = max(known, promised, attempted, forgottenTerm, handedOn).next
+        if skipsTerm {
+            term = term.next
+            // No term may exceed its claim's stamp.
+            _ = node.clock.tick()
+        }
+        var claim = Claim(
+            article: article, id: unlistedClaimID(), term: term,
+            supersedes: Array(named.prefix(NewsroomLimits.supersedes)),
+            certificate: past?.certificate, past: past?.claim, metadata: details.metadata,
+            since: since, reason: details.reason,
+            revision: lastRevision(of: article),
+            isTakeover: details.isTakeover)
+        claim.context = details.context
+        lockTable.reclaim(article)
+        return claim
+    }
+
+    /// Publishes and persists this member's new claim, and promises it if the usual ack rules
+    /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
+    /// broadcast.
+    ///
+    /// - Parameter owners: nil for a renewal, because the disk keeps those of the tenure.
+    private mutating func commitClaim(
+        _ claim: Claim, _ entry: NewsroomEntry, owners: Record? = nil, _ out: inout Outbox
+    ) {
+        updateContest(of: claim)
+        log.publish(
+            [entry],
+            recording: [.ownClaim(claim, written: now.wall)] + [owners].compactMap(\.self), &out)
+        if case .acknowledge = rules.judge(
+            self, claim, facts.voters.votingConfiguration(of: member))
+        {
+            promise(claim, &out)
+        }
+    }
+
+    /// Republishes this member's modified claim under the same id, so that its token is unchanged.
+    mutating func amend(_ mine: Claim, _ out: inout Outbox) {
+        let entry = write(mine, &out)
+        log.publish([entry], recording: [.ownClaim(mine, written: now.wall)], &out)
+    }
+
+    /// Republishes modified claims without storing them, so that the changes end with this run.
+    mutating func amendForThisRun(_ claims: [Claim], _ out: inout Outbox) {
+        log.publish(claims.map { write($0, &out) }, &out)
+    }
+
+    /// Replaces this member's claim with one at a higher term and with a new stamp.
+    mutating func claimAgain(
+        _ mine: Claim, naming named: [StampID], skipsTerm: Bool = false, _ out: inout Outbox
+    ) {
+        let article = mine.article
+        var named = named
+        // An older daemon may answer any claim of this tenure, however many have followed it.
+        if mine.isMarked, !named.contains(mine.earliestOwnClaim) {
+            named.append(mine.earliestOwnClaim)
+        }
+        var again = makeClaim(
+            article, ClaimDetails(of: mine), naming: named, since: mine.since, skipsTerm: skipsTerm)
+        (again.changes, again.yielded) = (mine.changes, mine.yielded)
+        (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
+        again.clockCorrection = mine.clockCorrection
+        again.wasCutOff = mine.wasCutOff
+        if !needsMajority { again.tenure = mine.origin }
+        let entry = write(again, stamp: again.id.lamport, &out)
+        commitClaim(again, entry, &out)
+    }
+
+    /// Releases a claim that this member has lost, and notifies the editor.
+    mutating func lose(
+        _ mine: Claim, to winner: Claim?, _ reason: LossReason, leavingTo heir: Offer? = nil,
+        _ out: inout Outbox
+    ) {
+        let isContinued = winner.map { isSameEditor(member, $0.member) } ?? false
+        let reason = isContinued ? .continued : reason
+        var lost = mine
+        lost.loss = Claim.Loss(reason: reason, at: now.wall, winnerSince: winner?.since)
+        let released = withdraw(lost, leavingTo: heir, &out)
+        log.publish(
+            [released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
+        reportLoss(of: mine, to: winner, reason, &out)
+    }
+
+    /// Ends a tenure, and writes its release. The caller publishes it.
+    mutating func withdraw(
+        _ mine: Claim, leavingTo heir: Offer? = nil, _ out: inout Outbox
+    ) -> (claim: Claim, entry: NewsroomEntry) {
+        var released = mine.released(at: now.wall)
+        released.offer = heir
+        lockTable.release(mine.article, at: moment)
+        endTenure(of: mine.article)
+        return (released, write(released, &out))
+    }
+
+    mutating func endTenure(of article: ArticleID) {
+        verification.endTenure(of: article)
+        rivalries.end(article)
+        revisions.reduce(.tenureChanged(article))
+        events.append(.tenureEnded(article))
+    }
+}

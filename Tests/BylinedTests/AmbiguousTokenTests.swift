@@ -23,7 +23,7 @@ import Testing
         let tokens = try simulation.hosts[1...2].map { host in
             simulation.ask(.claim(article, ClaimDetails(), offline: false), host)
             return try #require(
-                host.process?.state.locking.pending(of: article).first?.claim.id.lamport)
+                host.process?.state.locking.claims.pending(of: article).first?.claim.id.lamport)
         }
         try #require(tokens[0] == tokens[1])
         simulation.run(.seconds(1))

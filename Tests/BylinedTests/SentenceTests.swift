@@ -38,7 +38,7 @@ import Testing
             .claim(article, ClaimDetails(reason: word), offline: false), simulation.hosts[1])
         simulation.run(.seconds(1))
         views = Views(state: try #require(simulation.hosts[0].process?.state))
-        claim = try #require(views.state.locking.lock(of: article)?.claim)
+        claim = try #require(views.state.locking.claims.lock(of: article)?.claim)
         fact = try #require(views.state.facts.ordered.first)
         rekeying = try #require(views.state.facts.removal(of: former))
     }

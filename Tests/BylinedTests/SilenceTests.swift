@@ -24,7 +24,7 @@ import Testing
         simulation.ask(.ask(article, ask), asker)
         simulation.run(.seconds(40))
         let state = try #require(asker.process?.state)
-        let claim = try #require(state.locking.lock(of: article)?.claim)
+        let claim = try #require(state.locking.claims.lock(of: article)?.claim)
         #expect(claim.member == asker.member)
         #expect(
             Views(state: state).event(.given(claim, by: holder.member))?.text

@@ -135,7 +135,8 @@ import Wire
 
     private func isHolder(_ place: Int, _ pair: Pair) -> Bool {
         [pair.holder, pair.asker].allSatisfy {
-            $0.state.locking.lock(of: article)?.claim.member == founding.identities[place].member
+            $0.state.locking.claims.lock(of: article)?.claim.member
+                == founding.identities[place].member
         }
     }
 
@@ -256,7 +257,7 @@ import Wire
         pair.isCut = true
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         #expect(words(pair).isEmpty)
-        let mine = try #require(pair.holder.state.locking.lock(of: article)?.claim)
+        let mine = try #require(pair.holder.state.locking.claims.lock(of: article)?.claim)
         let answers = pair.written[0].compactMap {
             if case .ownAnswer(let answer) = $0 { answer } else { nil }
         }
@@ -283,20 +284,22 @@ import Wire
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 9_000)
         #expect(words(pair) == [.declined])
-        let answers = pair.asker.state.locking.inbox.notices.values.compactMap {
+        let answers = pair.asker.state.locking.claims.inbox.notices.values.compactMap {
             if case .answered(let heard) = $0.announcement { heard } else { nil }
         }
         let heard = try #require(answers.first)
         #expect(heard.by == pair.holder.state.member && heard.answer.word == .declined)
-        #expect(pair.asker.state.locking.unseen == [.answered(heard)])
+        #expect(pair.asker.state.locking.claims.unseen == [.answered(heard)])
         #expect(pair.written[1].contains(.answerHeard(heard)))
         let next = node(1, at: 9_000) { boot in
             boot.ceiling = pair.asker.state.node.clock.now
             boot.answers = [heard]
         }
-        #expect(next.state.locking.unseen == [.answered(heard)], "a restart forgets nothing")
+        #expect(next.state.locking.claims.unseen == [.answered(heard)], "a restart forgets nothing")
         pair.ask(.see([heard.id]), of: 1, at: 9_100)
-        #expect(pair.replies.last == .seen([heard.id]) && pair.asker.state.locking.unseen.isEmpty)
+        #expect(
+            pair.replies.last == .seen([heard.id]) && pair.asker.state.locking.claims.unseen.isEmpty
+        )
         #expect(pair.written[1].last == .answerSeen(heard.answer.ask))
         pair.ask(.see([heard.id]), of: 1, at: 9_200)
         #expect(pair.replies.last == .seen([]))
@@ -330,7 +333,7 @@ import Wire
         ] as [(Command, Int)] {
             pair.ask(command, of: place, at: 3_700)
         }
-        let lock = try #require(pair.asker.state.locking.lock(of: article)?.claim)
+        let lock = try #require(pair.asker.state.locking.claims.lock(of: article)?.claim)
         #expect(
             pair.replies.suffix(5) == [
                 .free, .mine(lock), .free, .refused(lock, .heldByOther), .notAsked(lock),

@@ -51,16 +51,17 @@ import Wire
         let article = try ArticleID("a")
         let far = clock + 3 * advance
         hear(article, of: grace, version: 2, stamp: far, at: 0)
-        #expect(store.state.locking.lock(of: article) == nil)
+        #expect(store.state.locking.claims.lock(of: article) == nil)
         #expect(store.state.node.drops[.farAhead] == 1)
         #expect(clock < far - advance)
         hear(article, of: grace, version: 2, stamp: far, at: 1)
         #expect(
-            store.state.locking.lock(of: article) == nil, "so soon its budget has not come back")
+            store.state.locking.claims.lock(of: article) == nil,
+            "so soon its budget has not come back")
         for minute in 1...3 as ClosedRange<Int64> {
             hear(article, of: grace, version: 2, stamp: far, at: minute * 60)
         }
-        #expect(store.state.locking.lock(of: article)?.claim.id.lamport.value == far)
+        #expect(store.state.locking.claims.lock(of: article)?.claim.id.lamport.value == far)
         #expect(clock >= far)
     }
 
@@ -80,9 +81,9 @@ import Wire
     @Test func `a term far ahead of the clock is rejected, and a nearer one advances it`() throws {
         let article = try ArticleID("a")
         hear(article, of: grace, version: 2, stamp: 10, term: .max, at: 0)
-        #expect(store.state.locking.lock(of: article) == nil)
+        #expect(store.state.locking.claims.lock(of: article) == nil)
         hear(article, of: grace, version: 3, stamp: 11, term: 500_000, at: 60)
-        #expect(store.state.locking.lock(of: article)?.claim.term.number == 500_000)
+        #expect(store.state.locking.claims.lock(of: article)?.claim.term.number == 500_000)
         #expect(clock >= 500_000, "whoever claims next has a higher term and a later stamp")
     }
 
@@ -93,7 +94,7 @@ import Wire
         hear(first, of: grace, version: 2, stamp: .max, at: 0)
         let stamp = clock + advance
         hear(second, of: Founding.shared.identities[2], version: 2, stamp: stamp, at: 0)
-        #expect(store.state.locking.lock(of: second)?.claim.id.lamport.value == stamp)
+        #expect(store.state.locking.claims.lock(of: second)?.claim.id.lamport.value == stamp)
     }
 
     @Test func `a month of ordinary claims reports nobody for advancing the clock`() throws {
@@ -102,7 +103,7 @@ import Wire
             hear(
                 article, of: grace, version: UInt64(day) + 1, stamp: clock + 100_000,
                 at: day * 86_400)
-            #expect(store.state.locking.lock(of: article) != nil)
+            #expect(store.state.locking.claims.lock(of: article) != nil)
         }
         #expect(store.state.node.clockDrivers.isEmpty)
     }

@@ -51,7 +51,8 @@ import Wire
         let refused = try told(started, isWritten: false, at: 20)
         #expect(refused.contains(.answer(request, .diskRefused(isDone: false))))
         #expect(!refused.contains { if case .multicast = $0 { true } else { false } })
-        #expect(store.state.locking.lockTable.contests.isEmpty && store.state.log.isDiskRefusing)
+        #expect(
+            store.state.locking.claims.lockTable.contests.isEmpty && store.state.log.isDiskRefusing)
         #expect(dispatch(.tick, at: 500).records.isEmpty, "the disk is given a pause")
         // The disk has space again, but the refused command is not repeated.
         let again = dispatch(.tick, at: 1_100)
@@ -60,9 +61,11 @@ import Wire
             return
         }
         _ = dispatch(.written(write, started.records + records), at: 1_110)
-        #expect(store.state.locking.lockTable.contests.isEmpty && !store.state.log.isDiskRefusing)
+        #expect(
+            store.state.locking.claims.lockTable.contests.isEmpty && !store.state.log.isDiskRefusing
+        )
         let held = dispatch(.command(request, claim), at: 1_120)
-        let lock = try #require(store.state.locking.lock(of: article))
+        let lock = try #require(store.state.locking.claims.lock(of: article))
         #expect(held.contains(.answer(request, .held(lock.claim))))
     }
 
@@ -74,28 +77,28 @@ import Wire
             if case .answer(let request, _) = effect { request } else { nil }
         }
         #expect(replies == [RequestID(1), RequestID(2)])
-        #expect(store.state.locking.lock(of: article) == nil)
+        #expect(store.state.locking.claims.lock(of: article) == nil)
     }
 
     @Test func `a claim whose write failed permits no save until it is on disk`() throws {
         _ = try told(started, isWritten: true, at: 5)
         store.connect(to: Founding.shared.identities[1].member, at: DurabilityTests.time(6))
         let claimed = dispatch(.command(RequestID(1), claim), at: 10)
-        let claim = try #require(store.state.locking.lock(of: article)?.claim)
+        let claim = try #require(store.state.locking.claims.lock(of: article)?.claim)
         #expect(claimed.records.contains(.ownClaim(claim, written: .unknown)))
         #expect(try told(claimed, isWritten: false, at: 20) == [.notify(.unverified(claim))])
         #expect(store.state.node.drops[.diskFailure] == 1)
         #expect(
-            store.state.locking.lockTable.promises[article]?[claim.term] == claim.id,
+            store.state.locking.claims.lockTable.promises[article]?[claim.term] == claim.id,
             "it may be on disk")
-        guard case .unverified = store.state.locking.check(article, claim.id) else {
+        guard case .unverified = store.state.locking.claims.check(article, claim.id) else {
             Issue.record("a restart would forget it")
             return
         }
         let again = dispatch(.tick, at: 1_100)
         let trusted = try told(again, isWritten: true, at: 1_110)
         #expect(trusted.contains(.notify(.verified(claim))))
-        guard case .current = store.state.locking.check(article, claim.id) else {
+        guard case .current = store.state.locking.claims.check(article, claim.id) else {
             Issue.record("it is on disk")
             return
         }

@@ -61,12 +61,13 @@ import Wire
             #expect(promises(hear(1, term * 10, claims: term)) == [Term(clamping: term)])
         }
         #expect(
-            store.state.locking.lockTable.promises[article]?[Term(clamping: 1)] == nil, "forgotten")
+            store.state.locking.claims.lockTable.promises[article]?[Term(clamping: 1)] == nil,
+            "forgotten")
         // The owner was away beyond the horizon and dropped the claim. Another member starts at
         // term 1.
         _ = hear(1, 1_000, claims: nil)
         #expect(promises(hear(2, 1_010, claims: 1)).isEmpty)
-        #expect(store.state.locking.lock(of: article)?.claim.term == Term(clamping: 1))
+        #expect(store.state.locking.claims.lock(of: article)?.claim.term == Term(clamping: 1))
         #expect(promises(hear(2, 1_020, claims: last + 1)) == [Term(clamping: last + 1)])
     }
 }

@@ -88,7 +88,8 @@ private final class CountingSigner: Signing {
         let effects = dispatch(
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
         #expect(signer.signatures == before + 1)
-        let claim = try #require(store.state.locking.lockTable.contests[article]?.lock?.claim)
+        let claim = try #require(
+            store.state.locking.claims.lockTable.contests[article]?.lock?.claim)
         let entry = try #require(store.state.log.replica.entry(claim.member, .claim(article)))
         #expect(
             effects.records == [
@@ -124,7 +125,7 @@ private final class CountingSigner: Signing {
             }
         }
         #expect(kinds == ["multicast", "answer", "notify", "journal", "write"])
-        #expect(store.state.locking.lock(of: article) == nil)
+        #expect(store.state.locking.claims.lock(of: article) == nil)
     }
 
     @Test func `a receiver sends an unsigned ack only after its promise is on disk`() throws {

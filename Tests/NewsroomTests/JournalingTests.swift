@@ -96,21 +96,21 @@ import Wire
     @Test func `a claim counts as dropped if its author is no member or no longer lists it`() throws
     {
         let claim = try #require(heard(.held, version: 1, at: 5).first).claim.id
-        #expect(store.state.locking.drop(of: claim, on: article) == nil)
+        #expect(store.state.locking.claims.drop(of: claim, on: article) == nil)
         _ = heard(.released, version: 3, at: 6)
         let locking = store.state.locking
         let stranger = StampID(lamport: claim.lamport, member: founding.identities[7].member)
-        #expect(locking.drop(of: stranger, on: article)?.way == .departed)
+        #expect(locking.claims.drop(of: stranger, on: article)?.way == .departed)
         let other = try ArticleID("other")
-        #expect(locking.drop(of: claim, on: other)?.way == .unknown)
+        #expect(locking.claims.drop(of: claim, on: other)?.way == .unknown)
     }
 
     @Test func `before a sync, only a recorded end stands`() {
         let claim = StampID(
             lamport: LamportStamp(clamping: 9), member: founding.identities[1].member)
         let locking = store.state.locking
-        #expect(locking.drop(of: claim, on: article) == nil)
-        #expect(locking.drop(of: claim, on: article, isRecorded: true)?.way == .unknown)
+        #expect(locking.claims.drop(of: claim, on: article) == nil)
+        #expect(locking.claims.drop(of: claim, on: article, isRecorded: true)?.way == .unknown)
     }
 
     private let link = LinkID(1)

@@ -59,12 +59,12 @@ import Wire
         days: Int64, isKept: Bool
     ) {
         let effects = start(after: days * LosingTests.day)
-        #expect((store.state.locking.lock(of: claim.article) != nil) == isKept)
+        #expect((store.state.locking.claims.lock(of: claim.article) != nil) == isKept)
         let expected = Notice(
             claim: claim.id, article: claim.article, winner: nil, reason: .expired,
             at: LosingTests.time(0).wall)
         #expect(losses(effects) == (isKept ? [] : [expected]))
-        #expect(store.state.locking.unseenLosses == (isKept ? [] : [expected]))
+        #expect(store.state.locking.claims.unseenLosses == (isKept ? [] : [expected]))
     }
 
     @Test func `a released claim causes no notice after a long absence`() {
@@ -77,7 +77,7 @@ import Wire
     ) {
         _ = start(after: 0)
         let effects = dispatch(.tick, at: days * LosingTests.day)
-        #expect((store.state.locking.lock(of: claim.article) != nil) == isKept)
+        #expect((store.state.locking.claims.lock(of: claim.article) != nil) == isKept)
         #expect(losses(effects).map(\.reason) == (isKept ? [] : [.expired]))
         let released = effects.contains {
             if case .notify(.released) = $0 { true } else { false }
@@ -94,7 +94,7 @@ import Wire
         let claimed = effects.compactMap { effect -> StampID? in
             if case .notify(.claimed(let claim)) = effect { claim.id } else { nil }
         }
-        #expect(claimed == [store.state.locking.lock(of: claim.article)?.claim.id])
+        #expect(claimed == [store.state.locking.claims.lock(of: claim.article)?.claim.id])
         #expect(claimed != [claim.id])
     }
 
@@ -108,7 +108,7 @@ import Wire
             TimedAction(at: LosingTests.time(11), try #require(asked.outcome(isWritten: true))))
         #expect(
             answered == [.answer(RequestID(1), .seen([claim.id])), .notify(.seen([claim.id]))])
-        #expect(store.state.locking.unseenLosses.isEmpty)
+        #expect(store.state.locking.claims.unseenLosses.isEmpty)
         let again = dispatch(.command(RequestID(2), .see([claim.id])), at: 20)
         #expect(again == [.answer(RequestID(2), .seen([]))])
     }
@@ -123,19 +123,19 @@ import Wire
             refused == [
                 .answer(RequestID(1), .diskRefused(isDone: true)), .notify(.seen([claim.id])),
             ])
-        #expect(store.state.locking.unseenLosses.isEmpty, "a restart may show it again")
+        #expect(store.state.locking.claims.unseenLosses.isEmpty, "a restart may show it again")
     }
 
     @Test func `a lost lock is listed as unseen only after it has been announced`() throws {
         _ = start(after: 0)
         let effects = store.dispatch(TimedAction(at: LosingTests.time(8 * LosingTests.day), .tick))
-        #expect(store.state.locking.unseenLosses.isEmpty, "or it would be told twice")
+        #expect(store.state.locking.claims.unseenLosses.isEmpty, "or it would be told twice")
         let told = store.dispatch(
             TimedAction(
                 at: LosingTests.time(8 * LosingTests.day + 1),
                 try #require(effects.outcome(isWritten: true))))
         #expect(losses(told).map(\.claim) == [claim.id])
-        #expect(store.state.locking.unseenLosses.map(\.claim) == [claim.id])
+        #expect(store.state.locking.claims.unseenLosses.map(\.claim) == [claim.id])
     }
 
     @Test func `a claim or release counts as activity, and opening a session does not`() {

@@ -101,7 +101,7 @@ import Wire
         ]
         let effects = store.settle(.message(source, .entries(entries)), at: time)
         #expect(effects.contains(.send(.entries(entries), to: [other])))
-        #expect(store.state.locking.lock(of: article)?.claim == claim)
+        #expect(store.state.locking.claims.lock(of: article)?.claim == claim)
         #expect(store.state.log.unknownStatements == 1)
     }
 }

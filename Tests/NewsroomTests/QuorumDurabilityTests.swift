@@ -116,7 +116,7 @@ import Wire
     @Test func `an ack with the wrong number of voters is left out of the certificate`() throws {
         let command = Newsroom.Command.claim(article, ClaimDetails(), offline: true)
         store.settle(.command(RequestID(1), command), at: Self.time(10))
-        let claim = try #require(store.state.locking.pending(of: article).first).claim
+        let claim = try #require(store.state.locking.claims.pending(of: article).first).claim
         let voters = try #require(store.state.facts.voters.current)
         func hearAck(of index: Int, size: Int) {
             let signer = Signer(identity: founding.identities[index], newsroom: founding.newsroom)
@@ -127,9 +127,9 @@ import Wire
         }
         hearAck(of: 1, size: 1_000)
         hearAck(of: 2, size: 4)
-        #expect(store.state.locking.lock(of: article) == nil)
+        #expect(store.state.locking.claims.lock(of: article) == nil)
         hearAck(of: 3, size: 4)
-        let acks = store.state.locking.lock(of: article)?.claim.certificate?.acks
+        let acks = store.state.locking.claims.lock(of: article)?.claim.certificate?.acks
         #expect(acks?.map(\.rosterSize) == [4, 4, 4])
     }
 
@@ -184,7 +184,7 @@ import Wire
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: true)), at: 20)
         dispatch(
             .command(RequestID(2), .take(article, ClaimDetails(), offline: true)), at: 20)
-        let mine = store.state.locking.pending(of: article).first {
+        let mine = store.state.locking.claims.pending(of: article).first {
             $0.claim.member == store.state.member
         }
         #expect(mine.map { $0.claim.id.lamport > promised.id.lamport } ?? false)
@@ -202,11 +202,12 @@ import Wire
                     member: founding.identities[2].member),
                 term: Term(clamping: number), supersedes: [first.id])
             _ = hear(words(later, by: 2, version: number), at: 10)
-            #expect(store.state.locking.lockTable.promises[article]?[later.term] == later.id)
+            #expect(store.state.locking.claims.lockTable.promises[article]?[later.term] == later.id)
         }
-        #expect(store.state.locking.lockTable.promises[article]?[first.term] == first.id)
+        #expect(store.state.locking.claims.lockTable.promises[article]?[first.term] == first.id)
         #expect(
-            store.state.locking.lockTable.promises[article]?.count == NewsroomLimits.promisedTerms)
+            store.state.locking.claims.lockTable.promises[article]?.count
+                == NewsroomLimits.promisedTerms)
         let unnamed = claim(by: 3, term: 99, at: 99)
         let obstacles = try #require(refusal(hear(words(unnamed, by: 3), at: 20))).obstacles
         #expect(obstacles.claims.contains(first.id))

@@ -59,7 +59,9 @@ import Wire
 
     /// Returns how many of a member's claims this node knows.
     private func known(of other: Wire.Identity) -> Int {
-        store.state.locking.lockTable.contests.values.count { $0.contenders[other.member] != nil }
+        store.state.locking.claims.lockTable.contests.values.count {
+            $0.contenders[other.member] != nil
+        }
     }
 
     @Test(.slow)

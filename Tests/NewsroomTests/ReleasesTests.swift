@@ -51,7 +51,7 @@ import Wire
         }
         perform(.tick, at: 100_000)
         let most = NewsroomLimits.releases + 1
-        #expect(store.state.locking.lockTable.contests.count <= most)
+        #expect(store.state.locking.claims.lockTable.contests.count <= most)
         #expect(store.state.log.replica.namespaces[store.state.member]?.current?.count ?? 0 <= most)
     }
 

@@ -73,7 +73,7 @@ import Wire
             at: milliseconds)
     }
 
-    private var isHeld: Bool { store.state.locking.lock(of: article) != nil }
+    private var isHeld: Bool { store.state.locking.claims.lock(of: article) != nil }
 
     /// Ticks as the daemon does, so that no gap looks like a suspend.
     private func pass(from start: Int64, until end: Int64) {
@@ -143,7 +143,7 @@ import Wire
         _ = ask(.openSession(tab), at: 10)
         let written = records(claim(in: tab, at: 20))
         #expect(written.contains(.claimOwners(article, ofTab)))
-        let kept = try #require(store.state.locking.lock(of: article)?.claim)
+        let kept = try #require(store.state.locking.claims.lock(of: article)?.claim)
         var boot = boot()
         boot.ownClaims = [kept]
         boot.claimOwners = [article: ofTab]

@@ -69,16 +69,16 @@ import Wire
         }
     }
 
-    private var isHeld: Bool { store.state.locking.lock(of: article) != nil }
+    private var isHeld: Bool { store.state.locking.claims.lock(of: article) != nil }
 
     @Test func `an article moves to the newer session, and back when that session ends`() {
         claim(in: outer, at: 20)
-        let token = store.state.locking.lock(of: article)?.claim.id
+        let token = store.state.locking.claims.lock(of: article)?.claim.id
         #expect(told(claim(in: inner, at: 30)) == [.moved(article, of: outer, to: .elsewhere)])
         let end = ask(.endSession(inner), at: 40)
         #expect(told(end) == [.moved(article, of: outer, to: .here)])
         #expect(reply(end) == .session([]), "nothing is released")
-        #expect(store.state.locking.lock(of: article)?.claim.id == token)
+        #expect(store.state.locking.claims.lock(of: article)?.claim.id == token)
         #expect(reply(ask(.endSession(outer), at: 50)) == .session([article]))
         #expect(!isHeld)
     }
@@ -130,7 +130,7 @@ import Wire
     @Test func `after a restart, the lock stays if the older of its sessions reconnects`() throws {
         claim(in: outer, at: 20)
         claim(in: inner, at: 30)
-        let kept = try #require(store.state.locking.lock(of: article)?.claim)
+        let kept = try #require(store.state.locking.claims.lock(of: article)?.claim)
         let owners = try #require(store.state.locking.sessionTable.claimOwners[article])
         #expect(owners == ClaimOwners(isLasting: false, sessions: [outer, inner]))
         let next = try SharedArticleTests()
@@ -149,7 +149,7 @@ import Wire
         claim(in: outer, at: 20)
         let details = ClaimDetails(session: inner)
         let held = reply(ask(.wait(article, details, isLasting: false), at: 30))
-        #expect(held == .held(try #require(store.state.locking.lock(of: article)?.claim)))
+        #expect(held == .held(try #require(store.state.locking.claims.lock(of: article)?.claim)))
         ask(.endSession(outer), at: 40)
         #expect(isHeld, "the one that waited has it open")
     }

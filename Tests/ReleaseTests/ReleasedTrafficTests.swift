@@ -16,7 +16,7 @@ import Wire
             RecordedTraffic.Shown.Member(
                 member: "\($0.id)", editor: "\($0.names.editor)", role: $0.role.rawValue)
         }
-        let locks = state.locking.locks.map {
+        let locks = state.locking.claims.locks.map {
             RecordedTraffic.Shown.Lock(
                 article: "\($0.claim.article)", claim: "\($0.claim.id)",
                 term: $0.claim.term.number, established: $0.isEstablished)
@@ -24,7 +24,7 @@ import Wire
         #expect(state.policy.rawValue == policy)
         #expect(Set(members) == traffic.shown.members)
         #expect(Set(locks) == traffic.shown.locks)
-        #expect(!locks.isEmpty && state.locking.locks.allSatisfy { $0.condition == .held })
+        #expect(!locks.isEmpty && state.locking.claims.locks.allSatisfy { $0.condition == .held })
         #expect(state.roster.removed.count == 1)
     }
 

@@ -89,7 +89,7 @@ import Testing
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
-        let mine = try #require(cluster[0].state.locking.pending(of: article).first).claim
+        let mine = try #require(cluster[0].state.locking.claims.pending(of: article).first).claim
         var request = Acquisition(
             of: article, entering: nil, within: .seconds(2), in: cluster[0].state.locking)
         #expect(go(&request, cluster[0]).told == [.pending(mine)])

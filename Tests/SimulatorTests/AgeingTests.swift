@@ -45,10 +45,10 @@ import Testing
             pass(days: days, in: cluster, restarting: restarting)
             #expect([0, 1, 3].allSatisfy { cluster[$0].lock(article) == nil })
         }
-        #expect(cluster[0].state.locking.ownClaims.map(\.handoverNote) == [nil])
+        #expect(cluster[0].state.locking.claims.ownClaims.map(\.handoverNote) == [nil])
         cluster[0].ask(.remove(cluster[2].member))
         pass(days: 1, in: cluster)
-        #expect(cluster[1].state.locking.lockTable.contests.isEmpty)
+        #expect(cluster[1].state.locking.claims.lockTable.contests.isEmpty)
     }
 
     @Test func `a lock that only a sleeping laptop remembers does not return`() throws {
@@ -67,7 +67,7 @@ import Testing
         let cluster = try office()
         if isAway { cluster.stop(0) }
         pass(days: 5, in: cluster, restarting: isAway ? [] : [0, 1, 3])
-        #expect(cluster[1].state.locking.lastClaim(of: article)?.handoverNote != nil)
+        #expect(cluster[1].state.locking.claims.lastClaim(of: article)?.handoverNote != nil)
         pass(days: 5, in: cluster, restarting: isAway ? [] : [0, 1, 3])
         cluster[1].claim(article)
         let lock = try #require(cluster[1].lock(article)?.claim)
@@ -93,7 +93,7 @@ import Testing
         for node in cluster.nodes {
             let lock = try #require(node.lock(article)?.claim)
             #expect(lock.correctedChanges?.since == lock.began)
-            #expect(node.state.locking.lastRevision(of: article)?.at == lock.began)
+            #expect(node.state.locking.claims.lastRevision(of: article)?.at == lock.began)
         }
     }
 }

@@ -68,7 +68,7 @@ import Wire
         of member: MemberID, with claim: Claim?, on host: Host, in simulation: Simulation
     ) throws {
         var state = try #require(host.process?.state)
-        state.locking.lockTable.set(
+        state.locking.claims.lockTable.set(
             member, to: claim.map { Contender(claim: $0, isEstablished: false) },
             for: try ArticleID("story"), under: LockPolicy.advisory.rules)
         host.process = Process(

@@ -52,8 +52,8 @@ import Wire
         #expect(after.member == cluster[1].member)
         #expect(after > before, "tokens rise as ever")
         for node in cluster.nodes {
-            guard case .stale = node.state.locking.check(article, before) else {
-                Issue.record("\(node.state.locking.check(article, before))")
+            guard case .stale = node.state.locking.claims.check(article, before) else {
+                Issue.record("\(node.state.locking.claims.check(article, before))")
                 continue
             }
         }
@@ -111,7 +111,7 @@ import Wire
         #expect(cluster[1].lock(article) == nil)
         let lock = try #require(cluster[0].lock(article))
         #expect(lock.condition == .unverified)
-        #expect(cluster[0].state.locking.check(article, nil) == .unverified(lock, .farAhead))
+        #expect(cluster[0].state.locking.claims.check(article, nil) == .unverified(lock, .farAhead))
         #expect(cluster[1].state.node.clockDrivers.map(\.member).contains(cluster[0].member))
     }
 }

@@ -34,7 +34,11 @@ import Testing
     }
 
     private func isCurrent(_ node: Node, _ claim: Claim) -> Bool {
-        if case .current = node.state.locking.check(claim.article, claim.id) { true } else { false }
+        if case .current = node.state.locking.claims.check(claim.article, claim.id) {
+            true
+        } else {
+            false
+        }
     }
 
     @Test(

@@ -51,8 +51,8 @@ import Testing
         cluster.crashForgettingPeers(0)
         cluster.arrive(0)
         #expect(overlaps(cluster[0].announcements) == [cluster[2].member])
-        #expect(overlaps(cluster[0].state.locking.unseen) == [cluster[2].member])
-        #expect(cluster[0].state.locking.unseenLosses.isEmpty)
+        #expect(overlaps(cluster[0].state.locking.claims.unseen) == [cluster[2].member])
+        #expect(cluster[0].state.locking.claims.unseenLosses.isEmpty)
     }
 
     @Test func `a release from before her tenure raises no notice`() throws {
@@ -74,7 +74,7 @@ import Testing
         cluster.run(.seconds(25))
         cluster[2].claim(article)
         cluster.settle()
-        #expect(cluster[3].state.locking.decision(of: article)?.rule == .heldFirst)
+        #expect(cluster[3].state.locking.claims.decision(of: article)?.rule == .heldFirst)
         #expect(ends(on: cluster[3]) == [.lost])
         #expect(!cluster[3].announcements.contains { if case .taken = $0 { true } else { false } })
         #expect(overlaps(cluster[0].announcements).isEmpty)

@@ -178,8 +178,8 @@ import Wire
         cluster.partition([0, bo], [ada, fred, cy])
         cluster[bo].claim(article)
         cluster.run(.milliseconds(500))
-        #expect(cluster[0].state.locking.pending(of: article).count == 1)
-        let last = try #require(cluster[0].state.locking.lastClaim(of: article))
+        #expect(cluster[0].state.locking.claims.pending(of: article).count == 1)
+        let last = try #require(cluster[0].state.locking.claims.lastClaim(of: article))
         #expect(last.member == cluster[bo].member && last.handoverNote == nil)
     }
 
@@ -190,7 +190,7 @@ import Wire
         cluster.partition([0, bo], [ada, fred, cy])
         cluster[bo].ask(.take(article, ClaimDetails(), offline: true, .forced))
         cluster.run(.milliseconds(500))
-        #expect(cluster[0].state.locking.pending(of: article).count == 1)
+        #expect(cluster[0].state.locking.claims.pending(of: article).count == 1)
         depart(bo, by: .removal, in: cluster)
         cluster.heal()
         cluster.run(.seconds(10))

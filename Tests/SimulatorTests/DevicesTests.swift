@@ -32,8 +32,8 @@ import Testing
         _ = vouch(1, for: 0)
         #expect(!isClaimed, "one's own word steals nothing")
         _ = vouch(0, for: 1)
-        #expect(cluster[2].state.locking.isSameEditor(cluster[0].member, cluster[1].member))
-        #expect(!cluster[2].state.locking.isSameEditor(cluster[0].member, cluster[2].member))
+        #expect(cluster[2].state.locking.claims.isSameEditor(cluster[0].member, cluster[1].member))
+        #expect(!cluster[2].state.locking.claims.isSameEditor(cluster[0].member, cluster[2].member))
         #expect(isClaimed)
         cluster.run(.seconds(1))
         #expect(cluster[2].lock(article)?.claim.member == cluster[1].member)
@@ -49,7 +49,7 @@ import Testing
         cluster.run(.seconds(8))
         cluster.start(0)
         cluster.run(.seconds(5))
-        #expect(cluster[1].state.locking.isSameEditor(cluster[0].member, cluster[1].member))
+        #expect(cluster[1].state.locking.claims.isSameEditor(cluster[0].member, cluster[1].member))
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         _ = vouch(0, for: 1, false)
@@ -66,7 +66,7 @@ import Testing
         cluster[0].release(article)
         cluster.leap(.days(8))
         cluster.run(.seconds(30))
-        #expect(cluster[2].state.locking.isSameEditor(cluster[0].member, cluster[1].member))
+        #expect(cluster[2].state.locking.claims.isSameEditor(cluster[0].member, cluster[1].member))
         cluster.settle()
     }
 
@@ -100,7 +100,8 @@ import Testing
         #expect(
             cluster[0].ask(.vouch(last, isOwn: true)) == .full(limit: NewsroomLimits.devices))
         cluster.settle()
-        #expect(cluster[1].state.locking.linkedDevices(by: own).count == NewsroomLimits.devices)
+        #expect(
+            cluster[1].state.locking.claims.linkedDevices(by: own).count == NewsroomLimits.devices)
     }
 
     @Test func `under quorum, a claim also moves a lock between linked devices`() {

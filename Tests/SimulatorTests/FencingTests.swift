@@ -14,7 +14,7 @@ import Testing
     }
 
     private func word(_ node: Node, _ shown: StampID? = nil) -> String {
-        switch node.state.locking.check(article, shown) {
+        switch node.state.locking.claims.check(article, shown) {
         case .current: "current"
         case .staleCopy: "staleCopy"
         case .stale: "stale"
@@ -106,16 +106,20 @@ import Testing
         cluster.run(.seconds(1))
         let first = try claim(cluster[0])
         let held = try #require(cluster[2].lock(article))
-        #expect(try cluster[2].state.locking.check(article, token: first.lamport) == .current(held))
+        #expect(
+            try cluster[2].state.locking.claims.check(article, token: first.lamport)
+                == .current(held))
         cluster[1].take(article)
         cluster.run(.seconds(1))
         let state = cluster[2].state
         let taken = try #require(cluster[2].lock(article))
-        #expect(try state.locking.check(article, token: taken.claim.id.lamport) == .current(taken))
-        #expect(try state.locking.check(article, token: first.lamport) == .stale(taken))
-        #expect(try state.locking.check(article, token: .zero) == .stale(taken))
         #expect(
-            try state.locking.check(article, token: later(than: first).lamport)
+            try state.locking.claims.check(article, token: taken.claim.id.lamport)
+                == .current(taken))
+        #expect(try state.locking.claims.check(article, token: first.lamport) == .stale(taken))
+        #expect(try state.locking.claims.check(article, token: .zero) == .stale(taken))
+        #expect(
+            try state.locking.claims.check(article, token: later(than: first).lamport)
                 == .unverified(taken, .unheardClaim))
     }
 
@@ -126,16 +130,17 @@ import Testing
         cluster[0].claim(article)
         cluster[2].claim(article)
         cluster.run(.seconds(1))
-        let minority = try #require(cluster[0].state.locking.pending(of: article).first?.claim.id)
+        let minority = try #require(
+            cluster[0].state.locking.claims.pending(of: article).first?.claim.id)
         let lock = try #require(cluster[3].lock(article))
         let token = lock.claim.id.lamport
         try #require(minority.lamport == token)
-        #expect(try cluster[3].state.locking.check(article, token: token) == .current(lock))
+        #expect(try cluster[3].state.locking.claims.check(article, token: token) == .current(lock))
         cluster.heal()
         cluster.run(.seconds(10))
         for node in cluster.nodes {
             let error = #expect(throws: AmbiguousToken.self) {
-                try node.state.locking.check(article, token: token)
+                try node.state.locking.claims.check(article, token: token)
             }
             #expect(error?.claims == [minority, lock.claim.id].sorted())
             #expect(word(node, minority) != "current")
@@ -154,7 +159,7 @@ import Testing
         let lock = try #require(cluster[1].lock(article))
         let saved = try #require(lock.claim.revision)
         func verdict(_ copy: Text?) -> Verdict {
-            cluster[1].state.locking.check(article, nil, revision: copy)
+            cluster[1].state.locking.claims.check(article, nil, revision: copy)
         }
         #expect(verdict(older) == .staleCopy(lock, last: saved))
         #expect([last, nil].map(verdict) == [.current(lock), .current(lock)])
@@ -167,9 +172,12 @@ import Testing
         cluster.run(.seconds(1))
         let newer = later(than: try claim(cluster[0]))
         let known = cluster[1].lock(article)
-        #expect(cluster[1].state.locking.check(article, newer) == .unverified(known, .unheardClaim))
+        #expect(
+            cluster[1].state.locking.claims.check(article, newer)
+                == .unverified(known, .unheardClaim))
         func doubt() -> UnverifiedReason? {
-            guard case .unverified(_, let doubt) = cluster[0].state.locking.check(article, nil)
+            guard
+                case .unverified(_, let doubt) = cluster[0].state.locking.claims.check(article, nil)
             else {
                 return nil
             }
@@ -227,8 +235,9 @@ import Testing
         #expect(cluster.nodes.prefix(2).map { word($0, old) } == ["unverified", "unverified"])
         let other = try ArticleID("sports/derby")
         cluster[1].claim(other)
-        let waiting = try #require(cluster[1].state.locking.pending(of: other).first?.claim.id)
-        guard case .pending = cluster[1].state.locking.check(other, waiting) else {
+        let waiting = try #require(
+            cluster[1].state.locking.claims.pending(of: other).first?.claim.id)
+        guard case .pending = cluster[1].state.locking.claims.check(other, waiting) else {
             Issue.record("not pending")
             return
         }

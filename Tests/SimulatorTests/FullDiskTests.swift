@@ -28,7 +28,7 @@ import Wire
         #expect(cluster[0].claim(article) == nil)
         cluster.run(.seconds(1))
         #expect(cluster[0].replies == [.diskRefused(isDone: false)])
-        #expect(cluster[0].state.locking.check(article, nil) == .free)
+        #expect(cluster[0].state.locking.claims.check(article, nil) == .free)
         makeRoom()
         cluster.run(.seconds(10))
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
@@ -140,8 +140,8 @@ import Wire
         fillDisks()
         cluster.heal()
         cluster.run(.seconds(5))
-        guard case .unverified = cluster[0].state.locking.check(article, nil) else {
-            Issue.record("\(cluster[0].state.locking.check(article, nil))")
+        guard case .unverified = cluster[0].state.locking.claims.check(article, nil) else {
+            Issue.record("\(cluster[0].state.locking.claims.check(article, nil))")
             return
         }
         cluster.run(.seconds(25))

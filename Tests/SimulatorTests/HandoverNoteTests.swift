@@ -54,13 +54,13 @@ import Wire
         cluster.run(.seconds(2))
         #expect(articles.map(cluster[0].holds) == [true, true, false])
         #expect(cluster[0].losses.map(\.article) == [articles[2]])
-        let decision = try #require(cluster[2].state.locking.decision(of: articles[2]))
+        let decision = try #require(cluster[2].state.locking.claims.decision(of: articles[2]))
         #expect(
             decision.rule == .lowestStamp && decision.losers.map(\.member) == [cluster[0].member])
-        #expect(cluster[2].state.locking.decision(of: articles[0])?.rule == .unopposed)
+        #expect(cluster[2].state.locking.claims.decision(of: articles[0])?.rule == .unopposed)
         cluster[2].take(articles[2])
         cluster.run(.seconds(1))
-        let next = try #require(cluster[0].state.locking.decision(of: articles[2]))
+        let next = try #require(cluster[0].state.locking.claims.decision(of: articles[2]))
         #expect(next.rule == .takeover && next.losers.map(\.member) == [cluster[1].member])
     }
 

@@ -94,6 +94,6 @@ import Testing
         cluster[1].take(file)
         cluster.arrive(0)
         #expect(cluster[0].losses.isEmpty == (boots && !isUnsaved))
-        #expect(cluster[1].maySave(file) && cluster[1].state.locking.unseen.isEmpty)
+        #expect(cluster[1].maySave(file) && cluster[1].state.locking.claims.unseen.isEmpty)
     }
 }

@@ -75,7 +75,7 @@ import Testing
             Issue.record("\(cluster[2].replies)")
             return
         }
-        if case .current = cluster[2].state.locking.check(article, nil) {
+        if case .current = cluster[2].state.locking.claims.check(article, nil) {
             Issue.record("a save is permitted on both sides")
         }
         cluster.settle()

@@ -174,7 +174,7 @@ import Wire
         cluster.start(1)
         cluster.run(.seconds(4))
         #expect(
-            cluster[1].state.locking.lockTable.contests[article] == nil,
+            cluster[1].state.locking.claims.lockTable.contests[article] == nil,
             "it has heard of nobody's claim")
         #expect(!cluster[1].state.peers.detector.isVerified)
         cluster.heal()

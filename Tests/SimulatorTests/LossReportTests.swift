@@ -76,7 +76,7 @@ import Wire
         cluster[0].take(article)
         cluster.run(.seconds(2))
         #expect(cluster[1].losses.map(\.reason) == [.takenOver])
-        #expect(cluster[1].state.locking.unseenLosses.isEmpty)
+        #expect(cluster[1].state.locking.claims.unseenLosses.isEmpty)
         cluster.crash(1)
         cluster.rates.diskRefusals = 0
         cluster.start(1)

@@ -29,7 +29,7 @@ import Testing
         #expect(cluster[2].state.membership.isOutsider && cluster[2].claim(article) == .forbidden)
         #expect(cluster[2].losses.map(\.reason) == [.removed])
         // It knows that it left, so the only notice is about the article.
-        #expect(cluster[2].state.locking.unseen.count == 1)
+        #expect(cluster[2].state.locking.claims.unseen.count == 1)
     }
 
     @Test func `a member that leaves during a partition is removed when it heals`() throws {

@@ -31,14 +31,14 @@ import Testing
         let cluster = try newsroom(3)
         #expect(isPending(cluster[0].claim(article)))
         #expect(cluster[0].lock(article) == nil)
-        let pending = try #require(cluster[0].state.locking.pending(of: article).first)
+        let pending = try #require(cluster[0].state.locking.claims.pending(of: article).first)
         #expect(pending.missing == 2)
         #expect(pending.waitingFor.count == 3)
         cluster.run(.milliseconds(100))
         for node in cluster.nodes {
             #expect(node.lock(article)?.claim.member == cluster[0].member)
             #expect(node.lock(article)?.isEstablished == true)
-            #expect(node.state.locking.pending(of: article).isEmpty)
+            #expect(node.state.locking.claims.pending(of: article).isEmpty)
         }
         let told = cluster[0].announcements.filter {
             if case .claimed = $0 { true } else { false }
@@ -65,14 +65,14 @@ import Testing
         let cluster = try newsroom(3)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
-        let claim = cluster[0].state.locking.pending(of: article).first?.claim
+        let claim = cluster[0].state.locking.claims.pending(of: article).first?.claim
         #expect(cluster[0].claim(article) == claim.map { .pending($0) })
         guard case .released? = cluster[0].release(article) else {
             Issue.record("not released")
             return
         }
-        #expect(cluster[0].state.locking.pending(of: article).isEmpty)
-        #expect(cluster[0].state.locking.lockTable.attempts.isEmpty)
+        #expect(cluster[0].state.locking.claims.pending(of: article).isEmpty)
+        #expect(cluster[0].state.locking.claims.lockTable.attempts.isEmpty)
         #expect(cluster[0].losses.isEmpty)
     }
 
@@ -89,7 +89,7 @@ import Testing
             #expect(holders(cluster).allSatisfy { $0 == 2 })
         }
         #expect(holders(cluster) == [2], "the majority's side works on")
-        #expect(!cluster[0].state.locking.pending(of: article).isEmpty)
+        #expect(!cluster[0].state.locking.claims.pending(of: article).isEmpty)
         cluster.heal()
         cluster.run(.seconds(10))
         #expect(holders(cluster) == [2])
@@ -103,7 +103,7 @@ import Testing
         cluster[0].claim(article)
         cluster.run(.seconds(30))
         #expect(holders(cluster).isEmpty)
-        let pending = try #require(cluster[0].state.locking.pending(of: article).first)
+        let pending = try #require(cluster[0].state.locking.claims.pending(of: article).first)
         #expect(pending.missing == 1)
         #expect(!pending.waitingFor.contains(cluster[1].member))
         cluster.heal()
@@ -225,7 +225,7 @@ import Testing
         #expect(isPending(cluster[1].claim(article)))
         cluster.run(.seconds(1))
         let claim = try #require(
-            cluster[1].state.locking.pending(of: article).first { $0.missing != nil })
+            cluster[1].state.locking.claims.pending(of: article).first { $0.missing != nil })
         #expect(claim.waitingFor.contains(cluster[1].member))
         cluster.wake(0, leap: NewsroomLimits.horizon)
         cluster.run(.seconds(10))

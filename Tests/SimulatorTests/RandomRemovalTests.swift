@@ -89,10 +89,10 @@ private struct RandomRemovals {
                 faults.append("\(node.index) has another key")
             }
             if state.facts.needsRotation { faults.append("\(node.index) misses a rotation") }
-            if state.locking.lock(of: article)?.claim.id != founder.lock(article)?.claim.id {
+            if state.locking.claims.lock(of: article)?.claim.id != founder.lock(article)?.claim.id {
                 faults.append("\(node.index) shows another holder")
             }
-            if let holder = state.locking.lock(of: article)?.claim.member,
+            if let holder = state.locking.claims.lock(of: article)?.claim.member,
                 roster.members[holder] == nil
             {
                 faults.append("\(node.index) shows a holder that is no member")

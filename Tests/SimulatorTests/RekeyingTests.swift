@@ -52,7 +52,7 @@ import Testing
         for node in [0, 1, 3, 4, next].map({ cluster[$0] }) {
             #expect(node.lock(mine)?.claim.member == cluster[next].member, "node \(node.index)")
             #expect(node.lock(taken)?.claim.member == cluster[3].member, "node \(node.index)")
-            #expect(node.state.locking.isSameEditor(cluster[1].member, cluster[next].member))
+            #expect(node.state.locking.claims.isSameEditor(cluster[1].member, cluster[next].member))
         }
         // It does not claim a released article again at its next start.
         cluster[next].release(mine)

@@ -71,21 +71,21 @@ import Wire
             #expect(removals.map(\.reason) == [reason], "node \(node.index)")
         }
         #expect(cluster[2].losses.map(\.reason) == [.removed])
-        let unseen = cluster[2].state.locking.unseen
-        #expect(unseen.count == 2 && cluster[1].state.locking.unseen.isEmpty)
+        let unseen = cluster[2].state.locking.claims.unseen
+        #expect(unseen.count == 2 && cluster[1].state.locking.claims.unseen.isEmpty)
         guard case .membership(_, let fact)? = unseen.first else {
             Issue.record("the removal is no notice")
             return
         }
         cluster.crash(2)
         cluster.start(2)
-        #expect(cluster[2].state.locking.unseen.count == 2)
+        #expect(cluster[2].state.locking.claims.unseen.count == 2)
         cluster[2].ask(.see([fact.notice]))
         cluster.run(.seconds(1))
-        #expect(cluster[2].state.locking.unseen.count == 1)
+        #expect(cluster[2].state.locking.claims.unseen.count == 1)
         cluster.crash(2)
         cluster.start(2)
-        #expect(cluster[2].state.locking.unseen.count == 1)
+        #expect(cluster[2].state.locking.claims.unseen.count == 1)
     }
 
     @Test func `a refused removal or promotion gives its specific reason`() throws {
@@ -276,7 +276,8 @@ import Wire
         // The removed member restarts without its locks.
         cluster.crash(3)
         cluster.start(3)
-        #expect(cluster[3].state.membership.isOutsider && cluster[3].state.locking.locks.isEmpty)
+        #expect(
+            cluster[3].state.membership.isOutsider && cluster[3].state.locking.claims.locks.isEmpty)
         cluster.run(.seconds(3))
         #expect(cluster[3].state.log.replica.namespaces[cluster[3].member] == nil)
     }

@@ -12,7 +12,7 @@ import Testing
     init() throws { article = try ArticleID("front-page") }
 
     private func forks(of node: Node) -> [String] {
-        node.state.locking.unseen.compactMap { announcement in
+        node.state.locking.claims.unseen.compactMap { announcement in
             guard case .revisionForked(let fork) = announcement else { return nil }
             return "\(fork.own.revision.name) \(fork.other.revision.name)"
         }
@@ -163,7 +163,7 @@ import Testing
             of: cluster[2].host.journal?.entries ?? [], under: LockPolicy.advisory.rules)
         #expect(
             Set(tenures.compactMap { $0.end?.revision?.description }) == ["41", "left", "right"])
-        guard case .revisionForked(let fork)? = cluster[0].state.locking.unseen.first else {
+        guard case .revisionForked(let fork)? = cluster[0].state.locking.claims.unseen.first else {
             return
         }
         cluster[0].ask(.see([fork.own.id]))

@@ -101,10 +101,10 @@ extension Node {
     @Test func `a release does not record the last save again`() throws {
         let (cluster, _) = try cluster()
         try cluster[0].saved("r1", of: article)
-        let saved = try #require(cluster[0].state.locking.lastRevision(of: article))
+        let saved = try #require(cluster[0].state.locking.claims.lastRevision(of: article))
         cluster.run(.seconds(1))
         cluster[0].ask(.release(article, revision: saved.name))
-        #expect(cluster[0].state.locking.lastRevision(of: article) == saved)
+        #expect(cluster[0].state.locking.claims.lastRevision(of: article) == saved)
     }
 
     @Test(arguments: [LockPolicy.advisory, .quorum])

@@ -108,14 +108,14 @@ import Testing
         for _ in 0..<3 {
             cluster.crash(2)
             cluster.start(2)
-            #expect(cluster[2].state.locking.unseenLosses == [lost])
+            #expect(cluster[2].state.locking.claims.unseenLosses == [lost])
         }
         #expect(cluster[2].losses.count == 1, "told once, shown until it is seen")
         cluster[2].ask(.see([lost.claim]))
         cluster.run(.seconds(1))
         cluster.crash(2)
         cluster.start(2)
-        #expect(cluster[2].state.locking.unseenLosses.isEmpty)
+        #expect(cluster[2].state.locking.claims.unseenLosses.isEmpty)
         cluster.settle()
     }
 }

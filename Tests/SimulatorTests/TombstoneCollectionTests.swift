@@ -39,8 +39,8 @@ import Testing
         try sweep(40, by: cluster[0], of: cluster)
         cluster.run(.seconds(3))
         for node in cluster.nodes {
-            #expect(node.state.locking.lockTable.contests.isEmpty)
-            #expect(node.state.locking.lockTable.promises.count <= 10)
+            #expect(node.state.locking.claims.lockTable.contests.isEmpty)
+            #expect(node.state.locking.claims.lockTable.promises.count <= 10)
             #expect(node.state.log.replica.namespaces[cluster[0].member]?.current?.count == 1)
         }
         #expect(
@@ -99,7 +99,7 @@ import Testing
             cluster[0].release(article)
             cluster.run(.seconds(3))
         }
-        #expect(cluster[1].state.locking.lockTable.contests.isEmpty)
+        #expect(cluster[1].state.locking.claims.lockTable.contests.isEmpty)
         cluster[1].claim(article)
         cluster.run(.seconds(2))
         let claim = try #require(cluster[2].lock(article)?.claim)
@@ -120,7 +120,7 @@ import Testing
         }
         cluster[0].release(article)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.locking.lockTable.contests.isEmpty)
+        #expect(cluster[0].state.locking.claims.lockTable.contests.isEmpty)
         cluster.crash(2)
         cluster.start(2)
         cluster.run(.seconds(3))
@@ -151,7 +151,7 @@ import Testing
         cluster.run(.milliseconds(100))
         cluster[0].release(article)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.locking.lockTable.contests.isEmpty)
+        #expect(cluster[0].state.locking.claims.lockTable.contests.isEmpty)
         #expect(cluster[2].lock(article)?.isEstablished == (members > 3))
         cluster.heal()
         cluster.settle()
@@ -176,12 +176,12 @@ import Testing
         for _ in 0..<500 where cluster[0].state.log.version == before {
             cluster.run(.milliseconds(10))
         }
-        #expect(cluster[0].state.locking.lockTable.contests[other] != nil)
+        #expect(cluster[0].state.locking.claims.lockTable.contests[other] != nil)
         cluster[0].claim(article)
         cluster.run(.seconds(2))
         for node in cluster.nodes {
-            #expect(node.state.locking.locks.count == count + 1)
-            #expect(node.state.locking.lockTable.contests[other] == nil)
+            #expect(node.state.locking.claims.locks.count == count + 1)
+            #expect(node.state.locking.claims.lockTable.contests[other] == nil)
         }
     }
 }

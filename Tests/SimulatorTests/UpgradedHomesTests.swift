@@ -51,7 +51,8 @@ import Wire
             guard host === hosts[1] else { continue }
             simulation.ask(.claim(fresh, ClaimDetails(), offline: false), host)
             simulation.run(.seconds(3))
-            #expect(hosts[0].process?.state.locking.lock(of: fresh)?.claim.member == host.member)
+            #expect(
+                hosts[0].process?.state.locking.claims.lock(of: fresh)?.claim.member == host.member)
         }
         // In this archive the third machine was off while its article was taken over and released.
         let taken = try ArticleID("taken")
@@ -59,11 +60,12 @@ import Wire
         try #require(held.count >= 2)
         for host in hosts {
             let state = try #require(host.process?.state)
-            #expect(state.peers.membersHere.count == 3 && state.locking.lock(of: taken) == nil)
+            #expect(
+                state.peers.membersHere.count == 3 && state.locking.claims.lock(of: taken) == nil)
             #expect(state.roster.members.values.count { $0.admission != nil } == 2)
             #expect(state.facts.voters.decided.count == (archive == "advisory" ? 0 : 2))
             for claim in held {
-                let lock = state.locking.lock(of: claim.article)
+                let lock = state.locking.claims.lock(of: claim.article)
                 #expect(lock?.claim.id == claim.id && lock?.condition == .held, "\(claim.article)")
             }
         }

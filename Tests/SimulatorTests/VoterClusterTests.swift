@@ -70,19 +70,19 @@ import Wire
     func `after a majority is lost, the recovery key makes the survivor the only voter`() throws {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.locking.votersToRecover == nil)
+        #expect(cluster[0].state.locking.claims.votersToRecover == nil)
         for lost in [1, 2] { cluster.crash(lost) }
         cluster.run(.seconds(20))
         for lost in [1, 2] {
             #expect(
-                cluster[0].state.locking.votersToRecover == nil,
+                cluster[0].state.locking.claims.votersToRecover == nil,
                 "of those who are to vote 1 is here")
             #expect(cluster[0].ask(.remove(cluster[lost].member)) == .adopted)
         }
         cluster[0].claim(article)
         cluster.run(.seconds(5))
         #expect(holders(cluster).isEmpty)
-        let next = try #require(cluster[0].state.locking.votersToRecover)
+        let next = try #require(cluster[0].state.locking.claims.votersToRecover)
         #expect(next.voters == [cluster[0].member])
         let fact = try Founding.recovery(
             code: TestNewsroom.quorum.recovery, .configuration(next),
@@ -90,7 +90,7 @@ import Wire
         #expect(cluster[0].ask(.adopt(fact)) == .adopted)
         cluster.run(.seconds(5))
         #expect(holders(cluster) == [0])
-        #expect(cluster[0].state.locking.votersToRecover == nil)
+        #expect(cluster[0].state.locking.claims.votersToRecover == nil)
     }
 
     /// Each newcomer is admitted while the previous change is in progress, and any daemon may stop

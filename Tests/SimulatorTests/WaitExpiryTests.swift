@@ -22,7 +22,7 @@ import Testing
     }
 
     private func expiries(_ node: Node) -> [ArticleID] {
-        node.state.locking.unseen.compactMap {
+        node.state.locking.claims.unseen.compactMap {
             if case .answered(let heard) = $0, heard.isExpiry { heard.answer.article } else { nil }
         }
     }

@@ -72,7 +72,7 @@ import Testing
             let article = try ArticleID("story-\(round)")
             let (ada, grace) = (cluster[round], cluster[round + 6])
             func holder(on node: Node) -> MemberID? {
-                node.state.locking.lockTable.lock(of: article)?.member
+                node.state.locking.claims.lockTable.lock(of: article)?.member
             }
             ada.claim(article)
             expectEverywhere("the claim") { holder(on: $0) == ada.member }

@@ -236,7 +236,7 @@ public actor NodeActor {
         guard !isClosed else { return }
         detectStall()
         store.dispatch(TimedAction(at: time ?? clock.now, action)) { timed, effects in
-            let outline = StateOutline(store.state.locking.log.peers)
+            let outline = StateOutline(store.state.locking.claims.log.peers)
             packets.update(
                 roster: outline.rosterDigest, outline.members,
                 instance: outline.instance, key: outline.newsroomKey, at: timed.time.monotonic)

@@ -45,7 +45,8 @@ struct AskCheck {
     private func run(_ span: Span) { simulation.run(.milliseconds(span.milliseconds)) }
 
     private func expectHolder(_ host: Host, _ cause: String) {
-        guard host.process?.state.locking.lock(of: article)?.claim.member != host.member else {
+        guard host.process?.state.locking.claims.lock(of: article)?.claim.member != host.member
+        else {
             return
         }
         simulation.fail(.agents, "node \(host.index) does not hold \(article) after \(cause)")

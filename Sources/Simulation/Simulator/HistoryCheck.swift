@@ -97,7 +97,8 @@ struct HistoryCheck {
             let locking = state.locking
             let open = Set(tenures(of: host).filter { $0.end == nil }.map(\.claim.id))
             // order-free: the result is a set
-            let locks = Set(locking.lockTable.contests.keys.compactMap { locking.lock(of: $0) })
+            let locks = Set(
+                locking.claims.lockTable.contests.keys.compactMap { locking.claims.lock(of: $0) })
             guard let odd = open.symmetricDifference(locks.map(\.claim.id)).min() else { continue }
             let fault = open.contains(odd) ? "an open tenure but no lock" : "a lock but no tenure"
             simulation.fail(.history, "on node \(host.index), the claim \(odd) is \(fault)")
@@ -124,7 +125,7 @@ struct HistoryCheck {
     private func tenures(of host: Host) -> [PastTenure] {
         guard let state = host.process?.state else { return [] }
         return History.tenures(of: host.journal?.entries ?? [], under: state.policy.rules) {
-            state.locking.drop(of: $0.id, on: $0.article)
+            state.locking.claims.drop(of: $0.id, on: $0.article)
         }
     }
 }

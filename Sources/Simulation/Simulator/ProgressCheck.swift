@@ -50,12 +50,13 @@ struct ProgressCheck {
     }
 
     private func claim(of holder: Host, at host: Host) -> Claim? {
-        host.process?.state.locking.lockTable.contests[article]?.contenders[holder.member]?.claim
+        host.process?.state.locking.claims.lockTable.contests[article]?.contenders[holder.member]?
+            .claim
     }
 
     private func expectHolder(_ holder: Host, among hosts: [Host]) {
         for host in hosts
-        where host.process?.state.locking.lock(of: article)?.claim.member != holder.member {
+        where host.process?.state.locking.claims.lock(of: article)?.claim.member != holder.member {
             fail("node \(host.index) does not show node \(holder.index) as the holder in time")
         }
     }

@@ -73,7 +73,7 @@ public final class ScaleRun {
         let claimant = simulation.hosts[0]
         simulation.ask(.claim(article, ClaimDetails(), offline: false), claimant)
         simulation.run(.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds))
-        let claim = claimant.process?.state.locking.lock(of: article)?.claim
+        let claim = claimant.process?.state.locking.claims.lock(of: article)?.claim
         for host in simulation.hosts.dropFirst(running) {
             let acks = Message.plainAcks(
                 claim.map { [PlainAck(article: article, claim: $0.id)] } ?? [], by: host.member)
@@ -96,7 +96,7 @@ public final class ScaleRun {
         output("an idle node sends \(Int(figures.streams.bytes)) bytes per second over links")
         figures.claimSeconds = claim("budget", by: 0).flatMap { article in
             wait(.seconds(120), step: .milliseconds(1)) {
-                self.all { $0.state.locking.lockTable.contests[article]?.lock != nil }
+                self.all { $0.state.locking.claims.lockTable.contests[article]?.lock != nil }
             }
         }
         output("a claim reached all nodes after \(ScaleRun.text(figures.claimSeconds)) s")

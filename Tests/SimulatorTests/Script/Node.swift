@@ -118,7 +118,7 @@ struct Node {
     // MARK: State
 
     /// Returns an article's lock as this node shows it.
-    func lock(_ article: ArticleID) -> LockView? { state.locking.lock(of: article) }
+    func lock(_ article: ArticleID) -> LockView? { state.locking.claims.lock(of: article) }
 
     /// The digest of the replicated state.
     var digest: Bytes32 { state.log.digest(hash: signer.hash) }

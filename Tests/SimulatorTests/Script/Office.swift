@@ -42,7 +42,7 @@ extension Node {
     func check(_ article: ArticleID, from revision: String? = nil) -> Verdict {
         let copy = revision.flatMap { try? Text($0, limit: NewsroomLimits.revisionBytes) }
         dispatch(.checked(article, revision: copy))
-        return state.locking.check(article, nil, revision: copy)
+        return state.locking.claims.check(article, nil, revision: copy)
     }
 
     func maySave(_ article: ArticleID, from revision: String? = nil) -> Bool {
@@ -50,7 +50,7 @@ extension Node {
     }
 
     func doubt(_ article: ArticleID) -> UnverifiedReason? {
-        lock(article).flatMap { state.locking.unverifiedReason(about: $0.claim) }
+        lock(article).flatMap { state.locking.claims.unverifiedReason(about: $0.claim) }
     }
 
     /// Claims an article, and releases it with a revision.
@@ -62,6 +62,6 @@ extension Node {
     }
 
     func lastRevision(_ article: ArticleID) -> String? {
-        state.locking.lastRevision(of: article)?.name.description
+        state.locking.claims.lastRevision(of: article)?.name.description
     }
 }

@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Carries the claims across a restart, a change of the roster and the passing of time.
-extension LockLayer {
+extension ClaimLayer {
     /// This member's newest claim on each article, held or released.
     package var ownClaims: [Claim] {
         log.replica.namespaces[member]?.current?.entries(above: .zero).compactMap { entry in
@@ -11,7 +11,7 @@ extension LockLayer {
     }
 
     /// Restores what the last run persisted besides its claims.
-    mutating func restoreClaimState(_ boot: Boot, _ out: inout Outbox) {
+    mutating func restore(_ boot: Boot, _ out: inout Outbox) {
         lockTable.restore(boot)
         verification = ClaimVerification(boot.memory.departure)
         revisions = RevisionState(boot.memory.saves)

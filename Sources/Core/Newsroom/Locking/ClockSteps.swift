@@ -18,9 +18,9 @@ extension LockLayer {
         }
         // People read times to the minute.
         guard max(step, step * -1) > NewsroomLimits.clockTolerance / 2 else { return }
-        for claim in ownClaims {
+        for claim in claims.ownClaims {
             let corrected = correcting(claim, by: step, setDuring: thisRun)
-            if corrected != claim { amend(corrected, &out) }
+            if corrected != claim { claims.amend(corrected, &out) }
         }
         // After a restart, a time from 1970 would put all claims beyond the horizon.
         log.saveLiveness(&out)

@@ -20,13 +20,14 @@ extension LockLayer {
     /// Runs before a command. Returns the articles to pass to ``endAway(ifHolding:_:)`` after it.
     package mutating func prepare(_ command: Command, _ out: inout Outbox) -> [ArticleID] {
         if let article = command.requirements.article, let details = command.claimDetails {
-            renewOwnClaim(of: article, sessionTable.attributed(details), &out)
+            claims.renewOwnClaim(of: article, sessionTable.attributed(details), &out)
         }
         return ownAway == nil ? [] : articlesClaimedByHand(in: command)
     }
 
     package mutating func endAway(ifHolding articles: [ArticleID], _ out: inout Outbox) {
-        if articles.contains(where: { lockTable.claim(of: $0, by: member)?.isHeld == true }) {
+        if articles.contains(where: { claims.lockTable.claim(of: $0, by: member)?.isHeld == true })
+        {
             setAway(nil, &out)
         }
     }
@@ -42,7 +43,7 @@ extension LockLayer {
             details.resumes == nil
         else { return [] }
         return articles.filter {
-            details.session == nil || lockTable.claim(of: $0, by: member)?.isHeld != true
+            details.session == nil || claims.lockTable.claim(of: $0, by: member)?.isHeld != true
         }
     }
 

@@ -23,18 +23,18 @@ extension LockLayer {
             waitQueue.setEntry(wish, of: member, for: article)
             out.touched.insert(article)
         }
-        indexClaims(changed, of: member, &out)
+        claims.index(changed, of: member, &out)
     }
 
     /// Starts a new instance above every known stamp, and writes its first batch.
     package mutating func beginInstance(keeping kept: [Claim], _ out: inout Outbox) {
         log.renewInstance()
         guard !membership.isOutsider else { return }
-        var batch = rewrite(kept, &out)
+        var batch = claims.rewrite(kept, &out)
         batch += rewriteDevices(&out) + rewriteStatus(&out)
         batch += rewriteLines(&out)
         let presence = Presence(
-            base: log.version.next, forgotten: lockTable.forgotten, software: node.software)
+            base: log.version.next, forgotten: claims.lockTable.forgotten, software: node.software)
         batch.append(write(.presence(presence), .presence, &out))
         log.publish(batch, &out)
         // Written above the base version, so that no lock waits for these actions to arrive.
@@ -43,7 +43,7 @@ extension LockLayer {
 
     /// Deletes released claims and obsolete wait requests.
     package mutating func collectTombstones(_ out: inout Outbox) {
-        guard let step = collectReleases(beside: waitQueue, &out) else { return }
+        guard let step = claims.collectReleases(beside: waitQueue, &out) else { return }
         let rest = step.floor.map { raiseFloor(to: $0, &out) } ?? []
         log.publish(step.entries + rest, recording: step.records, isUrgent: false, &out)
     }
@@ -53,7 +53,7 @@ extension LockLayer {
         batch += rewriteLines(&out)
         log.rewriteActions(&out)
         let presence = Presence(
-            base: log.version.next, floor: floor, forgotten: lockTable.forgotten,
+            base: log.version.next, floor: floor, forgotten: claims.lockTable.forgotten,
             software: node.software)
         return batch + [write(.presence(presence), .presence, &out)]
     }

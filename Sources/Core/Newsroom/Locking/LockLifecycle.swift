@@ -2,13 +2,13 @@ package import Replication
 
 /// Follows this node's start and sleep, and who belongs to the newsroom and is alive.
 extension LockLayer {
-    package var isAtStake: Bool { !waitQueue.waits.isEmpty || !heldArticles.isEmpty }
+    package var isAtStake: Bool { !waitQueue.waits.isEmpty || !claims.heldArticles.isEmpty }
 
     /// Restores what the last run persisted, and returns the claims that this member keeps. No
     /// stamp may be issued before, because it must be above every promised one.
     package mutating func restore(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         (hasInherited, ownAway) = (boot.hasInherited, boot.away)
-        restoreClaimState(boot, &out)
+        claims.restore(boot, &out)
         let kept = keepClaims(boot, &out)
         giftQuota.restore(kept)
         sessionTable.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
@@ -21,7 +21,7 @@ extension LockLayer {
     private mutating func keepClaims(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         let isOut = membership.isOutsider
         let left = boot.lastAlive ?? now.wall
-        let stored = isOut ? [] : datingReleases(boot.ownClaims, at: left, &out)
+        let stored = isOut ? [] : claims.datingReleases(boot.ownClaims, at: left, &out)
         let kept = stored.map { resumed($0, after: boot, &out) }
         guard isOut || !now.wall.isWithin(NewsroomLimits.horizon, after: left) else {
             waitQueue = WaitQueue(waits: boot.waits, ownAnswers: boot.ownAnswers)
@@ -31,20 +31,20 @@ extension LockLayer {
         out.write(
             boot.waits.map { .forgetOwnWish($0.wish.article) }
                 + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
-        return isOut ? [] : expire(kept, absentSince: left, &out)
+        return isOut ? [] : claims.expire(kept, absentSince: left, &out)
     }
 
     /// Begins the run's first instance, once the peers' last known entries have been loaded.
     package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
         markLastKnownLocksAnnounced()
-        resume(kept, &out)
+        claims.resume(kept, &out)
     }
 
     /// Records a suspend, after which this node cannot vouch for its claims.
     package mutating func handleWaking(_ out: inout Outbox) {
         removeSleepMarks(&out)
-        recordAbsence()
+        claims.recordAbsence()
     }
 
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
@@ -56,8 +56,9 @@ extension LockLayer {
         for other in log.replica.namespaces.keys.sorted() where other != member {
             index(log.makeDormant(other, &out), of: other, &out)
         }
-        for article in heldArticles.sorted() { endTenure(of: article) }
-        let released = expire(ownClaims, absentSince: now.wall.deadline(after: slept * -1), &out)
+        for article in claims.heldArticles.sorted() { claims.endTenure(of: article) }
+        let released = claims.expire(
+            claims.ownClaims, absentSince: now.wall.deadline(after: slept * -1), &out)
         out.write(waitQueue.forgetOwn())
         sessionTable.disownAll()
         beginInstance(keeping: released, &out)
@@ -69,14 +70,14 @@ extension LockLayer {
     /// Drops all that this member holds or awaits, because it has been removed.
     package mutating func dropAsOutsider(wasOutsider: Bool, _ out: inout Outbox) {
         if !wasOutsider {
-            for claim in ownClaims where claim.isHeld {
-                reportLoss(of: claim, to: nil, .removed, &out)
+            for claim in claims.ownClaims where claim.isHeld {
+                claims.reportLoss(of: claim, to: nil, .removed, &out)
             }
             // If the removal is invalidated, peers that were away still have some of these
             // claims.
             log.dropPastClaims()
         }
-        out.write(ownClaims.map { .forgetOwnClaim($0.article) } + waitQueue.forgetOwn())
+        out.write(claims.ownClaims.map { .forgetOwnClaim($0.article) } + waitQueue.forgetOwn())
     }
 
     package mutating func forget(member other: MemberID, _ out: inout Outbox) {
@@ -88,7 +89,7 @@ extension LockLayer {
     /// nobody has claimed since, and links the same devices.
     package mutating func applySuccessions(_ out: inout Outbox) {
         // Without a removal, no key has a successor.
-        guard !log.peers.membership.facts.roster.removed.isEmpty else { return }
+        guard !claims.log.peers.membership.facts.roster.removed.isEmpty else { return }
         guard membership.isActive, !membership.isJoining, !peers.isCutOff, !peers.isCloned(member),
             !log.isDiskRefusing
         else {
@@ -111,10 +112,10 @@ extension LockLayer {
     package mutating func follow(_ changes: FailureDetector.Changes, _ out: inout Outbox) {
         out.touchedMembers.formUnion(changes.members)
         if changes.affectsAllLocks || !changes.members.isEmpty { log.recordPresenceChange() }
-        if changes.affectsAllLocks { out.touched.formUnion(lockTable.contests.keys) }
+        if changes.affectsAllLocks { out.touched.formUnion(claims.lockTable.contests.keys) }
         guard !changes.lapsed.isEmpty else { return }
         // order-free: the result is a set
-        for (article, contest) in lockTable.contests {
+        for (article, contest) in claims.lockTable.contests {
             if let holder = contest.lock?.claim.member, changes.lapsed.contains(holder) {
                 out.touched.insert(article)
             }
@@ -128,7 +129,7 @@ extension LockLayer {
 
     /// Handles the return of a member. Its locks that were announced as orphaned are so no longer.
     package mutating func handleReturn(of other: MemberID, _ out: inout Outbox) {
-        acknowledgeReturn(of: other, &out)
+        claims.acknowledgeReturn(of: other, &out)
         out.touched.formUnion(lastAnnounced.orphans(of: other))
     }
 
@@ -138,6 +139,6 @@ extension LockLayer {
         // Release the claims of abandoned sessions before pending claims are retried.
         expireSessions(&out)
         withdrawFoldersIfUnwatched(&out)
-        retry(&out)
+        claims.retry(&out)
     }
 }

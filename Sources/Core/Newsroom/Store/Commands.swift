@@ -79,7 +79,7 @@ extension NewsroomState {
         case .report(let id, let activity): locking.report(activity, of: id, &out)
         case .endSession(let id): locking.endSession(id, &out)
         case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)
-        case .see(let notices): locking.markNoticesSeen(notices, &out)
+        case .see(let notices): locking.claims.markNoticesSeen(notices, &out)
         case .adopt(let fact): propose(membership.adopt(fact, out.signing), &out)
         case .invite where !canProveAdminRole, .rekey where !canProveAdminRole:
             out.answer(.full(limit: NewsroomLimits.credentialFacts))
@@ -87,11 +87,11 @@ extension NewsroomState {
         case .withdraw(let invite): propose(membership.withdraw(invite, out.signing), &out)
         case .grant(let other): propose(membership.grant(other, out.signing), &out)
         case .remove(let other, let reason):
-            let ending = locking.claims(beatenBy: roster.keys(departingWith: other))
+            let ending = locking.claims.beaten(by: roster.keys(departingWith: other))
             propose(membership.remove(other, reason, ending: ending, out.signing), &out)
         case .rekey(let other, let invite, let reason): rekey(other, invite, reason, &out)
         case .leave:
-            let ending = locking.claims(beatenBy: [member])
+            let ending = locking.claims.beaten(by: [member])
             propose(membership.leave(ending: ending, out.signing), &out)
         case .rename(let names): propose(membership.rename(to: names, out.signing), &out)
         case .setNetwork(let network, let isKnown):

@@ -28,14 +28,14 @@ extension NewsroomState {
         let wasOutsider = membership.isOutsider
         if let added = membership.merge(new, stranger: stranger, &out) {
             log.countUnknown(added)
-            locking.passOverOldRecoveries(isStarting: false, &out)
+            locking.claims.passOverOldRecoveries(isStarting: false, &out)
             peers.followRoster()
             // Send before closing links, so that a removed member learns the reason.
             out.send(.facts(added), to: peers.linkTable.greeted(except: id))
             followRoster(after: knew, wasOutsider: wasOutsider, &out)
             if facts.voters.current?.id != voted {
                 membership.resetBallots()
-                locking.applyNewVoters(&out)
+                locking.claims.applyNewVoters(&out)
             }
         }
         // A node that has not been admitted itself does not refuse others.
@@ -56,7 +56,7 @@ extension NewsroomState {
         if roster.orderedIDs != knew.orderedIDs || roster.removed != knew.removed {
             rosterChanged(wasOutsider: wasOutsider, &out)
         } else if roster.ended != knew.ended {
-            locking.followRoster(&out)
+            locking.claims.followRoster(&out)
         }
         membership.announceOverusedInvites(since: knew, &out)
         peers.installRotatedKey(&out)
@@ -80,12 +80,12 @@ extension NewsroomState {
             guard other != member || membership.isOutsider else { continue }
             locking.index(log.forgetEntries(of: other, &out), of: other, &out)
         }
-        locking.followRoster(&out)
+        locking.claims.followRoster(&out)
         // A new member's entries may have been dropped before its admission was known.
         log.syncAgain(&out)
         // A removed member writes nothing more, unless its removal is invalidated.
         if membership.isOutsider {
-            locking.forgetReleases()
+            locking.claims.forgetReleases()
         } else if wasOutsider {
             locking.beginInstance(keeping: [], &out)
             peers.dialDue(&out)
@@ -111,11 +111,13 @@ extension NewsroomState {
     }
 
     mutating func rekey(_ other: MemberID, _ terms: Invite, _ reason: Text?, _ out: inout Outbox) {
-        let held = locking.lockTable.contests.keys.sorted().filter {
-            locking.lockTable.lock(of: $0)?.member == other
+        let held = locking.claims.lockTable.contests.keys.sorted().filter {
+            locking.claims.lockTable.lock(of: $0)?.member == other
         }
-        let devices = roster.orderedIDs.filter { $0 != other && locking.isSameEditor($0, other) }
-        let ending = locking.claims(beatenBy: roster.keys(departingWith: other))
+        let devices = roster.orderedIDs.filter {
+            $0 != other && locking.claims.isSameEditor($0, other)
+        }
+        let ending = locking.claims.beaten(by: roster.keys(departingWith: other))
         let proposal = membership.rekey(
             other, terms, reason, articles: held, devices: devices, ending: ending, out.signing)
         propose(proposal, &out)
@@ -141,7 +143,7 @@ extension NewsroomState {
         guard !roster.seats.isEmpty, !peers.cloneWatch.isSilent, !log.isDiskRefusing else {
             return
         }
-        let ending = locking.claims(beatenBy: roster.strandedSeats)
+        let ending = locking.claims.beaten(by: roster.strandedSeats)
         stage(membership.dueSeatRemovals(ending: ending, out.signing), &out)
     }
 
@@ -151,19 +153,22 @@ extension NewsroomState {
     private var mayVote: Bool { membership.isVoter && !peers.isCloned(member) }
 
     mutating func beginBallotIfDue(_ out: inout Outbox) {
-        guard locking.log.peers.membership.needsBallot, mayVote else {
+        guard locking.claims.log.peers.membership.needsBallot, mayVote else {
             return membership.resetBallots()
         }
         guard let ballot = membership.dueBallot(here: peers.membersHere) else { return }
         adopt(
-            membership.cast(.seal(ballot), open: locking.openClaims, out.signing), from: nil, &out)
+            membership.cast(.seal(ballot), open: locking.claims.openClaims, out.signing), from: nil,
+            &out)
     }
 
     /// Sends all reconfiguration messages that are due. Each may make another one due.
     mutating func vote(_ out: inout Outbox) {
         while !facts.voters.isSettled, mayVote, let vote = membership.dueVote {
             let before = facts.digest
-            adopt(membership.cast(vote, open: locking.openClaims, out.signing), from: nil, &out)
+            adopt(
+                membership.cast(vote, open: locking.claims.openClaims, out.signing), from: nil, &out
+            )
             guard facts.digest != before else { return }
         }
     }

@@ -11,7 +11,7 @@ extension NewsroomState {
         case .entry(let entry):
             entry.member != member && log.replica.knows(entry) && !log.replica.contradicts(entry)
         case .beacon(let beacon): peers.knows(beacon)
-        case .ack(let ack): locking.knows(ack)
+        case .ack(let ack): locking.claims.knows(ack)
         case .fact(let id): facts.facts[id] != nil
         }
     }

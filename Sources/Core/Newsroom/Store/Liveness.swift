@@ -29,13 +29,13 @@ extension NewsroomState {
                 if peers.handleDuplicate(beacon, from: endpoint, on: source, beaconContent, &out) {
                     supersedeDuplicate(&out)
                 }
-            } else if !locking.log.peers.membership.facts.roster.includes(beacon.member) {
+            } else if !locking.claims.log.peers.membership.facts.roster.includes(beacon.member) {
                 node.drop(.notAMember)
             } else if hear(beacon, from: endpoint, on: source, ago: ago, &out) {
                 fresh.append(beacon)
             }
         }
-        locking.log.peers.relay(fresh, except: source, ago: ago, &out)
+        locking.claims.log.peers.relay(fresh, except: source, ago: ago, &out)
     }
 
     /// Handles one beacon. Returns true if it is fresh and should be relayed.
@@ -61,7 +61,7 @@ extension NewsroomState {
                 log.syncIfBehind(beacon, isNew: isRecent, &out)
             }
         }
-        if beacon.twin != nil || locking.log.peers.cloneWatch.hasNotice(of: other) {
+        if beacon.twin != nil || locking.claims.log.peers.cloneWatch.hasNotice(of: other) {
             peers.updateCloneNotice(of: other, &out)
         }
         return true
@@ -97,7 +97,7 @@ extension NewsroomState {
         proveAlive(link.member, hello.instance, at: moment, &out)
         // A handshake proves that both directions work.
         peers.recordAcknowledgement(by: link.member, sent: link.since, received: moment)
-        locking.acknowledgeAgain(to: id, &out)
+        locking.claims.acknowledgeAgain(to: id, &out)
         peers.pruneLinks(after: id, to: link.member, &out)
         // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
         if hello.digestHint == log.digestHint {
@@ -111,12 +111,13 @@ extension NewsroomState {
     // MARK: Connectivity
 
     mutating func updateConnectivity(_ out: inout Outbox) {
-        if let changes = peers.updateConnectivity(isBehind: locking.log.isBehindWithoutLink) {
-            out.touched.formUnion(locking.lockTable.contests.keys)
+        if let changes = peers.updateConnectivity(isBehind: locking.claims.log.isBehindWithoutLink)
+        {
+            out.touched.formUnion(locking.claims.lockTable.contests.keys)
             locking.follow(changes, &out)
         }
         if peers.connectivity == .connected { log.clearLastKnown() }
-        locking.updateVerification(&out)
+        locking.claims.updateVerification(&out)
     }
 
     /// Expires old evidence and requests new evidence. Runs at every tick.
@@ -128,7 +129,7 @@ extension NewsroomState {
         peers.surveyNetworkIfDue(&out)
         // Ignore the editor's own devices and the seats, which also meet on her home network.
         let colleagues = peers.beginIdentification().filter {
-            !locking.isSameEditor(member, $0.member) && !roster.isSeat($0.member)
+            !locking.claims.isSameEditor(member, $0.member) && !roster.isSeat($0.member)
         }
         for link in colleagues.prefix(NewsroomLimits.activeLinks) {
             out.add(.identifyNetwork(link.endpoint))
@@ -137,7 +138,7 @@ extension NewsroomState {
 
     mutating func changeNetwork(_ out: inout Outbox) {
         guard let changes = peers.changeNetwork(&out) else { return }
-        locking.markClaimsUnverified()
+        locking.claims.markClaimsUnverified()
         locking.follow(changes, &out)
     }
 
@@ -154,18 +155,18 @@ extension NewsroomState {
 
     private mutating func supersedeDuplicate(_ out: inout Outbox) {
         guard peers.startsRenewal() else { return }
-        locking.beginInstance(keeping: locking.ownClaims, &out)
+        locking.beginInstance(keeping: locking.claims.ownClaims, &out)
         sendBeacon(&out)
     }
 
     mutating func checkDuplicate(_ out: inout Outbox) {
         if node.uptime > roster.goneAfter { peers.takeRank() }
         supersedeDuplicate(&out)
-        guard locking.log.peers.hasDuplicateEnded else { return }
+        guard locking.claims.log.peers.hasDuplicateEnded else { return }
         if peers.isCloned(member) {
             peers.markDuplicateGone()
             supersedeDuplicate(&out)
-            locking.settle(locking.ownClaims.map(\.article), &out)
+            locking.claims.settle(locking.claims.ownClaims.map(\.article), &out)
             peers.updateCloneNotice(of: member, &out)
         }
         peers.forgetDuplicate()

@@ -6,8 +6,8 @@ extension NewsroomState {
         switch message {
         case .entries(let entries): receive(entries, on: nil, &out)
         case .beacons(let beacons): receive(beacons, from: endpoint, on: nil, &out)
-        case .plainAcks(let acks, let voter): locking.receive(acks, by: voter, on: nil, &out)
-        case .acks(let acks): locking.receive(acks, on: nil, &out)
+        case .plainAcks(let acks, let voter): locking.claims.receive(acks, by: voter, on: nil, &out)
+        case .acks(let acks): locking.claims.receive(acks, on: nil, &out)
         case .ackRefusal(let refusal): receive(refusal, on: nil, &out)
         case .downReport(let other, let instance): peers.probeReported(other, instance, &out)
         default: node.drop(.outOfPlace)
@@ -41,11 +41,11 @@ extension NewsroomState {
             receive(counting, from: nil, on: id, &out)
         case .heardBeacons(let beacons, let ago):
             receive(link.isEnding ? [] : beacons, from: nil, on: id, ago: ago, &out)
-        case .plainAcks(let acks, let voter): locking.receive(acks, by: voter, on: id, &out)
+        case .plainAcks(let acks, let voter): locking.claims.receive(acks, by: voter, on: id, &out)
         case .relayedAcks(let acks, let voter, let hops):
-            locking.receive(relayed: acks, by: voter, hops: hops, on: id, &out)
+            locking.claims.receive(relayed: acks, by: voter, hops: hops, on: id, &out)
         case .downReport(let other, let instance): peers.probeReported(other, instance, &out)
-        case .acks(let acks): locking.receive(acks, on: id, &out)
+        case .acks(let acks): locking.claims.receive(acks, on: id, &out)
         case .ackRefusal(let refusal): receive(refusal, on: id, &out)
         case .digest(let digest, let factsDigest):
             if factsDigest != facts.digest { out.send(.facts(facts.ordered), to: [id]) }
@@ -59,8 +59,8 @@ extension NewsroomState {
     }
 
     private mutating func receive(_ refusal: AckRefusal, on source: LinkID?, _ out: inout Outbox) {
-        guard locking.receive(refusal, on: source, &out) else { return }
+        guard locking.claims.receive(refusal, on: source, &out) else { return }
         receive(refusal.entries, on: source, &out)
-        locking.prepareRetry(after: refusal)
+        locking.claims.prepareRetry(after: refusal)
     }
 }

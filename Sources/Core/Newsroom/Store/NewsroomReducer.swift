@@ -13,7 +13,7 @@ public struct NewsroomReducer: Reducer {
         var out = Outbox(signing: signing)
         state.apply(timed, &out)
         return state.log.release(
-            holdsClaimsBack: state.locking.rules.persistsClaimsBeforeSending, &out)
+            holdsClaimsBack: state.locking.claims.rules.persistsClaimsBeforeSending, &out)
     }
 }
 
@@ -52,7 +52,7 @@ extension NewsroomState {
         locking.announce(&out)
         log.deliverActions(&out)
         // Last, so that all acks of the action go in one message.
-        locking.sendAcks(&out)
+        locking.claims.sendAcks(&out)
         if !out.journal.isEmpty { out.add(.journal(.note(out.journal))) }
     }
 
@@ -87,14 +87,14 @@ extension NewsroomState {
         case .refused(let write, let records):
             log.failWrite(write, &out)
             locking.announceUnwritten(records, &out)
-        case .gathered: locking.flushQueuedAcks(&out)
+        case .gathered: locking.claims.flushQueuedAcks(&out)
         case .checked(let article, let revision):
             locking.recordSaveActivity(of: article)
-            locking.recordWorkingCopy(revision, of: article)
+            locking.claims.recordWorkingCopy(revision, of: article)
         case .sessionClosed(let id): locking.disconnectSession(id)
         case .journalAnswered(let answer):
             log.receive(answer, &out)
-            locking.learnSaves(from: answer, &out)
+            locking.claims.learnSaves(from: answer, &out)
         case .stopping: stop(&out)
         }
     }
@@ -109,7 +109,7 @@ extension NewsroomState {
         if let announced = peers.sleepAnnounced, moment - announced > NewsroomLimits.sleepDelay {
             resume(after: .zero, &out)
         }
-        if moment >= locking.log.peers.beaconDue { sendBeacon(&out) }
+        if moment >= locking.claims.log.peers.beaconDue { sendBeacon(&out) }
         // Update liveness first, because the following steps depend on it.
         locking.follow(peers.updateStatuses(), &out)
         monitorConnectivity(&out)
@@ -122,16 +122,16 @@ extension NewsroomState {
         log.expireActions(&out)
         locking.collectTombstones(&out)
         removeStrandedSeats(&out)
-        let needsRotation = locking.log.peers.membership.facts.needsRotation
+        let needsRotation = locking.claims.log.peers.membership.facts.needsRotation
         membership.rotateKeyIfDue(here: needsRotation ? peers.membersHere : [], &out)
         beginBallotIfDue(&out)
         locking.expireAndRetry(&out)
         log.remind(&out)
         log.keepDurable(&out)
         log.savePeerCacheIfDue(&out)
-        locking.expireSaves(&out)
+        locking.claims.expireSaves(&out)
         checkDuplicate(&out)
-        locking.dropVanishedLocks(&out)
+        locking.claims.dropVanishedLocks(&out)
         log.exchangeHistory(&out)
         locking.applySuccessions(&out)
     }
@@ -192,7 +192,7 @@ extension NewsroomState {
             switch record {
             case .ceiling(let stamp): node.clock.reservationCompleted(stamp)
             case .promise(let article, _, let claim) where claim.member == member:
-                locking.countOwnAck(of: claim, article, &out)
+                locking.claims.countOwnAck(of: claim, article, &out)
             case .ownAction(let action): log.publishAction(action, &out)
             default: continue
             }
@@ -203,7 +203,7 @@ extension NewsroomState {
             membership.completeStaging(&out)
         }
         // The acks that were waiting for the failed write were dropped.
-        if wasRefusing { locking.acknowledgeAgain(to: nil, &out) }
+        if wasRefusing { locking.claims.acknowledgeAgain(to: nil, &out) }
         for (request, command) in commands { begin(command, request, &out) }
     }
 }

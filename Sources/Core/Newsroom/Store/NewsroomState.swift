@@ -5,7 +5,7 @@ public import Replication
 /// Each layer contains the one below, and cannot name those above. This type has no state of its
 /// own: it passes each action to the layers, and their results upwards.
 public struct NewsroomState: Hashable, Sendable {
-    /// Locks, lines, sessions, hand-overs and revisions.
+    /// Sessions, lines and hand-overs, above the claims.
     public internal(set) var locking: LockLayer
 
     /// Creates the state of a node before its first action.
@@ -21,8 +21,8 @@ public struct NewsroomState: Hashable, Sendable {
         retention: RetentionPolicy
     ) {
         let membership = MembershipLayer(of: newsroom, on: LocalNode(member: member, at: time))
-        locking = LockLayer(
-            on: LogLayer(on: PeerLayer(on: membership)), rulebook: rulebook, retention: retention)
+        let log = LogLayer(on: PeerLayer(on: membership))
+        locking = LockLayer(on: ClaimLayer(on: log, rulebook: rulebook, retention: retention))
     }
 
     // A call through one of these shortcuts can copy the whole layer, and retain each of its
@@ -30,38 +30,38 @@ public struct NewsroomState: Hashable, Sendable {
 
     /// The replica and the write gate.
     public internal(set) var log: LogLayer {
-        _read { yield locking.log }
-        _modify { yield &locking.log }
+        _read { yield locking.claims.log }
+        _modify { yield &locking.claims.log }
     }
 
     /// Liveness, links and connectivity.
     public internal(set) var peers: PeerLayer {
-        _read { yield locking.log.peers }
-        _modify { yield &locking.log.peers }
+        _read { yield locking.claims.log.peers }
+        _modify { yield &locking.claims.log.peers }
     }
 
     /// The facts, keys and voters.
     public internal(set) var membership: MembershipLayer {
-        _read { yield locking.log.peers.membership }
-        _modify { yield &locking.log.peers.membership }
+        _read { yield locking.claims.log.peers.membership }
+        _modify { yield &locking.claims.log.peers.membership }
     }
 
     /// This run and its clocks.
     public internal(set) var node: LocalNode {
-        _read { yield locking.log.peers.membership.node }
-        _modify { yield &locking.log.peers.membership.node }
+        _read { yield locking.claims.log.peers.membership.node }
+        _modify { yield &locking.claims.log.peers.membership.node }
     }
 
     /// This member.
-    public var member: MemberID { locking.log.peers.membership.node.member }
+    public var member: MemberID { locking.claims.log.peers.membership.node.member }
     /// When the last action happened.
-    public var now: Time { locking.log.peers.membership.node.now }
+    public var now: Time { locking.claims.log.peers.membership.node.now }
     /// The monotonic time of the last action.
-    public var moment: Moment { locking.log.peers.membership.node.now.monotonic }
+    public var moment: Moment { locking.claims.log.peers.membership.node.now.monotonic }
     /// The signed facts from which the roster is derived.
-    public var facts: FactSet { locking.log.peers.membership.facts }
+    public var facts: FactSet { locking.claims.log.peers.membership.facts }
     /// The newsroom's members.
-    public var roster: Roster { locking.log.peers.membership.facts.roster }
+    public var roster: Roster { locking.claims.log.peers.membership.facts.roster }
     /// The newsroom's lock policy.
-    public var policy: LockPolicy { locking.log.peers.membership.policy }
+    public var policy: LockPolicy { locking.claims.log.peers.membership.policy }
 }

@@ -65,16 +65,17 @@ public struct Refresher: Service {
             let lock = contest.lock
             guard lock != nil || !contest.pending.isEmpty else { return nil }
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
-            isUnverified = lock.flatMap { state.locking.unverifiedReason(about: $0.claim) } != nil
-            saved = state.locking.lastRevision(of: article)?.at
+            isUnverified =
+                lock.flatMap { state.locking.claims.unverifiedReason(about: $0.claim) } != nil
+            saved = state.locking.claims.lastRevision(of: article)?.at
             clockLead = claim.flatMap { state.peers.clockLead(of: $0.member) }.map {
                 Int64((Double($0.milliseconds) / 60_000).rounded())
             }
             handover = lock.flatMap { state.locking.handover(before: $0.claim) }
-            let own = claim?.member == state.member ? state.locking.lock(of: article) : nil
+            let own = claim?.member == state.member ? state.locking.claims.lock(of: article) : nil
             seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
             }
-            pending = contest.pending.isEmpty ? [] : state.locking.pending(of: article)
+            pending = contest.pending.isEmpty ? [] : state.locking.claims.pending(of: article)
         }
 
         func shows(anyOf members: Set<MemberID>) -> Bool {
@@ -117,7 +118,7 @@ public struct Refresher: Service {
         }
         // Scanning a thousand locks would block the node's loop, but a short scan takes less
         // time than waking another thread.
-        let size = state.locking.lockTable.contests.count + state.roster.members.count
+        let size = state.locking.claims.lockTable.contests.count + state.roster.members.count
         let isShort = size <= NewsroomAPILimits.shortScan
         let (visible, news) = isShort ? await scan() : await runOffLoop(scan)
         last = visible
@@ -139,8 +140,8 @@ public struct Refresher: Service {
         var visible = VisibleState()
         visible.subscriptionCount = hub.subscriptionCount
         visible.daemon = await newsroom.summary(of: state)
-        visible.locks.reserveCapacity(state.locking.lockTable.contests.count)
-        for (article, contest) in state.locking.lockTable.contests {
+        visible.locks.reserveCapacity(state.locking.claims.lockTable.contests.count)
+        for (article, contest) in state.locking.claims.lockTable.contests {
             visible.locks[article] = VisibleLock(article, contest, in: state)
         }
         for id in state.roster.orderedIDs {

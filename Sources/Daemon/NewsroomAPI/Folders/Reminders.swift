@@ -19,7 +19,8 @@ struct Reminders {
 
     /// Begins to wait for a program's report. The board itself shows a lock that exists already.
     mutating func expectReport(of article: ArticleID, in state: NewsroomState) {
-        guard state.locking.lock(of: article).map({ $0.condition == .orphaned }) ?? true else {
+        guard state.locking.claims.lock(of: article).map({ $0.condition == .orphaned }) ?? true
+        else {
             return
         }
         openings[article] = Opening(time: state.now.monotonic, claim: state.ownClaim(of: article))
@@ -77,7 +78,7 @@ struct Reminders {
 
 extension NewsroomState {
     fileprivate func ownClaim(of article: ArticleID) -> StampID? {
-        locking.lockTable.contests[article]?.contenders[member]?.claim.id
+        locking.claims.lockTable.contests[article]?.contenders[member]?.claim.id
     }
 }
 

@@ -17,7 +17,7 @@ extension LocalNewsroom {
                 if claim == nil, let token {
                     views.verdict(on: article, token: token, revision: revision)
                 } else {
-                    .success(state.locking.check(article, claim, revision: revision))
+                    .success(state.locking.claims.check(article, claim, revision: revision))
                 }
             return verdict.map { verdict in
                 var answer = answer(verdict, token, revision, views)
@@ -123,7 +123,8 @@ extension Views {
         on article: ArticleID, token: LamportStamp, revision: Text?
     ) -> Result<Verdict, APIError> {
         do throws(AmbiguousToken) {
-            return .success(try state.locking.check(article, token: token, revision: revision))
+            return .success(
+                try state.locking.claims.check(article, token: token, revision: revision))
         } catch {
             let holders = error.claims.map { "\(holder($0.member))" }
             let problem =

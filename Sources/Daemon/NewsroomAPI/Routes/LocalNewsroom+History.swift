@@ -58,7 +58,7 @@ extension LocalNewsroom {
             },
             readLocks: { [node] in
                 let state = await node.read { $0 }
-                return { state.locking.drop(of: $0, on: $1, isRecorded: $2) }
+                return { state.locking.claims.drop(of: $0, on: $1, isRecorded: $2) }
             })
     }
 

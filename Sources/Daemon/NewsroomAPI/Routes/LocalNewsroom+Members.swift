@@ -81,7 +81,7 @@ extension LocalNewsroom {
         }
         guard answer.outcome == .done else { return answer }
         let voters = try await node.read { state throws(APIError) -> Fact? in
-            guard let voters = state.locking.votersToRecover else { return nil }
+            guard let voters = state.locking.claims.votersToRecover else { return nil }
             return try state.recovery(by: code, .configuration(voters))
         }
         if let voters { _ = try await perform(.adopt(voters), for: .recovery, of: member) }

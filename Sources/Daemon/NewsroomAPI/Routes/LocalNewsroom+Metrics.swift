@@ -29,7 +29,7 @@ extension LocalNewsroom {
             await summary(of: state).warnings.count)
         metrics.addConnectivity(of: state)
         metrics.addMembers(of: state)
-        metrics.add("locks", .gauge, "Articles that are locked.", state.locking.locks.count)
+        metrics.add("locks", .gauge, "Articles that are locked.", state.locking.claims.locks.count)
         metrics.add("event_streams", .gauge, "Programs and pages subscribed to events.", hub.count)
         metrics.add(
             "disk_failing", .gauge, "1 while the daemon cannot write to its disk.",

@@ -76,7 +76,7 @@ extension Views {
         state.roster.orderedIDs.compactMap { other in
             guard other != state.member else { return nil }
             let isVouched = state.locking.sessionTable.ownDevices.contains(other)
-            let isOffered = state.locking.linkedDevices(by: other).contains(state.member)
+            let isOffered = state.locking.claims.linkedDevices(by: other).contains(state.member)
             guard isVouched || isOffered else { return nil }
             return Device(
                 holder: holder(other),
@@ -90,8 +90,8 @@ extension Views {
         var open = [member]
         while let next = open.popLast() {
             guard found.insert(next).inserted else { continue }
-            open += state.locking.linkedDevices(by: next).filter {
-                state.locking.isSameEditor(next, $0)
+            open += state.locking.claims.linkedDevices(by: next).filter {
+                state.locking.claims.isSameEditor(next, $0)
             }
         }
         return found.min() ?? member
@@ -114,7 +114,7 @@ extension Views {
     /// Returns whether this member and `other` have both confirmed that they are the same editor.
     func isOwn(_ other: MemberID) -> Bool {
         state.locking.sessionTable.ownDevices.contains(other)
-            && state.locking.linkedDevices(by: other).contains(state.member)
+            && state.locking.claims.linkedDevices(by: other).contains(state.member)
     }
 }
 

@@ -119,13 +119,15 @@ extension LocalNewsroom {
     ) -> EventHub.Cursor {
         let views = Views(state: state)
         let session = id.description
-        let unverified = articles.filter { state.locking.lock(of: $0)?.condition == .unverified }
+        let unverified = articles.filter {
+            state.locking.claims.lock(of: $0)?.condition == .unverified
+        }
         let opened = Event(.session, "the session is open") {
             $0.session = session
             $0.articles = articles.map(\.description)
             $0.unverified = unverified.map(\.description)
         }
-        let losses = state.locking.unseenLosses.filter {
+        let losses = state.locking.claims.unseenLosses.filter {
             state.locking.sessionTable.sessions(thatLost: $0.claim).contains(id)
         }
         // A colleague's flood costs none of these events, and must not close the session.

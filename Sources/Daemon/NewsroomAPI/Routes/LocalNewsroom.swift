@@ -135,7 +135,7 @@ public struct LocalNewsroom: Sendable {
             stateDigest: state.log.summary(
                 hash: Signer(identity: identity, newsroom: state.membership.newsroom).hash
             ).hex,
-            pending: state.locking.ownPending.map(\.claim.article.description),
+            pending: state.locking.claims.ownPending.map(\.claim.article.description),
             lamport: state.node.clock.now.value, version: summary.version,
             instance: summary.instance,
             pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.node.port),

@@ -110,7 +110,9 @@ extension Views {
         let lock = lock(claim)
         let suffix = lock.state == .unverified ? ", unverified" : ""
         let why =
-            state.locking.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
+            state.locking.claims.unverifiedReason(about: claim).map {
+                explanation(of: $0, about: claim)
+            }
             ?? aloneNote
         let held = "you hold \(claim.article) (token \(lock.token)\(suffix))"
         let last = lock.lastRevision.map {
@@ -191,7 +193,7 @@ extension Views {
         let lock = lock(for: command)
         let ahead = lock?.line.prefix(place - 1).last.map { ", after \($0.who)" } ?? ""
         let holder =
-            command.requirements.article.flatMap { state.locking.lock(of: $0)?.claim }.map {
+            command.requirements.article.flatMap { state.locking.claims.lock(of: $0)?.claim }.map {
                 state.locking.isUnsavedOrphan($0)
                     ? blockage(by: $0).after("; ")
                     : TimedText("; \(self.holder(of: $0))\(awayRemark($0.member)) holds it")

@@ -34,7 +34,7 @@ extension Views {
             return nil
         case let reason?:
             let recovery =
-                reason == .noMajority && state.locking.votersToRecover != nil
+                reason == .noMajority && state.locking.claims.votersToRecover != nil
                 ? """
                 . If the missing machines are lost for good, run `byline recover` with the \
                 newsroom's recovery code, so that the remaining members can form a majority

@@ -30,7 +30,7 @@ extension Views {
         case .verified(let claim): return change(.verified, claim)
         case .withdrawn(let claim): return change(.withdrawn, claim, by: holder(of: claim))
         case .pending(let claim):
-            let view = state.locking.pending(of: claim.article).first {
+            let view = state.locking.claims.pending(of: claim.article).first {
                 $0.claim.member == claim.member
             }
             return view.map {
@@ -87,7 +87,7 @@ extension Views {
     }
 
     /// The unseen notices, oldest first.
-    var unseen: [Event] { state.locking.unseen.compactMap(event) }
+    var unseen: [Event] { state.locking.claims.unseen.compactMap(event) }
 
     private func snapshot(
         _ filters: [EventFilter], of daemon: DaemonSummary, isGap: Bool
@@ -146,7 +146,7 @@ extension Views {
     }
 
     private func unverified(_ claim: Claim) -> Event {
-        guard let uncertainty = state.locking.unverifiedReason(about: claim) else {
+        guard let uncertainty = state.locking.claims.unverifiedReason(about: claim) else {
             return change(.unverified, claim)
         }
         let why = explanation(of: uncertainty, about: claim)
@@ -160,7 +160,8 @@ extension Views {
         let names = waiters.map { "\($0.who)\($0.asks ? " (asks)" : "")" }
         let who = names.isEmpty ? "nobody" : names.joined(separator: ", ")
         return Event(.line, "in line for \(article): \(who)", of: "\(article)") {
-            $0.desk = state.locking.lockTable.contests[article]?.deciding?.claim.desk?.description
+            $0.desk =
+                state.locking.claims.lockTable.contests[article]?.deciding?.claim.desk?.description
             $0.line = waiters
             $0.lock = lock(of: article)
         }
@@ -192,7 +193,7 @@ extension Views {
             let text = "you took over \(claim.article)" + handoverRemark(claim)
             return event(.given, text, of: claim) { $0.reason = .takenOver }
         }
-        let contenders = state.locking.lockTable.contests[claim.article]?.contenders
+        let contenders = state.locking.claims.lockTable.contests[claim.article]?.contenders
         let isUnanswered = giver.flatMap { contenders?[$0] }?.claim.loss?.reason == .unanswered
         let text = giver.map {
             isUnanswered
@@ -210,7 +211,9 @@ extension Views {
 
     /// What happens if nobody answers an ask. The asker and the holder are both told this.
     func outlook(for wish: WaitEntry) -> AskOutlook {
-        guard let claim = state.locking.lock(of: wish.article)?.claim else { return .passesIfIdle }
+        guard let claim = state.locking.claims.lock(of: wish.article)?.claim else {
+            return .passesIfIdle
+        }
         if state.locking.yieldsToPerson(wish) { return .passes }
         // Only the holder's machine knows how a claim was made. Others go by its context, which
         // Byline's programs for files and for agents add.
@@ -266,9 +269,10 @@ extension Views {
         switch answer.word {
         case .declined:
             (word, text) = (.decline, "\(holder) declines to hand over \(article)\(said)")
-        case .busy where state.locking.lock(of: answer.article)?.claim.isUnsaved == true:
+        case .busy where state.locking.claims.lock(of: answer.article)?.claim.isUnsaved == true:
             let verb =
-                state.locking.lock(of: answer.article)?.claim.mayHave(or: "has") ?? "may have"
+                state.locking.claims.lock(of: answer.article)?.claim.mayHave(or: "has")
+                ?? "may have"
             word = .busy
             text = "\(holder) \(verb) unsaved changes in \(article) and is keeping it\(said)"
         case .busy where state.locking.isFile(answer.article, watchedBy: heard.by, state.member):
@@ -305,7 +309,8 @@ extension Views {
             words = TimedText(words.text + " at ", since, now: timestamp(state.now.wall)).then(
                 saying(winner?.reason))
         }
-        let own = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
+        let own = state.locking.claims.lockTable.contests[notice.article]?.contenders[state.member]?
+            .claim
         return Event(.lost, words.text + aftermath(of: notice), of: "\(notice.article)") {
             $0.textTime = words.time
             $0.takenBack = winner?.takesBack == true ? true : nil
@@ -337,7 +342,8 @@ extension Views {
 
     /// Returns the member to whom this daemon handed the article after an unanswered ask.
     private func recipient(of notice: Notice) -> Holder? {
-        let last = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
+        let last = state.locking.claims.lockTable.contests[notice.article]?.contenders[
+            state.member]?.claim
         return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
     }
 

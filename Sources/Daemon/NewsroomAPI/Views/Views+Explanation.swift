@@ -5,15 +5,15 @@ internal import Replication
 /// The answer to `byline why`.
 extension Views {
     func explanation(of article: ArticleID) -> Explanation {
-        let claim = state.locking.lock(of: article)?.claim
-        let decision = state.locking.decision(of: article)
+        let claim = state.locking.claims.lock(of: article)?.claim
+        let decision = state.locking.claims.decision(of: article)
         let (outcome, permission) = permission(toSave: article)
         var sentences = claim.map(holding) ?? vacancy(of: article)
         if let claim, let decision {
             sentences.insert(reason(decision, for: claim), at: 1)
             sentences += decision.losers.map { loss(of: $0, to: claim) }
         }
-        sentences += state.locking.pending(of: article).map {
+        sentences += state.locking.claims.pending(of: article).map {
             "the claim by \(holder(of: $0.claim)) is waiting for a majority"
         }
         let waiters = line(of: article).map { "\($0.who)" }
@@ -56,7 +56,7 @@ extension Views {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")
         }
-        if state.locking.lock(of: claim.article)?.condition == .orphaned {
+        if state.locking.claims.lock(of: claim.article)?.condition == .orphaned {
             sentences.append(
                 claim.isUnsaved
                     ? "the holder is gone, and because of those changes the lock moves "
@@ -70,11 +70,11 @@ extension Views {
         let heir = state.locking.heir(of: article).map {
             "it is reserved for \(holder($0)), who is next in line"
         }
-        let saved = state.locking.lastRevision(of: article).map {
+        let saved = state.locking.claims.lastRevision(of: article).map {
             "\(author(of: $0, article)) saved the last revision, \($0.name), "
                 + ago(state.peers.localTime($0.at, of: $0.member))
         }
-        let note = state.locking.lastClaim(of: article).flatMap { last in
+        let note = state.locking.claims.lastClaim(of: article).flatMap { last in
             last.handoverNote.map { "\(holder(of: last)) left a note: \"\($0)\"" }
         }
         return ["nobody holds \(article)"] + [heir, saved, note].compactMap(\.self)
@@ -122,8 +122,8 @@ extension Views {
 
     private func permission(toSave article: ArticleID) -> (CheckOutcome, String) {
         let no = "this machine may not save"
-        let agent = state.locking.lock(of: article)?.claim.agent
-        return switch state.locking.check(article, nil) {
+        let agent = state.locking.claims.lock(of: article)?.claim.agent
+        return switch state.locking.claims.check(article, nil) {
         case .current where agent != nil:
             (.current, "only your agent may save, because it holds the article")
         case .current, .staleCopy:

@@ -60,7 +60,7 @@ extension Views {
     /// Describes the text's state since a loss: whether unsaved changes remain on this machine, and
     /// who has saved it since.
     func aftermath(of notice: Notice) -> String {
-        let contenders = state.locking.lockTable.contests[notice.article]?.contenders
+        let contenders = state.locking.claims.lockTable.contests[notice.article]?.contenders
         guard let mine = contenders?[state.member]?.claim, mine.id == notice.claim, !mine.isHeld
         else { return "" }
         let saved = laterSave(than: mine).map { "\($0.by) has saved \($0.what) since" }
@@ -72,7 +72,8 @@ extension Views {
 
     /// Returns the last save by a colleague since this member's claim ended.
     func laterSave(than mine: Claim) -> (by: Holder, what: String)? {
-        if let last = state.locking.lastRevision(of: mine.article), last.member != state.member,
+        if let last = state.locking.claims.lastRevision(of: mine.article),
+            last.member != state.member,
             last != mine.revision
         {
             return (
@@ -80,8 +81,10 @@ extension Views {
             )
         }
         // order-free: a maximum
-        let last = state.locking.lockTable.contests[mine.article]?.contenders.values.map(\.claim)
-            .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
+        let last = state.locking.claims.lockTable.contests[mine.article]?.contenders.values.map(
+            \.claim
+        )
+        .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
         return last.map { (holder($0.member), "it") }
     }
 

@@ -7,8 +7,8 @@ extension Views {
     private func similarClaims(to article: ArticleID) -> [Claim] {
         var similar: [Claim] = []
         // order-free: sorted below
-        for other in state.locking.lockTable.lookalikes[article] where other != article {
-            guard let contest = state.locking.lockTable.contests[other],
+        for other in state.locking.claims.lockTable.lookalikes[article] where other != article {
+            guard let contest = state.locking.claims.lockTable.contests[other],
                 let claim = contest.lock?.claim ?? contest.pending.first
             else { continue }
             similar.append(claim)

@@ -140,7 +140,7 @@ extension Views {
 
     /// A warning that recovery will replace the voters; empty unless their majority is lost.
     private var recoveredVoters: String {
-        guard let voters = state.locking.votersToRecover?.voters.count else { return "" }
+        guard let voters = state.locking.claims.votersToRecover?.voters.count else { return "" }
         return """
             ; because a majority of the voters is not reachable, all \(voters) members would \
             become voters. If a missing machine is still running somewhere, two editors may hold \

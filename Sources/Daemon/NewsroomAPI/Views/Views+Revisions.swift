@@ -20,16 +20,19 @@ extension Views {
 
     /// Names an agent for as long as the claim under which it saved is its member's latest.
     func author(of revision: Newsroom.Revision, _ article: ArticleID) -> Holder {
-        let claim = state.locking.lockTable.contests[article]?.contenders[revision.member]?.claim
+        let claim = state.locking.claims.lockTable.contests[article]?.contenders[revision.member]?
+            .claim
         let isUnderClaim = claim?.term == revision.position?.term
         return holder(revision.member, agent: isUnderClaim ? claim?.agent?.description : nil)
     }
 
     func revisions(of article: ArticleID) -> RevisionList {
         var list = RevisionList(
-            last: state.locking.lastRevision(of: article).map { revision($0, of: article) },
-            known: state.locking.knownRevisions(of: article).map(\.description))
-        list.saves = state.locking.savedRevisions(of: article).map { revision($0, of: article) }
+            last: state.locking.claims.lastRevision(of: article).map { revision($0, of: article) },
+            known: state.locking.claims.knownRevisions(of: article).map(\.description))
+        list.saves = state.locking.claims.savedRevisions(of: article).map {
+            revision($0, of: article)
+        }
         if let claim = state.locking.guestSave(of: article), let saved = claim.changes?.since {
             let local = { timestamp(state.peers.localTime($0, of: claim.member)) }
             list.guestSave = GuestSave(
@@ -46,7 +49,7 @@ extension Views {
             "\(holder(last.member)) saved revision \(last.name) of \(article), but you "
                 + "have \(copy); fetch the latest revision before you edit"
         }
-        switch state.locking.status(ofCopy: copy, of: article) {
+        switch state.locking.claims.status(ofCopy: copy, of: article) {
         case .current: return nil
         case .superseded(let last): return saved(last)
         case .unknown(let last):

@@ -64,7 +64,7 @@ struct Views {
             var waiter = Waiter(
                 who: holder(wish.member, agent: wish.agent?.description),
                 note: wish.note?.description, asks: wish.ask != nil)
-            if [wish.member, state.locking.lockTable.lock(of: article)?.member].contains(
+            if [wish.member, state.locking.claims.lockTable.lock(of: article)?.member].contains(
                 state.member)
             {
                 waiter.message = wish.ask?.message?.description
@@ -76,7 +76,7 @@ struct Views {
     /// Returns the lock for a claim. The lock is unverified if the claim no longer decides, which
     /// can happen while the response waits for a disk write.
     func lock(_ claim: Claim) -> Lock {
-        if let view = state.locking.lock(of: claim.article), view.claim.id == claim.id {
+        if let view = state.locking.claims.lock(of: claim.article), view.claim.id == claim.id {
             return lock(view)
         }
         return lock(claim, .unverified, false)
@@ -109,7 +109,7 @@ struct Views {
             reason: claim.reason?.description,
             activity: activity(state.locking.activity(of: claim.member)),
             lastActive: state.locking.lastActive(claim.member).map(timestamp),
-            lastRevision: state.locking.lastRevision(of: claim.article).map {
+            lastRevision: state.locking.claims.lastRevision(of: claim.article).map {
                 revision($0, of: claim.article)
             }, line: line)
         lock.changes = claim.correctedChanges.map { changes($0, of: claim.member) }
@@ -139,29 +139,30 @@ struct Views {
     }
 
     func lock(of article: ArticleID) -> Lock? {
-        state.locking.lock(of: article).map { lock($0) }
+        state.locking.claims.lock(of: article).map { lock($0) }
     }
 
     /// Returns the article's lock, or else its first pending claim.
     func lockOrPending(of article: ArticleID) -> Lock? {
-        lock(of: article) ?? state.locking.pending(of: article).first.map { lock($0) }
+        lock(of: article) ?? state.locking.claims.pending(of: article).first.map { lock($0) }
     }
 
     /// Returns the locks and pending claims of a desk, or of all articles if `desk` is nil.
     func locks(desks: [String] = [], among articles: [ArticleID]? = nil) -> [Lock] {
-        let wanted = articles ?? state.locking.lockTable.contests.keys.sorted()
+        let wanted = articles ?? state.locking.claims.lockTable.contests.keys.sorted()
         let all = wanted.flatMap { locks(of: $0) }
         return desks.isEmpty ? all : all.filter { $0.desk.map(desks.contains) == true }
     }
 
     /// Returns the article's lock and its pending claims.
     func locks(of article: ArticleID) -> [Lock] {
-        (lock(of: article).map { [$0] } ?? []) + state.locking.pending(of: article).map { lock($0) }
+        (lock(of: article).map { [$0] } ?? [])
+            + state.locking.claims.pending(of: article).map { lock($0) }
     }
 
     /// Returns this member's pending claim of an article.
     func ownPending(of article: ArticleID) -> Lock? {
-        state.locking.pending(of: article).first { $0.claim.member == state.member }.map {
+        state.locking.claims.pending(of: article).first { $0.claim.member == state.member }.map {
             lock($0)
         }
     }
@@ -189,7 +190,7 @@ struct Views {
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
-            state.locking.lockTable.contests[article]?.lock?.claim.correctedChanges
+            state.locking.claims.lockTable.contests[article]?.lock?.claim.correctedChanges
                 .map { ("\(article)", changes($0, of: member)) }
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }
@@ -200,7 +201,8 @@ struct Views {
     private func agents(_ articles: [ArticleID]) -> [BylineClient.Presence.AgentWork] {
         var work: [String: [String]] = [:]
         for article in articles {
-            guard let agent = state.locking.lockTable.contests[article]?.lock?.claim.agent else {
+            guard let agent = state.locking.claims.lockTable.contests[article]?.lock?.claim.agent
+            else {
                 continue
             }
             work[agent.description, default: []].append(article.description)
@@ -215,7 +217,7 @@ struct Views {
         state.locking.presence.compactMap { view in
             guard !desks.isEmpty else { return presence(view) }
             let editing = view.editing.filter { article in
-                let desk = state.locking.lockTable.lock(of: article)?.desk
+                let desk = state.locking.claims.lockTable.lock(of: article)?.desk
                 return desk.map { desks.contains($0.description) } == true
             }
             return editing.isEmpty ? nil : presence(view, editing: editing)

@@ -19,7 +19,7 @@ public enum Warnings {
                 """)
         }
         if let warning = Views(state: state).connectivityWarning { warnings.append(warning) }
-        if state.locking.votersToRecover != nil && state.peers.connectivity == .connected {
+        if state.locking.claims.votersToRecover != nil && state.peers.connectivity == .connected {
             warn(
                 .votersLost,
                 """
@@ -35,7 +35,7 @@ public enum Warnings {
                 exclusion(in: state))
         case .joining, .member, .cutOff, .stopping: break
         }
-        for view in state.locking.ownPending {
+        for view in state.locking.claims.ownPending {
             let missing = Views(state: state).lock(view).missing
             warn(
                 .pendingClaim,

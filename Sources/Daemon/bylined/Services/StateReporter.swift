@@ -34,7 +34,7 @@ struct StateReporter: Service {
     private var status: String {
         get async {
             await node.read { state in
-                let held = state.locking.locks.count { $0.claim.member == state.member }
+                let held = state.locking.claims.locks.count { $0.claim.member == state.member }
                 let name = state.roster.genesis?.name.description.withoutControls ?? "no newsroom"
                 return "STATUS=\(name): \(state.peers.membersHere.count) of "
                     + "\(state.roster.members.count) members are here; you hold \(held)"

@@ -54,7 +54,9 @@ extension SimulatedClient {
             records?.merges = machine.conflict.merges
             reply(.lookedUp(records))
         case .check(let claim, _):
-            guard case .current = machine.state?.locking.check(article, ProgramView.claimID(claim))
+            guard
+                case .current = machine.state?.locking.claims.check(
+                    article, ProgramView.claimID(claim))
             else {
                 return reply(.checked(.unverified))
             }

@@ -106,7 +106,7 @@ final class Machine {
         view.isConnected = state.peers.connectivity == .connected
         view.isOffline = ![nil, .listening, .sleeping, .syncing].contains(
             state.peers.connectivity.cutOffReason)
-        guard let holder = state.locking.lock(of: article)?.claim.member else { return view }
+        guard let holder = state.locking.claims.lock(of: article)?.claim.member else { return view }
         view.isHolderHere = state.locking.presence(of: holder, editing: [])?.status == .here
         view.isHolderWatching = office.machines.contains {
             $0.member == "\(holder)" && $0.watcher != nil

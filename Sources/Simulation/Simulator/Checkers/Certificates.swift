@@ -78,7 +78,8 @@ final class Certificates: Checker {
     private func isHeld(_ claim: Claim, by host: Host) -> Bool {
         guard host.member == claim.member else { return false }
         let own =
-            host.process?.state.locking.lockTable.contests[claim.article]?.contenders[host.member]?
+            host.process?.state.locking.claims.lockTable.contests[claim.article]?.contenders[
+                host.member]?
             .claim
             ?? host.disk.ownClaim(claim.article)
         return own?.id == claim.id && own?.isHeld == true

@@ -54,7 +54,7 @@ final class Clones: Checker {
     }
 
     private func claims(at host: Host) -> [StampID] {
-        guard let table = host.process?.state.locking.lockTable else { return [] }
+        guard let table = host.process?.state.locking.claims.lockTable else { return [] }
         // order-free: its caller makes sets
         return table.contests.values.flatMap { $0.contenders.values.map(\.claim.id) }
     }
@@ -68,7 +68,7 @@ final class Clones: Checker {
             simulation.fail(.clones, "node \(host.index) started a new instance while cloned")
         }
         // order-free: any of them
-        for contest in state.locking.lockTable.contests.values {
+        for contest in state.locking.claims.lockTable.contests.values {
             guard let lock = contest.lock?.claim, cloned.contains(lock.member),
                 simulation.permits(lock.article, lock.id, on: state)
             else { continue }

@@ -55,7 +55,7 @@ final class Honesty: Checker {
         case .plainAcks(let acks, host.member), .relayedAcks(let acks, host.member, _):
             for ack in acks where !isByzantineClaim(ack.claim, simulation) {
                 // A node only acknowledges claims that it knows.
-                let contest = host.process?.state.locking.lockTable.contests[ack.article]
+                let contest = host.process?.state.locking.claims.lockTable.contests[ack.article]
                 let claim = contest?.contenders[ack.claim.member]?.claim
                 if let claim, claim.id == ack.claim {
                     acked(ack.claim, ack.article, claim.term, host, simulation)

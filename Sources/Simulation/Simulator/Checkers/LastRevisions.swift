@@ -48,8 +48,12 @@ final class LastRevisions: Checker {
     private func compare(
         _ known: inout Known, with state: NewsroomState, of host: Host, _ simulation: Simulation
     ) {
-        for article in Set(known.last.keys).union(state.locking.lockTable.contests.keys).sorted() {
-            let (before, now) = (known.last[article], state.locking.lastRevision(of: article))
+        for article in Set(known.last.keys).union(state.locking.claims.lockTable.contests.keys)
+            .sorted()
+        {
+            let (before, now) = (
+                known.last[article], state.locking.claims.lastRevision(of: article)
+            )
             guard now != before else { continue }
             known.last[article] = now
             if let now, saved[now] == nil { saved[now] = simulation.now }

@@ -65,7 +65,8 @@ final class Lines: Checker {
         guard let waits = waits[host.index], !waits.isEmpty else { return }
         if case .command(_, .wait(let article, _, _)) = action, waits[article] != nil,
             !process.state.peers.detector.isVerified,
-            let own = process.state.locking.lockTable.contests[article]?.contenders[host.member]?
+            let own = process.state.locking.claims.lockTable.contests[article]?.contenders[
+                host.member]?
                 .claim,
             effects.contains(where: { writes(own.id, $0) })
         {
@@ -88,7 +89,7 @@ final class Lines: Checker {
         let known = offered[host.index] ?? [:]
         for article in known.isEmpty ? [] : known.keys.sorted() {
             let left = known[article]
-            let deciding = process.state.locking.lockTable.contests[article]?.deciding?.claim
+            let deciding = process.state.locking.claims.lockTable.contests[article]?.deciding?.claim
             // An offer lapses if its author claims again and loses.
             if deciding?.id != left?.claim || deciding?.offer != left?.offer {
                 offered[host.index]?[article] = nil
@@ -98,7 +99,7 @@ final class Lines: Checker {
             }
         }
         // order-free: each article on its own
-        for (article, contest) in process.state.locking.lockTable.contests
+        for (article, contest) in process.state.locking.claims.lockTable.contests
         where contest.deciding?.claim.offer != nil && offered[host.index]?[article] == nil {
             guard let claim = contest.deciding?.claim, let offer = claim.offer,
                 answered[host.index]?.contains(claim.id) != true
@@ -115,8 +116,10 @@ final class Lines: Checker {
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
         guard let wait = waits[host.index]?[article], !state.membership.isOutsider else { return }
-        if state.locking.lockTable.contests[article]?.lock?.claim.member == host.member { return }
-        let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+        if state.locking.claims.lockTable.contests[article]?.lock?.claim.member == host.member {
+            return
+        }
+        let own = state.locking.claims.lockTable.contests[article]?.contenders[host.member]?.claim
         if let own, own.id.lamport > wait.stamp { return }
         let isWithdrawn =
             state.log.replica.entry(host.member, .wish(article))?.payload.body == .withdrawnWish
@@ -217,7 +220,8 @@ final class Lines: Checker {
     private func checkTurn(
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
-        guard state.locking.lock(of: article) == nil, state.locking.pending(of: article).isEmpty,
+        guard state.locking.claims.lock(of: article) == nil,
+            state.locking.claims.pending(of: article).isEmpty,
             !state.peers.isCutOff,
             state.locking.line(of: article).first?.member == host.member
         else { return }

@@ -51,7 +51,7 @@ final class Liveness: Checker {
         }
         let isBusy = hosts.contains { host in
             guard let state = host.process?.state else { return false }
-            return state.locking.isCollecting || state.facts.voters.isDeciding
+            return state.locking.claims.isCollecting || state.facts.voters.isDeciding
         }
         if Set(digests).count > 1 && !isBusy {
             simulation.fail(
@@ -102,9 +102,10 @@ final class Liveness: Checker {
                     .liveness, "node \(host.index) warns about \(TraceText.short(other)) at the end"
                 )
             }
-            for article in state.locking.lockTable.contests.keys.sorted() {
-                let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
-                let lock = state.locking.lock(of: article)
+            for article in state.locking.claims.lockTable.contests.keys.sorted() {
+                let own = state.locking.claims.lockTable.contests[article]?.contenders[host.member]?
+                    .claim
+                let lock = state.locking.claims.lock(of: article)
                 if own?.isHeld == true && lock?.claim.member != host.member {
                     checkWaiting(article, state, host, simulation)
                 }
@@ -123,7 +124,10 @@ final class Liveness: Checker {
     private func checkWaiting(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
-        guard let pending = state.locking.pending(of: article).first(where: { $0.missing != nil })
+        guard
+            let pending = state.locking.claims.pending(of: article).first(where: {
+                $0.missing != nil
+            })
         else {
             // A node that lost its promises with its disk may have let two claims of one term be
             // certified.

@@ -83,7 +83,8 @@ final class Notices: Checker {
     /// Adds the peers' locks loaded from disk. They are not announced: subscribers get them from
     /// the snapshot.
     private func watchLastKnownLocks(of host: Host) {
-        for lock in host.process?.state.locking.locks ?? [] where lock.claim.member != host.member {
+        for lock in host.process?.state.locking.claims.locks ?? []
+        where lock.claim.member != host.member {
             watched[host.index, default: [:]][lock.claim.article] = lock.claim.member
         }
     }
@@ -337,9 +338,10 @@ final class Notices: Checker {
         let doubted = uncertainArticles[host.index] ?? []
         for article in Set(all.map(\.article)).subtracting(doubted).sorted() {
             let ofArticle = all.filter { $0.article == article && $0.end != .forgotten }
-            let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+            let own = state.locking.claims.lockTable.contests[article]?.contenders[host.member]?
+                .claim
             let waits = state.policy == .quorum && own?.isHeld == true
-            let holds = waits || state.locking.lock(of: article)?.claim.member == host.member
+            let holds = waits || state.locking.claims.lock(of: article)?.claim.member == host.member
             if let last = ofArticle.last, (last.end == nil) != holds {
                 let end = last.end.map { "\($0)" } ?? "held"
                 simulation.fail(
@@ -355,8 +357,9 @@ final class Notices: Checker {
                         + "claimed at \(open.start.value)")
             }
         }
-        for article in state.locking.lockTable.contests.keys.sorted()
-        where watched[host.index]?[article] != state.locking.lock(of: article)?.claim.member {
+        for article in state.locking.claims.lockTable.contests.keys.sorted()
+        where watched[host.index]?[article] != state.locking.claims.lock(of: article)?.claim.member
+        {
             simulation.fail(
                 .notices, "subscribers of node \(host.index) have the wrong holder of \(article)")
         }

@@ -16,7 +16,7 @@ final class OneHolder: Checker {
 
     private func checkHolders(at process: Process, of host: Host, _ simulation: Simulation) {
         // order-free: any of them
-        for contest in process.state.locking.lockTable.contests.values {
+        for contest in process.state.locking.claims.lockTable.contests.values {
             guard let lock = contest.lock?.claim else { continue }
             if !process.state.roster.includes(lock.member) {
                 simulation.fail(
@@ -32,11 +32,12 @@ final class OneHolder: Checker {
         for view in state.locking.presence {
             for article in view.editing { editing[article, default: []].append(view.member.id) }
         }
-        for lock in state.locking.locks where editing[lock.claim.article] != [lock.claim.member] {
+        for lock in state.locking.claims.locks
+        where editing[lock.claim.article] != [lock.claim.member] {
             simulation.fail(
                 .oneHolder, "node \(host.index) shows \(lock.claim.article) with two holders")
         }
-        if editing.count != state.locking.locks.count {
+        if editing.count != state.locking.claims.locks.count {
             simulation.fail(.oneHolder, "node \(host.index) shows an editor without a lock")
         }
     }

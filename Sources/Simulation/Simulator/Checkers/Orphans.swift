@@ -36,12 +36,12 @@ final class Orphans: Checker {
         else { return }
         for named in claim.supersedes where named.member != host.member {
             guard
-                let before = state.locking.lockTable.contests[claim.article]?.contenders[
+                let before = state.locking.claims.lockTable.contests[claim.article]?.contenders[
                     named.member]?
                     .claim,
                 before.id == named, before.isHeld,
                 // An editor may move her own lock between her devices.
-                !state.locking.isSameEditor(named.member, host.member)
+                !state.locking.claims.isSameEditor(named.member, host.member)
             else { continue }
             // If two machines share a key, the link may lead to the other machine.
             for peer in simulation.hosts

@@ -80,7 +80,7 @@ final class ReportedSaves: Checker {
     private func checkTyping(_ host: Host, _ state: NewsroomState, _ simulation: Simulation) {
         guard let all = typing[host.index], !all.isEmpty else { return }
         func claim(of typing: Typing) -> Claim? {
-            state.locking.lockTable.contests[typing.article]?.contenders[host.member]?.claim
+            state.locking.claims.lockTable.contests[typing.article]?.contenders[host.member]?.claim
         }
         let open = all.filter { typing in
             let sessions = state.locking.sessionTable.claimOwners[typing.article]?.sessions ?? []

@@ -20,7 +20,7 @@ final class Revisions: Checker {
             guard simulation.changedHost != nil, let process = host.process else { return }
             var known = known[host.index].take() ?? Known()
             // order-free: each article on its own
-            for (article, contest) in process.state.locking.lockTable.contests {
+            for (article, contest) in process.state.locking.claims.lockTable.contests {
                 checkArticle(at: article, contest, action, host, process, &known, simulation)
             }
             self.known[host.index] = known

@@ -30,7 +30,7 @@ final class Revivals: Checker {
         guard case .removal(let removal) = fact.body else { return }
         beaten = beaten.filter { $0.value != removal.member }
         // order-free: builds a dictionary
-        for (article, contest) in state.locking.lockTable.contests {
+        for (article, contest) in state.locking.claims.lockTable.contests {
             guard let last = contest.contenders[removal.member],
                 state.policy == .advisory || last.isEstablished || last.isPastEstablished
             else { continue }
@@ -47,9 +47,10 @@ final class Revivals: Checker {
 
     private func check(_ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state else { return }
-        let contests = state.locking.lockTable.contests
+        let contests = state.locking.claims.lockTable.contests
         for article in contests.keys.sorted() {
-            guard let contest = contests[article], let last = state.locking.lastClaim(of: article)
+            guard let contest = contests[article],
+                let last = state.locking.claims.lastClaim(of: article)
             else { continue }
             if let revival = revival(of: last, in: state, simulation) {
                 simulation.fail(

@@ -25,7 +25,7 @@ final class SameState: Checker {
         // Most events change neither the inputs nor the derived state.
         let mark = fingerprint(of: process)
         guard exchange(&fingerprints[host.index], with: mark) != mark else { return }
-        for article in process.state.locking.lockTable.contests.keys.sorted() {
+        for article in process.state.locking.claims.lockTable.contests.keys.sorted() {
             check(article, process, host, simulation)
         }
     }
@@ -46,7 +46,7 @@ final class SameState: Checker {
             }
             sum &+= mixer.value
         }
-        for contest in process.state.locking.lockTable.contests.values {  // order-free: a sum
+        for contest in process.state.locking.claims.lockTable.contests.values {  // order-free: a sum
             sum &+= derived(contest)
         }
         var mixer = Mixer(seed: sum)
@@ -83,7 +83,7 @@ final class SameState: Checker {
                 source.mix(isEnded(claim, in: process.state) ? 1 : 0)
             }
         }
-        let derived = derived(process.state.locking.lockTable.contests[article])
+        let derived = derived(process.state.locking.claims.lockTable.contests[article])
         if let before = known[source.value] {
             if before != derived {
                 simulation.fail(
@@ -115,7 +115,7 @@ final class SameState: Checker {
             voters: state.facts.voters.decided)
         var expected = oracle.deciding(claims)
         if let claim = expected, isEnded(claim, in: state) { expected?.status = .released }
-        let deciding = state.locking.lockTable.contests[article]?.deciding
+        let deciding = state.locking.claims.lockTable.contests[article]?.deciding
         guard
             deciding?.claim.id != expected?.id || deciding?.claim.isHeld != expected?.isHeld
                 || deciding?.isEstablished != expected.map(oracle.isEstablished)

@@ -91,9 +91,10 @@ final class SavePermission: Checker {
             if let alone = runs[host.index]?.wasAlone, now - alone <= Self.arrival { return }
         }
         // order-free: any of them
-        let permitted = state.locking.lockTable.contests.values.compactMap(\.lock?.claim).first {
-            $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
-        }
+        let permitted = state.locking.claims.lockTable.contests.values.compactMap(\.lock?.claim)
+            .first {
+                $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
+            }
         guard let permitted else { return }
         simulation.fail(
             .savePermission,

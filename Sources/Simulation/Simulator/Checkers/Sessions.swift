@@ -189,7 +189,8 @@ final class Sessions: Checker {
                 let isGone = run.connections[id] ?? 0 <= 0 && away >= grace
                 let isKept =
                     state.roster.isSeat(host.member) && owned.sessions == [id]
-                    && state.locking.lockTable.lock(of: article)?.changes?.isBySession == true
+                    && state.locking.claims.lockTable.lock(of: article)?.changes?.isBySession
+                        == true
                 if owned.leases[id].map({ now >= $0 }) ?? (isGone && !isKept) {
                     forget(id, article, host)
                 }
@@ -206,7 +207,8 @@ final class Sessions: Checker {
         else { return }
         for article in run.owned.keys.sorted() {
             guard let owned = run.owned[article],
-                let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+                let own = state.locking.claims.lockTable.contests[article]?.contenders[host.member]?
+                    .claim
             else { continue }
             let isOver = !owned.isLasting && owned.sessions.isEmpty
             let isHeld = own.isHeld && own.since == owned.since
@@ -241,7 +243,8 @@ final class Sessions: Checker {
     /// a session is blamed only for its own releases.
     private func recordHeldClaims(_ host: Host, _ state: NewsroomState) {
         for article in (runs[host.index]?.owned.keys.sorted() ?? []) {
-            let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+            let own = state.locking.claims.lockTable.contests[article]?.contenders[host.member]?
+                .claim
             let since = runs[host.index]?.owned[article]?.since
             runs[host.index]?.owned[article]?.wasHeld = own?.isHeld == true && own?.since == since
             guard own?.agent != nil else { continue }

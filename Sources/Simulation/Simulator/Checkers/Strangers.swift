@@ -47,7 +47,7 @@ final class Strangers: Checker {
                 "node \(host.index) has a link to non-member \(TraceText.short(link.member))")
         }
         // order-free: any of them
-        for claim in process.state.locking.lockTable.acknowledged.values {
+        for claim in process.state.locking.claims.lockTable.acknowledged.values {
             // order-free: any of them
             let voter = claim.members.first { !process.state.roster.includes($0) }
             if let voter {

@@ -52,7 +52,7 @@ final class Tokens: Checker {
 
     private func recordTokens(_ process: Process) {
         // order-free: a set
-        for contest in process.state.locking.lockTable.contests.values {
+        for contest in process.state.locking.claims.lockTable.contests.values {
             guard let lock = contest.lock?.claim, lock.member == process.state.member else {
                 continue
             }
@@ -70,7 +70,7 @@ final class Tokens: Checker {
     private func checkEqualTokens(at process: Process, _ simulation: Simulation) {
         // order-free: any of them
         for article in ambiguous {
-            guard let lock = process.state.locking.lockTable.contests[article]?.lock?.claim,
+            guard let lock = process.state.locking.claims.lockTable.contests[article]?.lock?.claim,
                 let others = shown[article]
             else { continue }
             // order-free: any of them
@@ -105,8 +105,8 @@ final class Tokens: Checker {
 
     private func checkFinalState(_ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state, host.isHonest else { return }
-        for article in state.locking.lockTable.contests.keys.sorted() {
-            guard let contest = state.locking.lockTable.contests[article],
+        for article in state.locking.claims.lockTable.contests.keys.sorted() {
+            guard let contest = state.locking.claims.lockTable.contests[article],
                 let lock = contest.lock?.claim,
                 !simulation.isExempt(from: .tokens)
             else { continue }

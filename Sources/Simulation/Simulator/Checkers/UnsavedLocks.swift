@@ -22,7 +22,7 @@ final class UnsavedLocks: Checker {
                 }
             }
             // order-free: a dictionary comes out
-            known[host.index] = process.state.locking.lockTable.contests.compactMapValues {
+            known[host.index] = process.state.locking.claims.lockTable.contests.compactMapValues {
                 contest in
                 contest.lock.flatMap {
                     $0.claim.isUnsaved && $0.claim.member != host.member ? $0.claim : nil
@@ -43,7 +43,7 @@ final class UnsavedLocks: Checker {
         }
         if isTaken { takeovers[host.index, default: [:]][claim.article] = claim.since }
         guard takeovers[host.index]?[claim.article] != claim.since else { return }
-        let contenders = process.state.locking.lockTable.contests[claim.article]?.contenders
+        let contenders = process.state.locking.claims.lockTable.contests[claim.article]?.contenders
         guard let lock = known[host.index]?[claim.article], claim.term > lock.term,
             // A claim that is certified later counts too, unless it began as a take-over.
             claim.since == process.state.now.wall

@@ -110,7 +110,8 @@ final class Unverified: Checker {
         if decidesAlone { runs[host.index]?.unsyncedSince = nil }
         guard !decidesAlone, !isAlone || run.hasLeftColleagues else { return }
         // order-free: any of them
-        let own = state.locking.lockTable.contests.values.compactMap { $0.lock?.claim }.first {
+        let own = state.locking.claims.lockTable.contests.values.compactMap { $0.lock?.claim }.first
+        {
             $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
                 && !isNew($0, since: run, host) && !(isAlone && run.confirmed.contains($0.article))
         }

@@ -71,7 +71,8 @@ final class Winners: Checker {
     }
 
     private func rivals(of host: Host, for article: ArticleID) -> [Claim] {
-        let contenders = host.process?.state.locking.lockTable.contests[article]?.contenders ?? [:]
+        let contenders =
+            host.process?.state.locking.claims.lockTable.contests[article]?.contenders ?? [:]
         // order-free: callers test any or all of them
         return contenders.values.map(\.claim).filter { $0.member != host.member }
     }

@@ -47,11 +47,11 @@ extension PlantedBug {
     private func replacement(for command: Command, in state: NewsroomState) -> Command? {
         switch (self, command) {
         case (.unsavedOrphanClaimed, .claim(let article, let details, let offline)):
-            let lock = state.locking.lockTable.lock(of: article)
+            let lock = state.locking.claims.lockTable.lock(of: article)
             guard lock.map(state.locking.isUnsavedOrphan) == true else { return nil }
             return .take(article, details, offline: offline, .confirmed)
         case (.offerIgnored, .claim(let article, let details, let offline)):
-            guard state.locking.lockTable.lock(of: article) == nil else { return nil }
+            guard state.locking.claims.lockTable.lock(of: article) == nil else { return nil }
             return .take(article, details, offline: offline, .confirmed)
         case (.failureTakenForSave, .reportChanges(let article, let report))
         where report.cannotSave:

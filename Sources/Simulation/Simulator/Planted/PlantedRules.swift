@@ -69,9 +69,9 @@ extension Simulation {
     func permits(
         _ article: ArticleID, _ claim: StampID, revision copy: Text? = nil, on state: NewsroomState
     ) -> Bool {
-        let lock = state.locking.lock(of: article)?.claim.id
+        let lock = state.locking.claims.lock(of: article)?.claim.id
         let isTokenAlone = bug == .tokenAloneCompared && lock?.lamport == claim.lamport
-        switch state.locking.check(article, isTokenAlone ? lock : claim, revision: copy) {
+        switch state.locking.claims.check(article, isTokenAlone ? lock : claim, revision: copy) {
         case .current: return true
         case .staleCopy: return bug == .revisionNotCompared
         case .unverified(let lock?, .cutOff(.behind)) where bug == .missedWriteIgnored:

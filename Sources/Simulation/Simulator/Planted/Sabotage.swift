@@ -53,7 +53,8 @@ extension Simulation {
             var effects = next(timed)
             for entry in timed.action.receivedMessage?.carriedEntries ?? [] {
                 guard case .claim(let claim) = entry.payload.body, claim.isHeld,
-                    let promised = state().locking.lockTable.promises[claim.article]?[claim.term],
+                    let promised = state().locking.claims.lockTable.promises[claim.article]?[
+                        claim.term],
                     promised != claim.id
                 else { continue }
                 let ack = PlainAck(article: claim.article, claim: claim.id)

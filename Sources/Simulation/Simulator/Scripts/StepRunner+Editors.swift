@@ -116,11 +116,11 @@ extension SessionID {
 extension Host {
     /// Returns this member's latest claim of an article, as its running daemon knows it.
     func lastClaim(of article: ArticleID) -> StampID? {
-        process?.state.locking.lockTable.contests[article]?.contenders[member]?.claim.id
+        process?.state.locking.claims.lockTable.contests[article]?.contenders[member]?.claim.id
     }
 
     /// The deciding claims of this member, as its running daemon knows them.
     var heldClaims: [Claim] {
-        process?.state.locking.locks.map(\.claim).filter { $0.member == member } ?? []
+        process?.state.locking.claims.locks.map(\.claim).filter { $0.member == member } ?? []
     }
 }

@@ -59,7 +59,8 @@ final class OfficeEditor {
         let (copy, earlierLosses) = (store.revision(of: article), losses.notices.count)
         claim(article, from: copy)
         guard
-            host.process?.state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+            host.process?.state.locking.claims.lockTable.contests[article]?.contenders[host.member]?
+                .claim
                 .isHeld
                 == true
         else { return }
@@ -79,7 +80,10 @@ final class OfficeEditor {
         // The CMS notifies her when the text has changed, and she reloads it.
         let copy = store.revision(of: article)
         simulation.dispatch(.checked(article, revision: copy), to: host)
-        guard let verdict = host.process?.ask({ $0.locking.check(article, nil, revision: copy) })
+        guard
+            let verdict = host.process?.ask({
+                $0.locking.claims.check(article, nil, revision: copy)
+            })
         else {
             return
         }
@@ -107,8 +111,9 @@ final class OfficeEditor {
             work = nil
             return nil
         case .staleCopy(_, let last):
-            if case .unknown? = host.process?.ask({ $0.locking.status(ofCopy: copy, of: article) })
-            {
+            if case .unknown? = host.process?.ask({
+                $0.locking.claims.status(ofCopy: copy, of: article)
+            }) {
                 // Her text is the newest, and the member who saved it is away.
                 simulation.ask(.release(article, revision: copy), host)
                 work = nil

@@ -181,7 +181,7 @@ final class WorkingYear {
             for case .claim(let article) in boot.memory.peerEntries.map(\.key) {
                 kept.append(article)
             }
-            kept += host.process?.state.locking.lockTable.contests.keys.sorted() ?? []
+            kept += host.process?.state.locking.claims.lockTable.contests.keys.sorted() ?? []
             if let article = kept.first(where: { !excused.contains($0) }) {
                 simulation.fail(.caps, "node \(host.index) still keeps \(article)")
             }

@@ -58,7 +58,7 @@ extension Simulation {
         let victims = hosts.filter { $0.newsroom == host.newsroom && $0.member != host.member }
         guard let victim = victims.randomElement(using: &random),
             let progress = state.log.replica.namespaces[victim.member]?.progress,
-            let article = state.locking.lockTable.contests.keys.sorted()
+            let article = state.locking.claims.lockTable.contests.keys.sorted()
                 .randomElement(using: &random) ?? (try? ArticleID("forged"))
         else { return nil }
         let forger = host.member
@@ -68,7 +68,8 @@ extension Simulation {
         let lamport = state.node.clock.now.advanced()
         let claim = Claim(
             article: article, id: StampID(lamport: lamport, member: victim.member),
-            term: state.locking.lockTable.contests[article]?.highestTerm.next ?? Term.zero.next)
+            term: state.locking.claims.lockTable.contests[article]?.highestTerm.next
+                ?? Term.zero.next)
         return signer.sign(
             .claim(claim), key: .claim(article), instance: progress.instance,
             version: progress.version.next, lamport: lamport)

@@ -40,7 +40,7 @@ extension Simulation {
     static func floodedGiftCounts(_ state: NewsroomState) -> [MemberID: Int] {
         var counts: [MemberID: Int] = [:]
         // order-free: counts
-        for (article, contest) in state.locking.lockTable.contests
+        for (article, contest) in state.locking.claims.lockTable.contests
         where article.text.utf8.starts(with: prefix.utf8)
             && contest.lock?.claim.member == state.member
         {

@@ -144,7 +144,8 @@ extension Simulation {
     /// voters.
     func recoverVoters() {
         for host in newsroomHosts {
-            guard let state = host.process?.state, let voters = state.locking.votersToRecover,
+            guard let state = host.process?.state,
+                let voters = state.locking.claims.votersToRecover,
                 let fact = try? Founding.recovery(
                     code: founded.recovery, .configuration(voters), in: founded.newsroom,
                     lamport: state.node.clock.now.advanced())

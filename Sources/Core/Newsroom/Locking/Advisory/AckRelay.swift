@@ -34,7 +34,7 @@ struct AckRetries: Hashable, Sendable {
 
 /// Routes `advisory` acks to a claimant that neither a link nor multicast reaches, such as one
 /// behind a hub. Each hop sends them back along the path on which the claimant's beacons arrive.
-extension LockLayer {
+extension ClaimLayer {
     /// Counts the relayed acks of this member's claims, and forwards the others.
     ///
     /// - Parameter hops: the number of links that the acks may cross, including the last one.

@@ -5,7 +5,7 @@ package import Replication
 ///
 /// A member batches its acks for `NewsroomLimits.ackBatchDelay`. Many claims then cost one
 /// transaction and one packet, and neither delays the propagation of a claim.
-extension LockLayer {
+extension ClaimLayer {
     /// Queues an ack for the article's holder, once per run of the holder's daemon.
     mutating func queueAck(of article: ArticleID, _ out: inout Outbox) {
         guard let (_, ack) = dueAck(article), lockTable.queueAck(ack, of: article) else { return }

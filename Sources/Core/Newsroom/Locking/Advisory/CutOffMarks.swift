@@ -1,7 +1,7 @@
 internal import Replication
 
 /// A claim that is made while cut off has a mark, by which it yields to a connected holder.
-extension LockLayer {
+extension ClaimLayer {
     /// Removes the mark from this member's claims once no rival can be on its way.
     mutating func clearCutOffMarks(_ out: inout Outbox) {
         guard !markedArticles.isEmpty, peers.hasStayedInTouch, !peers.isCloned(member) else {

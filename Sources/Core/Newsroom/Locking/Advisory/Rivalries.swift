@@ -35,7 +35,7 @@ struct Rivalries: Hashable, Sendable {
     }
 }
 
-extension LockLayer {
+extension ClaimLayer {
     /// Returns the other members' held claims of an article, the highest ranking first.
     func heldRivals(of article: ArticleID) -> [Claim] {
         // order-free: sorted

@@ -17,8 +17,10 @@ extension LockLayer {
     private mutating func announceLock(_ article: ArticleID, _ out: inout Outbox) {
         let before = lastAnnounced.locks[article]
         // A colleague's vanished lock may come back. This member's own has ended.
-        guard lockTable.vanished[article] == nil || before?.claim.member == member else { return }
-        let holder = lockTable.contests[article]?.lock
+        guard claims.lockTable.vanished[article] == nil || before?.claim.member == member else {
+            return
+        }
+        let holder = claims.lockTable.contests[article]?.lock
         let after = holder?.claim
         let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
         lastAnnounced.setLock(
@@ -28,7 +30,8 @@ extension LockLayer {
         case (let before?, nil):
             // A loss is announced by its notice, which is persisted first.
             let isLoss =
-                before.claim.member == member && inbox.loss(of: before.claim, at: now.wall) != nil
+                before.claim.member == member
+                && claims.inbox.loss(of: before.claim, at: now.wall) != nil
             if !isLoss { out.add(.notify(end(of: before.claim))) }
         case (nil, let after?):
             out.add(.notify(.claimed(after)))
@@ -42,10 +45,10 @@ extension LockLayer {
 
     /// Returns the announcement that explains why an article no longer has a holder.
     private func end(of lock: Claim) -> Announcement {
-        if lockTable.pendingClaim(lock.article, of: lock.member)?.since == lock.since {
+        if claims.lockTable.pendingClaim(lock.article, of: lock.member)?.since == lock.since {
             return .uncertified(lock)
         }
-        let heir = lockTable.contests[lock.article]?.deciding?.claim.offer?.member
+        let heir = claims.lockTable.contests[lock.article]?.deciding?.claim.offer?.member
         return heir.map { .offered(lock, to: $0) } ?? .released(lock)
     }
 
@@ -53,7 +56,7 @@ extension LockLayer {
     /// and restarts every grace period afterwards. A lock that was announced as orphaned therefore
     /// stays so until its holder is here.
     private func announcesAsOrphaned(_ lock: Claim, before: AnnouncedLock?) -> Bool {
-        if isOrphaned(lock) { return true }
+        if claims.isOrphaned(lock) { return true }
         guard let before, before.isOrphaned, before.claim.member == lock.member else {
             return false
         }
@@ -74,9 +77,9 @@ extension LockLayer {
     /// names its predecessor first. Under `quorum`, the names of earlier tenures follow.
     private func giver(of mine: Claim) -> MemberID? {
         guard let predecessor = mine.supersedes.first,
-            let release = lockTable.claim(of: mine.article, by: predecessor.member),
+            let release = claims.lockTable.claim(of: mine.article, by: predecessor.member),
             release.id == predecessor, release.offer?.member == member,
-            !isEndedByDeparture(release)
+            !claims.isEndedByDeparture(release)
         else { return nil }
         return release.member
     }
@@ -85,7 +88,7 @@ extension LockLayer {
         _ before: AnnouncedLock, _ after: Claim, isOrphaned: Bool, _ out: inout Outbox
     ) {
         if before.claim.member == member, before.claim.id != after.id,
-            let notice = inbox.loss(of: before.claim, at: now.wall)
+            let notice = claims.inbox.loss(of: before.claim, at: now.wall)
         {
             // The loss notice has already named the new holder, unless that has changed since.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
@@ -115,20 +118,22 @@ extension LockLayer {
     /// Announces new and withdrawn pending claims. A retried claim is not announced again.
     private mutating func announcePending(_ article: ArticleID, _ out: inout Outbox) {
         var after: [MemberID: Claim] = [:]
-        for claim in lockTable.contests[article]?.pending ?? [] { after[claim.member] = claim }
+        for claim in claims.lockTable.contests[article]?.pending ?? [] {
+            after[claim.member] = claim
+        }
         let before = lastAnnounced.setPending(after, of: article)
         guard !before.isEmpty || !after.isEmpty else { return }
-        let holder = lockTable.lock(of: article)?.member
+        let holder = claims.lockTable.lock(of: article)?.member
         for claimant in Set(before.keys).union(after.keys).sorted() {
             if let claim = after[claimant] {
                 let loss = before[claimant].flatMap {
-                    claimant == member ? inbox.loss(of: $0, at: now.wall) : nil
+                    claimant == member ? claims.inbox.loss(of: $0, at: now.wall) : nil
                 }
                 let isNew = before[claimant] == nil || loss != nil
                 if isNew { out.add(.notify(.pending(claim))) }
             } else if let claim = before[claimant], claimant != holder {
                 // A loss is announced by its notice, which is persisted first.
-                if claimant != member || inbox.loss(of: claim, at: now.wall) == nil {
+                if claimant != member || claims.inbox.loss(of: claim, at: now.wall) == nil {
                     out.add(.notify(.withdrawn(claim)))
                 }
             }
@@ -149,8 +154,9 @@ extension LockLayer {
 
     /// Marks the last known locks as announced, because hooks and the log got them in the last run.
     mutating func markLastKnownLocksAnnounced() {
-        for article in lockTable.contests.keys.sorted() {
-            guard let lock = lockTable.contests[article]?.lock, lock.claim.member != member else {
+        for article in claims.lockTable.contests.keys.sorted() {
+            guard let lock = claims.lockTable.contests[article]?.lock, lock.claim.member != member
+            else {
                 continue
             }
             lastAnnounced.setLock(AnnouncedLock(holder: lock, isOrphaned: false), of: article)
@@ -163,7 +169,8 @@ extension LockLayer {
             node.mark(.ownClaimUnwritten)
             // Peers agree that this member holds the article, but a restart would lose the claim,
             // so it must not be relied on.
-            guard log.markWriteFailed(claim), isTrusted, let lock = lockTable.lock(of: article),
+            guard log.markWriteFailed(claim), claims.isTrusted,
+                let lock = claims.lockTable.lock(of: article),
                 lock.id == claim
             else { continue }
             out.add(.notify(.unverified(lock)))
@@ -172,9 +179,9 @@ extension LockLayer {
 
     /// Announces the locks whose failed write has succeeded now.
     package func announceWritten(_ unwritten: Set<StampID>, _ out: inout Outbox) {
-        for claim in unwritten.sorted() where isTrusted {
+        for claim in unwritten.sorted() where claims.isTrusted {
             // order-free: a claim belongs to one article
-            let lock = lockTable.contests.values.lazy.compactMap(\.lock?.claim)
+            let lock = claims.lockTable.contests.values.lazy.compactMap(\.lock?.claim)
                 .first { $0.id == claim }
             if let lock { out.add(.notify(.verified(lock))) }
         }
@@ -182,10 +189,11 @@ extension LockLayer {
 
     /// Emits an event when one of this member's locks becomes unverified or is verified again.
     private mutating func announceTrust(_ out: inout Outbox) {
-        let trust = LastAnnounced.Trust(isTrusted: isTrusted, exceptions: unconfirmedArticles)
+        let trust = LastAnnounced.Trust(
+            isTrusted: claims.isTrusted, exceptions: claims.unconfirmedArticles)
         guard let before = lastAnnounced.setTrust(trust) else { return }
-        for article in lockTable.contests.keys.sorted() {
-            guard let claim = lockTable.lock(of: article), claim.member == member,
+        for article in claims.lockTable.contests.keys.sorted() {
+            guard let claim = claims.lockTable.lock(of: article), claim.member == member,
                 !log.gate.unwritten.contains(claim.id)
             else { continue }
             // Waiting will not verify this lock, so its editor needs different advice.

@@ -20,8 +20,8 @@ extension LockLayer {
 
     /// Returns a member's presence, or nil if the key is not in the roster.
     public func presence(of id: MemberID) -> PresenceView? {
-        let editing = lockTable.articles(claimedBy: id).filter {
-            lockTable.contests[$0]?.lock?.claim.member == id
+        let editing = claims.lockTable.articles(claimedBy: id).filter {
+            claims.lockTable.contests[$0]?.lock?.claim.member == id
         }
         return presence(of: id, editing: editing.sorted())
     }

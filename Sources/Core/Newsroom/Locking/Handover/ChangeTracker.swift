@@ -127,13 +127,13 @@ extension LockLayer {
     package mutating func reportChanges(
         of article: ArticleID, _ report: ChangeReport, _ out: inout Outbox
     ) {
-        guard var mine = lockTable.claim(of: article, by: member), mine.isHeld else {
-            let lock = lockTable.lock(of: article)
+        guard var mine = claims.lockTable.claim(of: article, by: member), mine.isHeld else {
+            let lock = claims.lockTable.lock(of: article)
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
         guard sessionTable.hasOpen(article, report.session) else { return out.answer(.superseded) }
         if report.state == .unsaved, !report.cannotSave { recordSaveActivity(of: article) }
-        if track(report, in: &mine) { amend(mine, &out) }
+        if track(report, in: &mine) { claims.amend(mine, &out) }
         out.answer(.reported(mine))
     }
 

@@ -24,26 +24,27 @@ extension LockLayer {
     /// may be more recent than the claim's copy.
     public func handover(before claim: Claim) -> Handover? {
         guard let handover = claim.handover else { return nil }
-        let last = lockTable.claim(of: claim.article, by: handover.from.member)
-        guard let last, last.id == handover.from, !last.isHeld, !hasExpired(last) else {
+        let last = claims.lockTable.claim(of: claim.article, by: handover.from.member)
+        guard let last, last.id == handover.from, !last.isHeld, !claims.hasExpired(last) else {
             return handover
         }
         return Handover(endOf: last)
     }
 
     /// Returns whether a lock is orphaned with unsaved changes, so that only a take-over moves it.
-    public func isUnsavedOrphan(_ lock: Claim) -> Bool { lock.isUnsaved && isOrphaned(lock) }
+    public func isUnsavedOrphan(_ lock: Claim) -> Bool { lock.isUnsaved && claims.isOrphaned(lock) }
 
     /// Returns the deadline for undoing this member's loss; nil if it cannot be undone now.
     public func undoDeadline(of article: ArticleID) -> WallTime? {
-        guard let loss = lockTable.claim(of: article, by: member)?.loss else { return nil }
+        guard let loss = claims.lockTable.claim(of: article, by: member)?.loss else { return nil }
         let deadline = loss.at.deadline(after: NewsroomLimits.undoWindow)
         return now.wall < deadline ? deadline : nil
     }
 
     /// The articles that this member may take back, the latest loss first.
     public var undoableArticles: [ArticleID] {
-        ownClaims.compactMap { claim in undoDeadline(of: claim.article).map { ($0, claim.article) }
+        claims.ownClaims.compactMap { claim in
+            undoDeadline(of: claim.article).map { ($0, claim.article) }
         }
         .sorted { $0 > $1 }.map(\.1)
     }

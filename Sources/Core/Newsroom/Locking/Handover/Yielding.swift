@@ -70,7 +70,7 @@ extension LockLayer {
         var due: [Handovers.Takeover] = []
         for var takeover in exchange(&handovers.takeovers, with: []) {
             let request = takeover.yieldRequest
-            guard let lock = lockTable.lock(of: takeover.article),
+            guard let lock = claims.lockTable.lock(of: takeover.article),
                 lock.member == request.claim.member, lock.isUnsaved,
                 peers.detector.isReachable(lock.member),
                 lock.yielded ?? .zero < request.lamport,
@@ -106,7 +106,7 @@ extension LockLayer {
             log.replica.status(of: requester).yieldRequests.compactMap { request in
                 guard request.claim.member == member else { return nil }
                 // order-free: a claim belongs to one article
-                let lock = handovers.trackers.keys.lazy.compactMap { lockTable.lock(of: $0) }
+                let lock = handovers.trackers.keys.lazy.compactMap { claims.lockTable.lock(of: $0) }
                     .first { $0.id == request.claim && $0.isUnsaved }
                 return lock.flatMap {
                     $0.yielded ?? .zero < request.lamport ? ($0, requester) : nil
@@ -131,9 +131,9 @@ extension LockLayer {
 
     private mutating func endYieldIfDue(of article: ArticleID, _ out: inout Outbox) {
         guard let yield = handovers.yields[article] else { return }
-        if let lock = lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
+        if let lock = claims.lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
             guard let after = lockAfterYield(of: lock, since: yield.started) else { return }
-            if after != lock { amend(after, &out) }
+            if after != lock { claims.amend(after, &out) }
         }
         handovers.yields[article] = nil
         for move in yield.moves {

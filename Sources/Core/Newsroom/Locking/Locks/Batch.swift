@@ -9,19 +9,20 @@ extension LockLayer {
                 .map { BatchItem(article: article, reply: $0) }
         }
         guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
-        let added = Set(articles).filter { !heldArticles.contains($0) }
-        guard heldArticles.count + added.count <= NewsroomLimits.ownClaims else {
+        let added = Set(articles).filter { !claims.heldArticles.contains($0) }
+        guard claims.heldArticles.count + added.count <= NewsroomLimits.ownClaims else {
             return out.answer(.full(limit: NewsroomLimits.ownClaims))
         }
         let request = out.request.take()
         for article in articles {
-            renewOwnClaim(of: article, details, &out)
+            claims.renewOwnClaim(of: article, details, &out)
             claim(article, details, offline: offline, &out)
         }
         setLeases(of: articles, details)
         out.request = request
         let items = articles.compactMap { article in
-            (ownPending(article).map(Reply.pending) ?? lockTable.lock(of: article).map(Reply.held))
+            (claims.ownPending(article).map(Reply.pending)
+                ?? claims.lockTable.lock(of: article).map(Reply.held))
                 .map { BatchItem(article: article, reply: $0) }
         }
         out.answer(.batch(items))
@@ -29,7 +30,7 @@ extension LockLayer {
 
     package mutating func releaseAll(_ articles: [ArticleID], note: Text?, _ out: inout Outbox) {
         let blockers = articles.compactMap { article -> BatchItem? in
-            let lock = ownPending(article) ?? lockTable.lock(of: article)
+            let lock = claims.ownPending(article) ?? claims.lockTable.lock(of: article)
             guard lock?.member != member else { return nil }
             return BatchItem(
                 article: article, reply: lock.map { .refused($0, .heldByOther) } ?? .free)
@@ -39,7 +40,7 @@ extension LockLayer {
         for article in articles { release(article, nil, note: note, &out) }
         out.request = request
         let items = articles.compactMap { article in
-            lockTable.claim(of: article, by: member)
+            claims.lockTable.claim(of: article, by: member)
                 .map { BatchItem(article: article, reply: .released($0)) }
         }
         out.answer(.batch(items))

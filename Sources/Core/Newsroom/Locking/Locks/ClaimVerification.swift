@@ -57,7 +57,7 @@ struct ClaimVerification: Hashable, Sendable {
     }
 }
 
-extension LockLayer {
+extension ClaimLayer {
     var heldArticles: Set<ArticleID> { lockTable.articles(claimedBy: member) }
 
     /// This member's locks that the editor must claim again before they permit a save.

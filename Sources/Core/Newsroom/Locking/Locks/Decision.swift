@@ -32,7 +32,7 @@ public struct Decision: Hashable, Sendable {
     public let winner: StampID
 }
 
-extension LockLayer {
+extension ClaimLayer {
     /// Returns the explanation of an article's lock; nil if the article is free.
     public func decision(of article: ArticleID) -> Decision? {
         guard let contest = lockTable.contests[article], let lock = contest.lock?.claim else {

@@ -51,7 +51,7 @@ extension Announcement {
     fileprivate var loss: Notice? { if case .lost(let notice) = self { notice } else { nil } }
 }
 
-extension LockLayer {
+extension ClaimLayer {
     /// The stored notices, and those that follow from the facts, the peers and the saves.
     private var notices: [UnseenNotice] {
         let changes = [facts.removal(of: member), facts.grant(to: member)].compactMap(\.self)

@@ -1,18 +1,18 @@
 package import Replication
 
 /// Keeps the lock table in sync with the replica.
-extension LockLayer {
+extension ClaimLayer {
     /// Signs, stores and indexes one of this member's claims. The caller sends it.
     mutating func write(_ claim: Claim, stamp: LamportStamp? = nil, _ out: inout Outbox)
         -> NewsroomEntry
     {
         let (entry, changed) = log.write(.claim(claim), .claim(claim.article), stamp: stamp, &out)
-        indexClaims(changed, of: member, &out)
+        index(changed, of: member, &out)
         return entry
     }
 
     /// Updates the locks from a member's changed keys.
-    package mutating func indexClaims(
+    package mutating func index(
         _ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox
     ) {
         var claimed: [ArticleID] = []

@@ -1,6 +1,6 @@
 internal import Replication
 
-extension LockLayer {
+extension ClaimLayer {
     /// Journals an entry if it changes what is known about its claim. A claim that is merely
     /// rewritten, after a restart or above collected tombstones, is not a change.
     func journal(

@@ -19,14 +19,14 @@ extension LockLayer {
     func obstacle(
         toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool
     ) -> Reply? {
-        guard ownPending(article) == nil else { return nil }
-        if !(offline && peers.isCutOff), let rival = pendingRival(of: article) {
+        guard claims.ownPending(article) == nil else { return nil }
+        if !(offline && peers.isCutOff), let rival = claims.pendingRival(of: article) {
             return .refused(rival, peers.isCutOff ? .cutOff : .pendingOther)
         }
         switch availability(of: article, for: details, offline: offline) {
         case .free:
             // Claiming an orphan needs no confirmation.
-            guard let lock = lockTable.lock(of: article) else { return nil }
+            guard let lock = claims.lockTable.lock(of: article) else { return nil }
             return objection(to: details, taking: lock, .confirmed).map { .refused(lock, $0) }
         case .mine: return nil
         case .held(let lock, let reason): return .refused(lock, reason)
@@ -40,12 +40,12 @@ extension LockLayer {
     ) {
         if answerOwnPending(article, details, &out) { return }
         if details.takesBack == true, details.yieldedBy == nil, undoDeadline(of: article) == nil,
-            lockTable.lock(of: article)?.member != member
+            claims.lockTable.lock(of: article)?.member != member
         {
             return out.answer(.nothingToUndo)
         }
-        guard let lock = lockTable.lock(of: article) else {
-            let last = lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? []
+        guard let lock = claims.lockTable.lock(of: article) else {
+            let last = claims.lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? []
             return createClaim(article, details, naming: last, &out)
         }
         if lock.member == member {
@@ -66,7 +66,7 @@ extension LockLayer {
     package mutating func release(
         _ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox
     ) {
-        guard let lock = ownPending(article) ?? lockTable.lock(of: article) else {
+        guard let lock = claims.ownPending(article) ?? claims.lockTable.lock(of: article) else {
             return out.answer(.free)
         }
         guard lock.member == member else { return out.answer(.refused(lock, .heldByOther)) }
@@ -83,17 +83,17 @@ extension LockLayer {
     ) {
         // A pending claim is not a lock, so it cannot be offered to the line.
         let isLock =
-            ownPending(mine.article) == nil
-            && lockTable.lock(of: mine.article)?.id == mine.id
+            claims.ownPending(mine.article) == nil
+            && claims.lockTable.lock(of: mine.article)?.id == mine.id
         let next = isLock ? line(of: mine.article).first : nil
         let heir = heir ?? next.map { Offer(to: $0.member, wish: $0.lamport) }
         var mine = mine
         if let name, isLock, !isLastSave(name, under: mine) {
-            mine.revision = makeRevision(name, under: mine)
+            mine.revision = claims.makeRevision(name, under: mine)
         }
         if let name, isLock { track(ChangeReport(.saved), revision: name, in: &mine) }
         mine.handoverNote = note
-        let released = withdraw(mine, leavingTo: heir, &out)
+        let released = claims.withdraw(mine, leavingTo: heir, &out)
         for id in sessionTable.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
         }
@@ -109,17 +109,17 @@ extension LockLayer {
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID],
         _ out: inout Outbox
     ) {
-        let isNew = lockTable.contests[article]?.contenders[member] == nil
-        guard !isNew || heldArticles.count < NewsroomLimits.ownClaims else {
+        let isNew = claims.lockTable.contests[article]?.contenders[member] == nil
+        guard !isNew || claims.heldArticles.count < NewsroomLimits.ownClaims else {
             return out.answer(.full(limit: NewsroomLimits.ownClaims))
         }
         sessionTable.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
-        var claim = makeFirstClaim(article, details, naming: named)
+        var claim = claims.makeFirstClaim(article, details, naming: named)
         handovers.trackers[article] = nil
         assumeGuestChanges(in: &claim, session: details.session)
         let owners = sessionTable.claimOwners[article].map { Record.claimOwners(article, $0) }
-        beginTenure(claim, from: details.revision, owners: owners, &out)
+        claims.beginTenure(claim, from: details.revision, owners: owners, &out)
     }
 
     /// Answers a request if this member has a pending claim of the article. Returns false
@@ -127,7 +127,7 @@ extension LockLayer {
     mutating func answerOwnPending(
         _ article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
     ) -> Bool {
-        guard let mine = ownPending(article) else { return false }
+        guard let mine = claims.ownPending(article) else { return false }
         open(article, in: details.session, &out)
         out.answer(.pending(mine))
         return true

@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Locks that this member has lost, also in a crash.
-extension LockLayer {
+extension ClaimLayer {
     mutating func reportLoss(
         of mine: Claim, to winner: Claim?, _ reason: LossReason, _ out: inout Outbox
     ) {

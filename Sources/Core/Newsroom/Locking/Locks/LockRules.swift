@@ -10,11 +10,11 @@ public struct LockRules: Sendable {
     /// Returns the action that the owner of a held claim must take, given all contenders.
     package var settle: @Sendable (Contender, [Contender], HolderKnowledge) -> Settlement
     /// Returns the claims that a new claim supersedes, given those that its caller named.
-    let supersededClaims: @Sendable (LockLayer, ArticleID, [StampID]) -> [StampID]
-    package var judge: @Sendable (LockLayer, Claim, Configuration?) -> AckDecision
+    let supersededClaims: @Sendable (ClaimLayer, ArticleID, [StampID]) -> [StampID]
+    package var judge: @Sendable (ClaimLayer, Claim, Configuration?) -> AckDecision
     /// Whether changes to a member's own claims are sent only after they are durable.
     package var persistsClaimsBeforeSending: Bool
-    let acknowledge: @Sendable (inout LockLayer, ArticleID, inout Outbox) -> Void
+    let acknowledge: @Sendable (inout ClaimLayer, ArticleID, inout Outbox) -> Void
 }
 
 extension LockPolicy {

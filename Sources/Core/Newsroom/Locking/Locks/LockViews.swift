@@ -38,7 +38,7 @@ public struct PendingView: Hashable, Sendable {
     public let waitingFor: [MemberID]
 }
 
-extension LockLayer {
+extension ClaimLayer {
     /// Returns the lock on an article, or nil if the article is free.
     public func lock(of article: ArticleID) -> LockView? {
         guard let lock = lockTable.contests[article]?.lock else { return nil }

@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Begins, renews and ends this member's tenures.
-extension LockLayer {
+extension ClaimLayer {
     /// Returns the first claim of a tenure. Desk and title belong to the article, so they carry over
     /// unless the claimant supplies new ones.
     mutating func makeFirstClaim(

@@ -28,7 +28,7 @@ package struct HolderKnowledge: Hashable, Sendable {
     var earlierReleases: Set<StampID> = []
 }
 
-extension LockLayer {
+extension ClaimLayer {
     /// Applies the lock rules to each changed article: withdraws, claims again or acknowledges.
     package mutating func settle(_ articles: some Sequence<ArticleID>, _ out: inout Outbox) {
         let acknowledges = !membership.isOutsider && !peers.cloneWatch.isSilent

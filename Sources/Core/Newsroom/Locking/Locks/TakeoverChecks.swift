@@ -15,7 +15,8 @@ extension LockLayer {
             return .unsaved
         }
         // No confirmation is needed for an orphan, an agent's lock or the editor's own lock.
-        guard !isOrphaned(lock), !isAgentClaim(lock), !continuesOnThisDevice(from: lock, details)
+        guard !claims.isOrphaned(lock), !isAgentClaim(lock),
+            !continuesOnThisDevice(from: lock, details)
         else { return nil }
         if isAutomatic {
             return takeoverMode < .forced ? .agentMustForce : nil
@@ -29,7 +30,7 @@ extension LockLayer {
     /// Returns whether an editor requests a lock that she holds on another device. Agents do not
     /// get this exemption.
     func continuesOnThisDevice(from lock: Claim, _ details: ClaimDetails) -> Bool {
-        details.agent == nil && isSameEditor(member, lock.member)
+        details.agent == nil && claims.isSameEditor(member, lock.member)
     }
 
     /// Returns whether the claim was made by a program rather than a person.

@@ -51,7 +51,7 @@ public struct AmbiguousToken: Error, Hashable, Sendable {
     public let claims: [StampID]
 }
 
-extension LockLayer {
+extension ClaimLayer {
     /// Checks whether an article may be saved. Without this check, a lock restrains only
     /// cooperating clients. Kleppmann, "How to do distributed locking" (2016), calls it fencing.
     ///

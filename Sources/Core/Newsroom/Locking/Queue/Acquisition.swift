@@ -67,10 +67,10 @@ public struct Acquisition: Hashable, Sendable {
         }
         let wait = waiter(in: state)
         if let wait { lineDeadline = wait.deadline }
-        let lock = state.lockTable.lock(of: article).flatMap {
+        let lock = state.claims.lockTable.lock(of: article).flatMap {
             $0.member == state.member ? $0 : nil
         }
-        let pending = state.ownPending(article)
+        let pending = state.claims.ownPending(article)
         // An ask that was declined or has expired must not lead to a new claim.
         let isAskOver = question != nil && wait == nil && lock == nil && pending == nil
         if stage == .new, !isAskOver, let step = enter(state) { return step }
@@ -82,7 +82,7 @@ public struct Acquisition: Hashable, Sendable {
         }
         if let lock { return .end(.held(lock)) }
         let heard = question.flatMap {
-            state.inbox.answer(to: StampID(lamport: $0.lamport, member: state.member))
+            state.claims.inbox.answer(to: StampID(lamport: $0.lamport, member: state.member))
         }
         if let heard, !heard.isExpiry {
             question = nil
@@ -96,7 +96,8 @@ public struct Acquisition: Hashable, Sendable {
         if isLate { return timeOut(reporting: heard, in: state) }
         if wait != nil {
             let place = state.place(of: state.member, for: article) ?? 1
-            let isBlocked = state.lockTable.lock(of: article).map(state.isUnsavedOrphan) ?? false
+            let isBlocked =
+                state.claims.lockTable.lock(of: article).map(state.isUnsavedOrphan) ?? false
             return change(
                 to: .inLine(place, isBlocked: isBlocked), reporting: .waiting(article, place: place)
             )
@@ -162,11 +163,11 @@ extension LockLayer {
     /// Returns the reply that explains why this member does not have an article that it neither
     /// claims nor waits for.
     fileprivate func obstacle(to article: ArticleID) -> Reply {
-        if let lock = lockTable.lock(of: article) {
+        if let lock = claims.lockTable.lock(of: article) {
             if isUnsavedOrphan(lock) { return .refused(lock, .unsaved) }
             return .refused(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
-        if let rival = pendingRival(of: article) { return .refused(rival, .pendingOther) }
+        if let rival = claims.pendingRival(of: article) { return .refused(rival, .pendingOther) }
         return heir(of: article).flatMap { $0 == member ? nil : .kept(for: $0) } ?? .free
     }
 }

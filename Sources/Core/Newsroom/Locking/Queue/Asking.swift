@@ -5,8 +5,8 @@ public import Replication
 extension LockLayer {
     package mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox)
     {
-        if let mine = ownPending(article) { return out.answer(.pending(mine)) }
-        if let rival = pendingRival(of: article) {
+        if let mine = claims.ownPending(article) { return out.answer(.pending(mine)) }
+        if let rival = claims.pendingRival(of: article) {
             return out.answer(.refused(rival, .pendingOther))
         }
         let lock: Claim
@@ -53,7 +53,7 @@ extension LockLayer {
     /// leaves it after a refusal, but stays if the holder names a later time.
     mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
         guard var own = waitQueue.ownPlace(for: article), let ask = own.wish.ask,
-            let holder = lockTable.lock(of: article)?.member,
+            let holder = claims.lockTable.lock(of: article)?.member,
             let answerBody = log.replica.entry(holder, .answer(article, member))?.payload.body,
             case .answer(let answer) = answerBody, answer.ask == ask.lamport
         else { return }
@@ -68,15 +68,15 @@ extension LockLayer {
     }
 
     mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
-        keep(.answered(heard), &out)
+        claims.keep(.answered(heard), &out)
         out.add(.notify(.answered(heard)), barrier: .onAllWrites)
     }
 
     /// Returns this member's lock on an article. If it has none, answers the request with the
     /// article's status and returns nil.
     func ownLock(of article: ArticleID, _ out: inout Outbox) -> Claim? {
-        let claim = ownPending(article) ?? lockTable.lock(of: article)
-        if let claim, claim.member == member, ownPending(article) == nil { return claim }
+        let claim = claims.ownPending(article) ?? claims.lockTable.lock(of: article)
+        if let claim, claim.member == member, claims.ownPending(article) == nil { return claim }
         out.answer(
             claim.map { $0.member == member ? .pending($0) : .refused($0, .heldByOther) } ?? .free)
         return nil
@@ -124,7 +124,7 @@ extension LockLayer {
 
     mutating func forgetDeliveredAnswers(about article: ArticleID, _ out: inout Outbox) {
         guard let given = waitQueue.ownAnswers[article] else { return }
-        let isMine = lockTable.lock(of: article)?.member == member
+        let isMine = claims.lockTable.lock(of: article)?.member == member
         let useless = given.filter { !isMine || isAnswerDelivered($0.value) }.keys.sorted()
         guard !useless.isEmpty else { return }
         waitQueue.forgetAnswers(about: article, to: useless)
@@ -172,7 +172,7 @@ extension LockLayer {
     }
 
     mutating func announceNewAsks(about article: ArticleID, _ out: inout Outbox) {
-        let isMine = lockTable.lock(of: article)?.member == member
+        let isMine = claims.lockTable.lock(of: article)?.member == member
         let wishes = isMine ? openAsks(about: article) : []
         let absent = isMine ? peers.detector.lapsed : []
         for wish in waitQueue.recordAsks(wishes, about: article, absent: absent, at: moment) {
@@ -191,7 +191,7 @@ extension LockLayer {
         for (wish, question) in waitQueue.overdue(at: moment) {
             guard peers[wish.member].map({ $0.status != .gone }) ?? false,
                 !isAbsent(wish.member), log.hasAllWrites(of: wish.member),
-                let lock = lockTable.lock(of: wish.article), lock.member == member,
+                let lock = claims.lockTable.lock(of: wish.article), lock.member == member,
                 handovers.yields[wish.article] == nil
             else { continue }
             if moment - question.since > question.ask.lifetime {
@@ -216,7 +216,7 @@ extension LockLayer {
 
     /// Ends an unanswered ask after its yield: the article goes to the asker only if it is saved.
     mutating func concludeAsk(_ wish: WaitEntry, _ out: inout Outbox) {
-        guard let lock = lockTable.lock(of: wish.article), lock.member == member,
+        guard let lock = claims.lockTable.lock(of: wish.article), lock.member == member,
             let ask = wish.ask,
             openAsks(about: wish.article).contains(wish), peers.detector.isVerified,
             peers.isConnectedOrAlone
@@ -230,6 +230,6 @@ extension LockLayer {
 
     private mutating func surrender(_ lock: Claim, to wish: WaitEntry, _ out: inout Outbox) {
         let offer = Offer(to: wish.member, wish: wish.lamport)
-        lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
+        claims.lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }
 }

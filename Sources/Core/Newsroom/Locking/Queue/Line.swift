@@ -5,7 +5,7 @@ extension LockLayer {
     /// Returns an article's line, sorted by stamp and member id. A member that has been gone for
     /// the grace period is skipped, and regains its place when it returns.
     public func line(of article: ArticleID) -> [WaitEntry] {
-        let holder = lockTable.lock(of: article)?.member
+        let holder = claims.lockTable.lock(of: article)?.member
         return waitQueue.line(of: article) {
             $0.member != holder && roster.includes($0.member) && !isAbsent($0.member)
                 && !isFulfilled($0)
@@ -15,7 +15,7 @@ extension LockLayer {
     /// Returns whether a wait request's member has since claimed the article, with a later stamp. A
     /// pending claim does not fulfil a request.
     func isFulfilled(_ wish: WaitEntry) -> Bool {
-        lockTable.contests[wish.article]?.contenders[wish.member]
+        claims.lockTable.contests[wish.article]?.contenders[wish.member]
             .flatMap(policy.rules.counting).map { $0.claim.id.lamport > wish.lamport } ?? false
     }
 
@@ -27,9 +27,9 @@ extension LockLayer {
     /// Returns the member that a vacant article is reserved for; nil if anyone may claim it.
     public func heir(of article: ArticleID) -> MemberID? {
         var vacancy = waitQueue.vacancies[article]
-        if lockTable.vanished[article] != nil {
+        if claims.lockTable.vanished[article] != nil {
             // The lock may reappear, so no turn has begun. Meanwhile nobody may bypass the line.
-            let last = lockTable.contests[article]?.deciding?.claim
+            let last = claims.lockTable.contests[article]?.deciding?.claim
             vacancy = Vacancy(claim: last?.id, offer: last?.offer, since: moment)
         }
         guard let vacancy else { return nil }
@@ -74,17 +74,18 @@ extension LockLayer {
     func availability(
         of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool
     ) -> Availability {
-        guard let lock = lockTable.lock(of: article) else {
+        guard let lock = claims.lockTable.lock(of: article) else {
             if let heir = rivalHeir(of: article) { return .kept(for: heir) }
             // Supersede a free article's last claim, so that its holder is not treated as a rival
             // if it has not learned of the release yet.
-            return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
+            return .free(
+                naming: claims.lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
         }
         if lock.member == member { return .mine(lock) }
         let isDirect =
             offline && peers.isOutOfReach(lock.member)
             || details.map { continuesOnThisDevice(from: lock, $0) } == true
-        guard isDirect || isOrphaned(lock) else {
+        guard isDirect || claims.isOrphaned(lock) else {
             return .held(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
         if lock.isUnsaved { return .held(lock, .unsaved) }

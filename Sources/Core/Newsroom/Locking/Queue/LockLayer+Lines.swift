@@ -11,7 +11,7 @@ extension LockLayer {
         let isLasting = isLasting && !sessionTable.isExclusive(details.session)
         var claiming = details
         if isLasting { claiming.session = nil }
-        if let mine = ownPending(article) {
+        if let mine = claims.ownPending(article) {
             open(article, in: claiming.session, &out)
             return out.answer(.pending(mine))
         }
@@ -22,7 +22,8 @@ extension LockLayer {
             return out.answer(.held(lock))
         }
         let isUnknown = isHolderUnknown(of: article)
-        if case .free(let names) = availability, pendingRival(of: article) == nil, !isUnknown {
+        if case .free(let names) = availability, claims.pendingRival(of: article) == nil, !isUnknown
+        {
             return createClaim(article, claiming, naming: names, &out)
         }
         guard waitQueue.hasRoom(forWish: article) else {
@@ -131,7 +132,7 @@ extension LockLayer {
         let offer = Offer(to: heir, wish: wish?.lamport)
         guard
             offer.wish != nil
-                || lockTable.openGifts(from: member, to: heir) < NewsroomLimits.openGifts
+                || claims.lockTable.openGifts(from: member, to: heir) < NewsroomLimits.openGifts
         else {
             return out.answer(.enoughGifts(to: heir))
         }
@@ -145,8 +146,8 @@ extension LockLayer {
     /// Processes asks and answers, and claims the articles that were given to this member or for
     /// which its turn has come.
     package mutating func processLines(after action: Action, _ out: inout Outbox) {
-        let isActive = log.peers.membership.isActive
-        if isActive && !log.peers.cloneWatch.isSilent {
+        let isActive = claims.log.peers.membership.isActive
+        if isActive && !claims.log.peers.cloneWatch.isSilent {
             for article in out.touchedInOrder {
                 forgetDeliveredAnswers(about: article, &out)
                 announceNewAsks(about: article, &out)
@@ -158,7 +159,7 @@ extension LockLayer {
             countGift(article)
             refuseGift(of: article)
         }
-        guard isActive, !log.peers.isCloned(member) else { return }
+        guard isActive, !claims.log.peers.isCloned(member) else { return }
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
         // order-free: sorted
         let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)
@@ -189,17 +190,20 @@ extension LockLayer {
 
     /// Returns whether this member accepts another gift from the member that released the article.
     private func hasRoom(for gift: Vacancy) -> Bool {
-        gift.claim.map { giftQuota.hasRoom(forGiftOf: $0.member, in: lockTable) } ?? true
+        gift.claim.map { giftQuota.hasRoom(forGiftOf: $0.member, in: claims.lockTable) } ?? true
     }
 
     /// Counts an unrequested article against its giver's quota while this member has it. After a
     /// restart, it is counted again when the gift's entry arrives.
     private mutating func countGift(_ article: ArticleID) {
-        guard lockTable.lock(of: article)?.member == member || ownPending(article) != nil else {
+        guard
+            claims.lockTable.lock(of: article)?.member == member
+                || claims.ownPending(article) != nil
+        else {
             return giftQuota.giveUp(article)
         }
         // order-free: each giver has its own set
-        for (giver, contender) in lockTable.contests[article]?.contenders ?? [:]
+        for (giver, contender) in claims.lockTable.contests[article]?.contenders ?? [:]
         where contender.claim.offer?.isGift(to: member) == true {
             giftQuota.accept(article, from: giver)
         }
@@ -222,7 +226,7 @@ extension LockLayer {
     private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
         var wait = waitQueue.ownPlace(for: article)
         if wait.map({ isFulfilled($0.wish) }) ?? false
-            || lockTable.lock(of: article)?.member == member
+            || claims.lockTable.lock(of: article)?.member == member
         {
             return forgetWait(for: article, &out)
         }
@@ -237,7 +241,7 @@ extension LockLayer {
             wait = nil
         }
         guard mayTakeTurns,
-            ownPending(article) == nil, pendingRival(of: article) == nil,
+            claims.ownPending(article) == nil, claims.pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false),
             wait != nil || heir(of: article) == member
         else { return }
@@ -253,7 +257,7 @@ extension LockLayer {
                 metadata: wait?.wish.metadata ?? ClaimMetadata(), session: waiters.first?.session))
         details.session = waiters.first.flatMap(owner)
         createClaim(article, details, naming: names, &out)
-        if lockTable.claim(of: article, by: member)?.isHeld == true {
+        if claims.lockTable.claim(of: article, by: member)?.isHeld == true {
             for waiter in waiters.dropFirst() { open(article, in: owner(for: waiter), &out) }
         }
         countGift(article)
@@ -273,19 +277,19 @@ extension LockLayer {
         _ vacancy: Vacancy, of article: ArticleID, _ out: inout Outbox
     ) {
         guard moment - vacancy.since >= NewsroomLimits.offerTurn,
-            var mine = lockTable.claim(of: article, by: member), mine.id == vacancy.claim,
+            var mine = claims.lockTable.claim(of: article, by: member), mine.id == vacancy.claim,
             !mine.isHeld
         else { return }
         mine.offer = nil
-        amend(mine, &out)
+        claims.amend(mine, &out)
         followVacancy(of: article)
     }
 
     private mutating func followVacancy(of article: ArticleID) {
-        let deciding = lockTable.contests[article]?.deciding?.claim
+        let deciding = claims.lockTable.contests[article]?.deciding?.claim
         let isVacant =
-            lockTable.vanished[article] == nil
-            && deciding.map { !$0.isHeld || isOrphaned($0) && !$0.isUnsaved } ?? true
+            claims.lockTable.vanished[article] == nil
+            && deciding.map { !$0.isHeld || claims.isOrphaned($0) && !$0.isUnsaved } ?? true
         waitQueue.trackVacancy(article, isVacant: isVacant, after: deciding, at: moment)
     }
 

@@ -52,8 +52,8 @@ extension LockLayer {
         }
         guard isAskOver || remaining.waiters.count < own.waiters.count else { return nil }
         // A wait whose turn came in time has led to a claim, and the claim decides.
-        guard ownPending(article) == nil, !isFulfilled(own.wish),
-            lockTable.lock(of: article)?.member != member
+        guard claims.ownPending(article) == nil, !isFulfilled(own.wish),
+            claims.lockTable.lock(of: article)?.member != member
         else { return nil }
         guard isAskOver || remaining.waiters.isEmpty else { return (remaining, nil) }
         // A program that waits in a session reports the timeout itself.

@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Promises, acks and refusals under the `quorum` policy.
-extension LockLayer {
+extension ClaimLayer {
     /// Votes on an article's pending claims. Promises each acceptable claim. If a claim is
     /// requesting acks, repeats the ack of an existing promise or sends a refusal.
     ///

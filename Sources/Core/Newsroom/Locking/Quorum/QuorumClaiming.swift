@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Claiming under the `quorum` policy, where a claim is pending until a majority acknowledges it.
-extension LockLayer {
+extension ClaimLayer {
     /// Returns the leading pending claim of an unheld article, if it belongs to another member that
     /// is not gone.
     func pendingRival(of article: ArticleID) -> Claim? {

@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Handles signed acks and builds certificates from them under the `quorum` policy.
-extension LockLayer {
+extension ClaimLayer {
     /// Counts this member's ack of its own claim. Called once the promise is durable, so that a
     /// certificate can rely on it.
     package mutating func countOwnAck(of id: StampID, _ article: ArticleID, _ out: inout Outbox) {

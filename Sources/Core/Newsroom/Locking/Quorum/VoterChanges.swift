@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Carries claims across a change of voters.
-extension LockLayer {
+extension ClaimLayer {
     /// The claims that bind the next voters: those that are certified, or may be because this voter
     /// promised them, and that their owners have not ended.
     package var openClaims: [OpenClaim] {

@@ -5,9 +5,9 @@ package import Replication
 ///
 /// Fred goes on holiday with a lock. Bo takes it over, and leaves. Bo's leave lists Fred's claim:
 /// colleagues read it as released, and Fred's daemon releases it when he returns.
-extension LockLayer {
+extension ClaimLayer {
     /// Returns what the removals of these members must list. Held claims come first.
-    package func claims(beatenBy leavers: [MemberID]) -> BeatenClaims {
+    package func beaten(by leavers: [MemberID]) -> BeatenClaims {
         guard !leavers.isEmpty else { return [:] }
         var beaten: [MemberID: [Claim]] = [:]
         for article in Set(lockTable.contests.keys).union(log.dormantArticles).sorted() {

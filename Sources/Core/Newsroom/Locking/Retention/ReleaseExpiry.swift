@@ -5,7 +5,7 @@ internal import Replication
 /// Time alone revives no claim (I16). Fred vanishes while he holds an article, and Ada takes it
 /// over and releases it. Her note goes after seven days. Her release stays, because Fred's claim
 /// would decide again without it.
-extension LockLayer {
+extension ClaimLayer {
     /// Returns the claim that decides an article, without the details of an expired release. Its
     /// author may have been away ever since.
     public func lastClaim(of article: ArticleID) -> Claim? {

@@ -8,7 +8,7 @@ internal import Replication
 /// member's held claim are then deleted, and their member publishes and persists the highest stamp
 /// that it has forgotten. No term exceeds its claim's stamp, so the next claimant chooses a term
 /// above that stamp.
-extension LockLayer {
+extension ClaimLayer {
     /// Takes the next step of deleting released claims and the related promises, if one is due.
     /// Live claims are rewritten at new versions, and a higher floor then invalidates all entries
     /// below it. With many claims, that takes several ticks.

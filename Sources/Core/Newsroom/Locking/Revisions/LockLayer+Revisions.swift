@@ -1,7 +1,7 @@
 internal import Replication
 
 /// Connects ``RevisionState`` with the rest of the node.
-extension LockLayer {
+extension ClaimLayer {
     private func context(of article: ArticleID) -> RevisionState.Context {
         RevisionState.Context(
             article: article, member: member, clock: node.clock.now, now: now.wall,

@@ -8,18 +8,18 @@ extension LockLayer {
     package mutating func recordSave(
         of article: ArticleID, _ report: SaveReport, _ out: inout Outbox
     ) {
-        if let pending = ownPending(article) { return out.answer(.pending(pending)) }
-        guard var mine = lockTable.claim(of: article, by: member),
+        if let pending = claims.ownPending(article) { return out.answer(.pending(pending)) }
+        guard var mine = claims.lockTable.claim(of: article, by: member),
             mine.isHeld || mine.id == report.claim
         else {
-            let lock = lockTable.lock(of: article)
+            let lock = claims.lockTable.lock(of: article)
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
         guard report.claim ?? mine.id == mine.id else { return out.answer(.superseded) }
         let before = mine
-        if let name = report.revision, name != lastRevision(of: article)?.name {
+        if let name = report.revision, name != claims.lastRevision(of: article)?.name {
             guard !isOvertaken(report, of: article) else { return out.answer(.saved(mine)) }
-            mine.revision = recordRevision(name, from: report.base, under: mine)
+            mine.revision = claims.recordRevision(name, from: report.base, under: mine)
         }
         if mine.isHeld, sessionTable.hasOpen(article, report.changes.session) {
             recordSaveActivity(of: article)
@@ -28,7 +28,7 @@ extension LockLayer {
             track(saved, revision: report.revision, in: &mine)
             if report.changes.state.isUnsaved { track(report.changes, in: &mine) }
         }
-        if mine != before { amend(mine, &out) }
+        if mine != before { claims.amend(mine, &out) }
         out.answer(.saved(mine))
     }
 
@@ -36,13 +36,13 @@ extension LockLayer {
     /// recognized by its base, which is the last revision or this member's, and by its sequence
     /// number.
     private func isOvertaken(_ report: SaveReport, of article: ArticleID) -> Bool {
-        guard let name = report.revision, revisions.ledger.knows(name, of: article) else {
+        guard let name = report.revision, claims.revisions.ledger.knows(name, of: article) else {
             return false
         }
         if handovers.trackers[article]?.isLate(report.changes) == true { return true }
         if let base = report.base {
-            let own = revisions.ledger.latest(of: article, by: member)?.revision
-            let isFromLast = base == lastRevision(of: article)?.name
+            let own = claims.revisions.ledger.latest(of: article, by: member)?.revision
+            let isFromLast = base == claims.lastRevision(of: article)?.name
             let revertsOwnSave = base == own?.name && name != own?.name
             return !isFromLast && !revertsOwnSave
         }
@@ -53,7 +53,7 @@ extension LockLayer {
 
     /// Returns whether the article's last revision has this name and was saved under this claim.
     func isLastSave(_ name: Text, under claim: Claim) -> Bool {
-        guard let last = lastRevision(of: claim.article), last == claim.revision else {
+        guard let last = claims.lastRevision(of: claim.article), last == claim.revision else {
             return false
         }
         return last.name == name && last.member == member

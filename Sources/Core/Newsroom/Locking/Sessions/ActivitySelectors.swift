@@ -4,7 +4,7 @@ extension LockLayer {
     /// Counts a save check as user activity, because a save is about to follow. An agent's lock
     /// does not count.
     package mutating func recordSaveActivity(of article: ArticleID) {
-        guard let lock = lockTable.lock(of: article), lock.member == member,
+        guard let lock = claims.lockTable.lock(of: article), lock.member == member,
             !isAgentClaim(lock)
         else { return }
         sessionTable.recordActivity(at: moment)

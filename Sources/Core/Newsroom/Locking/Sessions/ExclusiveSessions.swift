@@ -26,7 +26,7 @@ extension LockLayer {
                 details.takesBack != true, mine.agent != nil || mode >= .confirmed
             else { return refusal }
             // The offer keeps the line from claiming the article between the two entries.
-            let offer = ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
+            let offer = claims.ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
             releaseOwnClaim(mine, to: offer, &out)
             return nil
         // A session that has ended, or has not reconnected since a restart, may be exclusive.
@@ -40,8 +40,8 @@ extension LockLayer {
     }
 
     private func heldClaim(of article: ArticleID) -> Claim? {
-        ownPending(article)
-            ?? lockTable.lock(of: article).flatMap { $0.member == member ? $0 : nil }
+        claims.ownPending(article)
+            ?? claims.lockTable.lock(of: article).flatMap { $0.member == member ? $0 : nil }
     }
 
     /// Returns the refusal of a request that would share another program's claim or place in line,
@@ -94,7 +94,7 @@ extension LockLayer {
     /// Returns whether an ask for this member's lock is granted after the yield deadline: a person
     /// asks, and an agent holds the article in an exclusive session.
     public func yieldsToPerson(_ wish: WaitEntry) -> Bool {
-        guard let lock = lockTable.lock(of: wish.article), lock.member == member else {
+        guard let lock = claims.lockTable.lock(of: wish.article), lock.member == member else {
             return false
         }
         return isAgentClaim(lock) && isHeldExclusively(lock) && !isAgentRequest(wish)
@@ -103,12 +103,12 @@ extension LockLayer {
     /// Gives agents' articles to the people who have asked for them.
     mutating func grantAsksToPeople(_ out: inout Outbox) {
         let due = waitQueue.asks(olderThan: NewsroomLimits.yieldDeadline, at: moment)
-        for article in Set(due.map(\.article)).sorted() where ownPending(article) == nil {
+        for article in Set(due.map(\.article)).sorted() where claims.ownPending(article) == nil {
             let first = openAsks(about: article).first {
                 due.contains($0) && yieldsToPerson($0) && peers.detector.isReachable($0.member)
                     && log.hasAllWrites(of: $0.member)
             }
-            guard let first, let lock = lockTable.lock(of: article) else { continue }
+            guard let first, let lock = claims.lockTable.lock(of: article) else { continue }
             releaseOwnClaim(lock, to: Offer(to: first.member, wish: first.lamport), &out)
         }
     }

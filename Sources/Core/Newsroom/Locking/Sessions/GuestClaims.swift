@@ -27,9 +27,9 @@ extension LockLayer {
     /// Returns the latest claim in which a guest has reported a save that has no revision.
     public func guestSave(of article: ArticleID) -> Claim? {
         // order-free: a maximum
-        lockTable.contests[article]?.contenders.values.map(\.claim).filter {
+        claims.lockTable.contests[article]?.contenders.values.map(\.claim).filter {
             roster.isSeat($0.member) && $0.changes?.state == .saved && $0.changes?.revision == nil
-                && lastRevision(of: article)?.position?.term ?? .zero < $0.term
+                && claims.lastRevision(of: article)?.position?.term ?? .zero < $0.term
         }.max { $0.id < $1.id }
     }
 }

@@ -82,12 +82,12 @@ extension LockLayer {
         guard let sessions = sessionTable.claimOwners[article]?.sessions, sessions.contains(id)
         else { return false }
         let owners = sessionTable.leave(article, by: id)
-        if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
+        if var mine = claims.lockTable.claim(of: article, by: member), mine.isHeld {
             let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
             if owners == nil {
                 releaseOwnClaim(mine, &out)
             } else if hasChanged {
-                amend(mine, &out)
+                claims.amend(mine, &out)
             }
         }
         guard let owners else { return true }
@@ -107,7 +107,7 @@ extension LockLayer {
     /// replaces the old one.
     mutating func join(_ lock: Claim, _ details: ClaimDetails, _ out: inout Outbox) {
         open(lock.article, in: details.session, &out)
-        var lock = lockTable.lock(of: lock.article) ?? lock
+        var lock = claims.lockTable.lock(of: lock.article) ?? lock
         let before = lock
         lock.context = details.context ?? lock.context
         if details.agent == lock.agent {
@@ -115,7 +115,7 @@ extension LockLayer {
             lock.metadata.title = details.title ?? before.title
             lock.metadata.note = details.note ?? before.note
         }
-        if lock != before { amend(lock, &out) }
+        if lock != before { claims.amend(lock, &out) }
         out.answer(.held(lock))
     }
 
@@ -123,9 +123,10 @@ extension LockLayer {
     /// program's open text may then be outdated, even if the later tenure is also this member's.
     func isSuperseded(_ details: ClaimDetails, of article: ArticleID) -> Bool {
         guard let earlier = details.resumes else { return false }
-        guard let mine = lockTable.claim(of: article, by: member) else { return true }
+        guard let mine = claims.lockTable.claim(of: article, by: member) else { return true }
         guard mine.isHeld else {
-            return mine.id != earlier || lockTable.contests[article]?.deciding?.claim.id != earlier
+            return mine.id != earlier
+                || claims.lockTable.contests[article]?.deciding?.claim.id != earlier
         }
         // A claim gets a new id when a rival appears, but keeps its sessions.
         let sessions = sessionTable.claimOwners[article]?.sessions ?? []
@@ -138,10 +139,10 @@ extension LockLayer {
         guard let shared = sessionTable.share(article, with: id) else { return }
         out.write([.claimOwners(article, shared.owners)])
         // The new session has not reported on its text yet.
-        if var mine = lockTable.claim(of: article, by: member), mine.changes != nil,
+        if var mine = claims.lockTable.claim(of: article, by: member), mine.changes != nil,
             track(&mine, { _ in })
         {
-            amend(mine, &out)
+            claims.amend(mine, &out)
         }
         if let last = shared.before { out.add(.notify(.moved(article, of: last, to: .elsewhere))) }
     }

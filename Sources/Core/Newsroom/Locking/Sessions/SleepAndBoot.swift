@@ -13,24 +13,26 @@ extension LockLayer {
     /// take-over moves them while she sleeps. The mark is not stored, and so ends with this run.
     package mutating func markFilesClaimedByHand(_ out: inout Outbox) {
         var marked: [Claim] = []
-        for article in heldArticles.sorted() {
-            guard var mine = lockTable.lock(of: article), mine.member == member, !mine.isUnsaved,
+        for article in claims.heldArticles.sorted() {
+            guard var mine = claims.lockTable.lock(of: article), mine.member == member,
+                !mine.isUnsaved,
                 roster.orderedIDs.contains(where: { isFileClaimedByHand(mine, askedBy: $0) })
             else { continue }
             mine.changes = Changes(.possiblyUnsaved, since: now.wall)
             marked.append(mine)
         }
-        amendForThisRun(marked, &out)
+        claims.amendForThisRun(marked, &out)
     }
 
     /// Puts back what the editor's programs had reported before the sleep.
     mutating func removeSleepMarks(_ out: inout Outbox) {
-        for article in heldArticles.sorted() {
-            guard var mine = lockTable.claim(of: article, by: member), mine.hasSleepMark else {
+        for article in claims.heldArticles.sorted() {
+            guard var mine = claims.lockTable.claim(of: article, by: member), mine.hasSleepMark
+            else {
                 continue
             }
             track(&mine) { _ in }
-            amend(mine, &out)
+            claims.amend(mine, &out)
         }
     }
 

@@ -64,7 +64,7 @@ func program(_ path: String, on dependencies: [Target.Dependency]) -> Target {
         swiftSettings: strict)
 }
 
-let layerNames = ["Values", "Membership", "Peers", "Log", "Locking"]
+let layerNames = ["Values", "Membership", "Peers", "Log", "Claims", "Locking"]
 
 /// A layer of the core. It can use only those below it, and must name them all: SwiftPM does not
 /// rebuild a module when a type changes that it gets through another module's export.
@@ -112,6 +112,7 @@ let core: [Target] = [
     layer("Membership"),
     layer("Peers"),
     layer("Log"),
+    layer("Claims"),
     layer("Locking"),
     module(
         "Core/Newsroom/Store", named: "Newsroom", on: layers(below: "Store") + ["Redux"]),

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Newsroom
 @testable import NewsroomAPI
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomValues
 @testable import Simulator

@@ -5,6 +5,7 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomValues
 

@@ -2,6 +2,7 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomValues
 

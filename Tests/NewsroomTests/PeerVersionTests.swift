@@ -4,6 +4,7 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomLog
 @testable import NewsroomPeers

@@ -3,6 +3,7 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomMembership
 

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomValues
 @testable import Simulator

@@ -3,6 +3,7 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomClaims
 @testable import NewsroomLocking
 @testable import NewsroomValues
 @testable import Wire

@@ -1,7 +1,8 @@
 /// The imports that stay forbidden even if somebody adds a dependency to Package.swift.
 enum Arrows {
     private static let core: Set<String> = [
-        "Newsroom", "NewsroomLocking", "NewsroomLog", "NewsroomMembership", "NewsroomPeers",
+        "Newsroom", "NewsroomClaims", "NewsroomLocking", "NewsroomLog", "NewsroomMembership",
+        "NewsroomPeers",
         "NewsroomValues",
     ]
 

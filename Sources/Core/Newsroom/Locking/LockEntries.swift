@@ -60,7 +60,7 @@ extension LockLayer {
 }
 
 extension WaitQueue: OtherEntries {
-    func refers(to article: ArticleID) -> Bool {
+    package func refers(to article: ArticleID) -> Bool {
         lines[article] != nil || vacancies[article] != nil
     }
 }

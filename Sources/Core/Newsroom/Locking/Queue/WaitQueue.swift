@@ -105,11 +105,11 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Whether there are enough obsolete entries to collect them early.
-    var isCrowded: Bool {
+    package var isCrowded: Bool {
         obsoleteEntries.count - undeliveredAnswers.count > NewsroomLimits.waitEntries / 2
     }
 
-    func needsCollection(at moment: Moment) -> Bool {
+    package func needsCollection(at moment: Moment) -> Bool {
         // order-free: any of them
         obsoleteEntries.count > NewsroomLimits.waitEntries / 2
             || obsoleteEntries.values.contains { moment - $0 > NewsroomLimits.horizon }

@@ -11,7 +11,7 @@ extension ClaimLayer {
     }
 
     /// Restores what the last run persisted besides its claims.
-    mutating func restore(_ boot: Boot, _ out: inout Outbox) {
+    package mutating func restore(_ boot: Boot, _ out: inout Outbox) {
         lockTable.restore(boot)
         verification = ClaimVerification(boot.memory.departure)
         revisions = RevisionState(boot.memory.saves)
@@ -25,7 +25,7 @@ extension ClaimLayer {
     }
 
     /// Writes the claims that a new instance keeps. The caller publishes them.
-    mutating func rewrite(_ kept: [Claim], _ out: inout Outbox) -> [NewsroomEntry] {
+    package mutating func rewrite(_ kept: [Claim], _ out: inout Outbox) -> [NewsroomEntry] {
         kept.map { claim in
             let entry = write(hasExpired(claim) ? claim.expired : claim, &out)
             if !claim.isHeld {
@@ -36,7 +36,7 @@ extension ClaimLayer {
     }
 
     /// Settles the kept and the last known claims at the start of a run.
-    mutating func resume(_ kept: [Claim], _ out: inout Outbox) {
+    package mutating func resume(_ kept: [Claim], _ out: inout Outbox) {
         for claim in kept where claim.isHeld { updateContest(of: claim) }
         markClaimsUnverified()
         // No sync will deliver the last known claims again, so they are acknowledged now.
@@ -65,7 +65,7 @@ extension ClaimLayer {
     }
 
     /// Repeats unanswered claims and acks, and ends the contests and marks whose time is over.
-    mutating func retry(_ out: inout Outbox) {
+    package mutating func retry(_ out: inout Outbox) {
         retryPendingClaims(&out)
         retryRelayedAcks(&out)
         if !rivalries.contested.isEmpty { settle(rivalries.contested, &out) }

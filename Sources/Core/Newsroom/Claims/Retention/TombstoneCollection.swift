@@ -1,4 +1,4 @@
-internal import Replication
+package import Replication
 
 /// Garbage collection of released claims (tombstones). Only one stamp per member remains of them.
 ///
@@ -12,7 +12,7 @@ extension ClaimLayer {
     /// Takes the next step of deleting released claims and the related promises, if one is due.
     /// Live claims are rewritten at new versions, and a higher floor then invalidates all entries
     /// below it. With many claims, that takes several ticks.
-    mutating func collectReleases(beside others: some OtherEntries, _ out: inout Outbox)
+    package mutating func collectReleases(beside others: some OtherEntries, _ out: inout Outbox)
         -> CollectionStep?
     {
         if collection?.instance != node.instance {
@@ -168,7 +168,7 @@ extension ClaimLayer {
 }
 
 /// The entries that share a member's log, and so its floor, with the claims.
-protocol OtherEntries {
+package protocol OtherEntries {
     /// Whether so many are obsolete that a collection is urgent.
     var isCrowded: Bool { get }
     func needsCollection(at moment: Moment) -> Bool
@@ -177,11 +177,11 @@ protocol OtherEntries {
 }
 
 /// What one step of a collection has written. The caller publishes it.
-struct CollectionStep {
-    let entries: [NewsroomEntry]
-    let records: [Record]
+package struct CollectionStep {
+    package let entries: [NewsroomEntry]
+    package let records: [Record]
     /// In the last step, the floor to publish once all other live entries are rewritten.
-    let floor: Version?
+    package let floor: Version?
 }
 
 /// A collection that has begun. Nothing is deleted before its last step, so a crash loses nothing.

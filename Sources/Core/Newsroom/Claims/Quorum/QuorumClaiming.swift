@@ -4,7 +4,7 @@ internal import Replication
 extension ClaimLayer {
     /// Returns the leading pending claim of an unheld article, if it belongs to another member that
     /// is not gone.
-    func pendingRival(of article: ArticleID) -> Claim? {
+    package func pendingRival(of article: ArticleID) -> Claim? {
         guard lockTable.contests[article]?.lock == nil,
             let first = lockTable.contests[article]?.pending.first, first.member != member,
             peers.isCutOff || !peers.detector.lapsed.contains(first.member)
@@ -40,7 +40,9 @@ extension ClaimLayer {
         )
     }
 
-    func ownPending(_ article: ArticleID) -> Claim? { lockTable.pendingClaim(article, of: member) }
+    package func ownPending(_ article: ArticleID) -> Claim? {
+        lockTable.pendingClaim(article, of: member)
+    }
 
     /// Updates the tally for a member's claim and, for this member's claim, the retry state.
     mutating func indexPending(_ article: ArticleID, of claimant: MemberID, _ out: inout Outbox) {

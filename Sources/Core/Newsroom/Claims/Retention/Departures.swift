@@ -35,7 +35,7 @@ extension ClaimLayer {
 
     /// Returns whether a departure has ended a claim. An older daemon does not know the lists, and
     /// would go on editing, so its held claim still counts.
-    func isEndedByDeparture(_ claim: Claim) -> Bool {
+    package func isEndedByDeparture(_ claim: Claim) -> Bool {
         guard roster.ended[claim.id] != nil else { return false }
         return !claim.isHeld || log.obeysEndedLists(claim.member)
     }

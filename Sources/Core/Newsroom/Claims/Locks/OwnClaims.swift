@@ -4,7 +4,7 @@ internal import Replication
 extension ClaimLayer {
     /// Returns the first claim of a tenure. Desk and title belong to the article, so they carry over
     /// unless the claimant supplies new ones.
-    mutating func makeFirstClaim(
+    package mutating func makeFirstClaim(
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID]
     ) -> Claim {
         let last = lastClaim(of: article)
@@ -31,7 +31,7 @@ extension ClaimLayer {
     /// - Parameters:
     ///   - copy: the revision that the editor works from.
     ///   - owners: a record that is stored with the claim, and says who on this machine wants it.
-    mutating func beginTenure(
+    package mutating func beginTenure(
         _ claim: Claim, from copy: Text?, owners: Record?, _ out: inout Outbox
     ) {
         let article = claim.article
@@ -44,8 +44,9 @@ extension ClaimLayer {
     }
 
     /// Applies a request to this member's existing claim of the article, if it holds one.
-    mutating func renewOwnClaim(of article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox)
-    {
+    package mutating func renewOwnClaim(
+        of article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
+    ) {
         guard let mine = lockTable.claim(of: article, by: member), mine.isHeld else { return }
         // A program repeats its claims whenever it reconnects.
         let isExplicit =
@@ -123,13 +124,13 @@ extension ClaimLayer {
     }
 
     /// Republishes this member's modified claim under the same id, so that its token is unchanged.
-    mutating func amend(_ mine: Claim, _ out: inout Outbox) {
+    package mutating func amend(_ mine: Claim, _ out: inout Outbox) {
         let entry = write(mine, &out)
         log.publish([entry], recording: [.ownClaim(mine, written: now.wall)], &out)
     }
 
     /// Republishes modified claims without storing them, so that the changes end with this run.
-    mutating func amendForThisRun(_ claims: [Claim], _ out: inout Outbox) {
+    package mutating func amendForThisRun(_ claims: [Claim], _ out: inout Outbox) {
         log.publish(claims.map { write($0, &out) }, &out)
     }
 
@@ -155,7 +156,7 @@ extension ClaimLayer {
     }
 
     /// Releases a claim that this member has lost, and notifies the editor.
-    mutating func lose(
+    package mutating func lose(
         _ mine: Claim, to winner: Claim?, _ reason: LossReason, leavingTo heir: Offer? = nil,
         _ out: inout Outbox
     ) {
@@ -170,7 +171,7 @@ extension ClaimLayer {
     }
 
     /// Ends a tenure, and writes its release. The caller publishes it.
-    mutating func withdraw(
+    package mutating func withdraw(
         _ mine: Claim, leavingTo heir: Offer? = nil, _ out: inout Outbox
     ) -> (claim: Claim, entry: NewsroomEntry) {
         var released = mine.released(at: now.wall)
@@ -180,7 +181,7 @@ extension ClaimLayer {
         return (released, write(released, &out))
     }
 
-    mutating func endTenure(of article: ArticleID) {
+    package mutating func endTenure(of article: ArticleID) {
         verification.endTenure(of: article)
         rivalries.end(article)
         revisions.reduce(.tenureChanged(article))

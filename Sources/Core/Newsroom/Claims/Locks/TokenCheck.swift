@@ -126,7 +126,7 @@ extension ClaimLayer {
     }
 
     /// Whether this node can verify its own locks, apart from `unconfirmedArticles`.
-    var isTrusted: Bool {
+    package var isTrusted: Bool {
         peers.isConnectedOrAlone && !log.isMute && !peers.isFarAhead && !peers.isCloned(member)
     }
 }

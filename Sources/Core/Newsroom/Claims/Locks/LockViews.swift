@@ -87,7 +87,7 @@ extension ClaimLayer {
     }
 
     /// Returns whether a lock's holder has been gone for the grace period.
-    func isOrphaned(_ lock: Claim) -> Bool {
+    package func isOrphaned(_ lock: Claim) -> Bool {
         peers.detector.lapsed.contains(lock.member) && !peers.isCutOff
     }
 

@@ -3,7 +3,7 @@ internal import Replication
 /// The rules that differ between the two lock policies.
 public struct LockRules: Sendable {
     /// Returns the effective part of a member's newest claim; nil if no part counts.
-    let counting: @Sendable (Contender) -> Contender?
+    package let counting: @Sendable (Contender) -> Contender?
     package var deciding: @Sendable ([Contender]) -> Contender?
     /// Returns the claims that are waiting for a majority, in order of precedence.
     let pending: @Sendable ([Contender]) -> [Claim]

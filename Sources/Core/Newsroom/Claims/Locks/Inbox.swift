@@ -32,13 +32,13 @@ public struct Inbox: Hashable, Sendable {
 
     mutating func markSeen(facts: [FactID]) { seenFacts.formUnion(facts) }
 
-    func answer(to ask: StampID) -> ReceivedAnswer? {
+    package func answer(to ask: StampID) -> ReceivedAnswer? {
         if case .answered(let heard)? = notices[ask]?.announcement { heard } else { nil }
     }
 
     /// Returns the notice for the loss of this member's claim. One action can renew a claim and
     /// then lose it, so the notice may name a later claim than the one that subscribers know.
-    func loss(of mine: Claim, at now: WallTime) -> Notice? {
+    package func loss(of mine: Claim, at now: WallTime) -> Notice? {
         if let loss = notices[mine.id]?.announcement.loss { return loss }
         // order-free: a minimum
         return notices.values.filter { $0.at == now && $0.id > mine.id }
@@ -97,7 +97,7 @@ extension ClaimLayer {
     }
 
     /// Keeps a notice until the editor has seen it.
-    mutating func keep(_ notice: Announcement, _ out: inout Outbox) {
+    package mutating func keep(_ notice: Announcement, _ out: inout Outbox) {
         out.write(inbox.store(notice))
     }
 

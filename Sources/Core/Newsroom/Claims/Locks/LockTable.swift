@@ -25,15 +25,15 @@ public struct LockTable: Hashable, Sendable {
     /// The retry state of this member's pending claims (`quorum` policy).
     public private(set) var attempts: [ArticleID: ClaimAttempt] = [:]
     /// The highest stamp or term of any claim that this member has forgotten.
-    private(set) var forgotten = LamportStamp.zero
+    package private(set) var forgotten = LamportStamp.zero
     private(set) var retentionPolicy = RetentionPolicy()
     /// When this member released each claim, for collection after the horizon.
     private(set) var releases: [ArticleID: Moment] = [:]
     private(set) var lastCollection: Moment?
     /// Locks that are missing from their holder's new run.
-    private(set) var vanished: [ArticleID: VanishedLock] = [:]
+    package private(set) var vanished: [ArticleID: VanishedLock] = [:]
 
-    mutating func restore(_ boot: Boot) {
+    package mutating func restore(_ boot: Boot) {
         (promises, forgotten) = (boot.promises, boot.forgotten)
         // order-free: counts
         for claim in promises.values.flatMap(\.values) { promisesTo[claim.member, default: 0] += 1 }
@@ -46,12 +46,12 @@ public struct LockTable: Hashable, Sendable {
 
     package func lock(of article: ArticleID) -> Claim? { contests[article]?.lock?.claim }
 
-    func claim(of article: ArticleID, by member: MemberID) -> Claim? {
+    package func claim(of article: ArticleID, by member: MemberID) -> Claim? {
         contests[article]?.contenders[member]?.claim
     }
 
     /// Returns the articles of a member's held claims, whether or not those claims decide.
-    func articles(claimedBy member: MemberID) -> Set<ArticleID> { held[member] ?? [] }
+    package func articles(claimedBy member: MemberID) -> Set<ArticleID> { held[member] ?? [] }
 
     mutating func set(
         _ member: MemberID, to contender: Contender?, for article: ArticleID, under rules: LockRules
@@ -298,7 +298,7 @@ public struct LockTable: Hashable, Sendable {
     }
 
     /// Returns a member's claim of an article, if it is waiting for a majority.
-    func pendingClaim(_ article: ArticleID, of claimant: MemberID) -> Claim? {
+    package func pendingClaim(_ article: ArticleID, of claimant: MemberID) -> Claim? {
         contests[article]?.pending.first { $0.member == claimant }
     }
 
@@ -327,7 +327,7 @@ public struct LockTable: Hashable, Sendable {
 
     /// Returns the number of unrequested articles that `member` gave to `heir` and that nobody
     /// else has claimed since.
-    func openGifts(from member: MemberID, to heir: MemberID) -> Int {
+    package func openGifts(from member: MemberID, to heir: MemberID) -> Int {
         // order-free: a count
         contests.values.count { contest in
             guard contest.contenders[member]?.claim.offer?.isGift(to: heir) == true,
@@ -354,7 +354,7 @@ struct GivenAck: Hashable {
 }
 
 /// A lock that its holder's new run has not republished yet.
-struct VanishedLock: Hashable, Sendable {
-    let claim: StampID
+package struct VanishedLock: Hashable, Sendable {
+    package let claim: StampID
     let since: Moment
 }

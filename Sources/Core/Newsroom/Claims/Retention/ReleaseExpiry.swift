@@ -22,7 +22,9 @@ extension ClaimLayer {
         return hasExpired(origin) ? nil : handover
     }
 
-    func hasExpired(_ claim: Claim) -> Bool { age(ofRelease: claim) > NewsroomLimits.horizon }
+    package func hasExpired(_ claim: Claim) -> Bool {
+        age(ofRelease: claim) > NewsroomLimits.horizon
+    }
 
     /// Zero for a held claim, and if the time is unknown or in the future.
     func age(ofRelease claim: Claim) -> Span {
@@ -31,7 +33,9 @@ extension ClaimLayer {
     }
 
     /// Dates the releases that an older version has stored without a time.
-    func datingReleases(_ claims: [Claim], at time: WallTime, _ out: inout Outbox) -> [Claim] {
+    package func datingReleases(_ claims: [Claim], at time: WallTime, _ out: inout Outbox)
+        -> [Claim]
+    {
         claims.map { claim in
             guard !claim.isHeld, claim.releasedAt == nil else { return claim }
             let dated = claim.released(at: time)
@@ -42,7 +46,7 @@ extension ClaimLayer {
 
     /// Releases this member's held claims after an absence beyond the horizon, and notifies the
     /// editor. Returns all claims.
-    mutating func expire(_ claims: [Claim], absentSince left: WallTime, _ out: inout Outbox)
+    package mutating func expire(_ claims: [Claim], absentSince left: WallTime, _ out: inout Outbox)
         -> [Claim]
     {
         log.dropPastClaims()

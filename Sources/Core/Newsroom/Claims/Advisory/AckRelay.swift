@@ -74,7 +74,7 @@ extension ClaimLayer {
 
     /// Repeats all acks for a member that is heard again through a relay. Those sent while it was
     /// out of reach were lost.
-    mutating func acknowledgeReturn(of claimant: MemberID, _ out: inout Outbox) {
+    package mutating func acknowledgeReturn(of claimant: MemberID, _ out: inout Outbox) {
         guard !needsMajority, peers.needsRelay(to: claimant) else { return }
         for article in lockTable.forgetGivenAcks(to: claimant, includingEstablished: true) {
             queueAck(of: article, &out)

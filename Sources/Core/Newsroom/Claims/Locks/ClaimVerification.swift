@@ -58,10 +58,10 @@ struct ClaimVerification: Hashable, Sendable {
 }
 
 extension ClaimLayer {
-    var heldArticles: Set<ArticleID> { lockTable.articles(claimedBy: member) }
+    package var heldArticles: Set<ArticleID> { lockTable.articles(claimedBy: member) }
 
     /// This member's locks that the editor must claim again before they permit a save.
-    var unconfirmedArticles: Set<ArticleID> {
+    package var unconfirmedArticles: Set<ArticleID> {
         peers.connectivity == .alone ? verification.absence.unverified : []
     }
 
@@ -72,7 +72,7 @@ extension ClaimLayer {
     }
 
     /// Records that this node was away for so long that colleagues may have claimed its articles.
-    mutating func recordAbsence() {
+    package mutating func recordAbsence() {
         markClaimsUnverified()
         verification.forgetClaimTimes()
     }

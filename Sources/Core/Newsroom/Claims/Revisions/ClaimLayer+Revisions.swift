@@ -35,6 +35,14 @@ extension ClaimLayer {
             .filter { seen.insert($0).inserted }
     }
 
+    package func knows(revision name: Text, of article: ArticleID) -> Bool {
+        revisions.ledger.knows(name, of: article)
+    }
+
+    package func lastOwnRevision(of article: ArticleID) -> Revision? {
+        revisions.ledger.latest(of: article, by: member)?.revision
+    }
+
     /// Compares a copy with the recorded saves.
     ///
     /// - Parameter copy: the revision that the text was made from, or nil if it is unknown.
@@ -42,7 +50,8 @@ extension ClaimLayer {
         copy.map { revisions.status(of: $0, in: context(of: article)) } ?? .current
     }
 
-    func makeRevision(_ name: Text, from base: Text? = nil, under claim: Claim) -> Revision {
+    package func makeRevision(_ name: Text, from base: Text? = nil, under claim: Claim) -> Revision
+    {
         revisions.makeRevision(name, from: base, under: claim, in: context(of: claim.article))
     }
 
@@ -57,7 +66,9 @@ extension ClaimLayer {
     // MARK: Recording saves
 
     /// Returns the revision of a save under this member's claim. A holder goes on from it.
-    mutating func recordRevision(_ name: Text, from base: Text?, under mine: Claim) -> Revision {
+    package mutating func recordRevision(_ name: Text, from base: Text?, under mine: Claim)
+        -> Revision
+    {
         let base = base ?? (mine.isHeld ? nil : mine.revision?.name)
         let revision = makeRevision(name, from: base, under: mine)
         if mine.isHeld { revisions.reduce(.saved(revision, mine.article)) }

@@ -36,12 +36,12 @@ extension LockLayer {
     /// recognized by its base, which is the last revision or this member's, and by its sequence
     /// number.
     private func isOvertaken(_ report: SaveReport, of article: ArticleID) -> Bool {
-        guard let name = report.revision, claims.revisions.ledger.knows(name, of: article) else {
+        guard let name = report.revision, claims.knows(revision: name, of: article) else {
             return false
         }
         if handovers.trackers[article]?.isLate(report.changes) == true { return true }
         if let base = report.base {
-            let own = claims.revisions.ledger.latest(of: article, by: member)?.revision
+            let own = claims.lastOwnRevision(of: article)
             let isFromLast = base == claims.lastRevision(of: article)?.name
             let revertsOwnSave = base == own?.name && name != own?.name
             return !isFromLast && !revertsOwnSave

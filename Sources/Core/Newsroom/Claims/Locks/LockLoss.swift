@@ -2,7 +2,7 @@ internal import Replication
 
 /// Locks that this member has lost, also in a crash.
 extension ClaimLayer {
-    mutating func reportLoss(
+    package mutating func reportLoss(
         of mine: Claim, to winner: Claim?, _ reason: LossReason, _ out: inout Outbox
     ) {
         let notice = Notice(

@@ -89,7 +89,7 @@ import Wire
         #expect(try told(claimed, isWritten: false, at: 20) == [.notify(.unverified(claim))])
         #expect(store.state.node.drops[.diskFailure] == 1)
         #expect(
-            store.state.locking.claims.lockTable.promises[article]?[claim.term] == claim.id,
+            store.state.locking.claims.promises[article]?[claim.term] == claim.id,
             "it may be on disk")
         guard case .unverified = store.state.locking.claims.check(article, claim.id) else {
             Issue.record("a restart would forget it")

@@ -61,7 +61,7 @@ import Wire
             #expect(promises(hear(1, term * 10, claims: term)) == [Term(clamping: term)])
         }
         #expect(
-            store.state.locking.claims.lockTable.promises[article]?[Term(clamping: 1)] == nil,
+            store.state.locking.claims.promises[article]?[Term(clamping: 1)] == nil,
             "forgotten")
         // The owner was away beyond the horizon and dropped the claim. Another member starts at
         // term 1.

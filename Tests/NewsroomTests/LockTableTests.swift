@@ -24,25 +24,49 @@ import Testing
 
     @Test("With too many promises, the oldest is deleted, but never a claimant's newest")
     func cappedPromises() {
-        var table = LockTable()
+        var promises = Promises()
         let count = UInt64(NewsroomLimits.promisedTerms)
-        table.promise(claim(0, 1))
-        for number in 2...count + 1 { table.promise(claim(1, number)) }
-        let kept = table.promises[article]?.keys.sorted()
+        promises.add(claim(0, 1))
+        for number in 2...count + 1 { promises.add(claim(1, number)) }
+        let kept = promises[article]?.keys.sorted()
         #expect(kept == ([1] + Array(3...count + 1)).map { Term(clamping: $0) })
-        #expect(table.mayHavePromised(Term(clamping: 2), of: article))
-        #expect(!table.mayHavePromised(Term(clamping: count + 2), of: article))
+        #expect(promises.mayHavePromised(Term(clamping: 2), of: article))
+        #expect(!promises.mayHavePromised(Term(clamping: count + 2), of: article))
     }
 
     @Test("Promises are deleted once all their claims have ended, and the top stamp is kept")
     func forgottenPromises() {
-        var table = LockTable()
-        for number in 1...2 { table.promise(claim(Int(number) - 1, UInt64(number))) }
-        let open = table.forgetPromises { $0.member == members[0] }
+        var promises = Promises()
+        for number in 1...2 { promises.add(claim(Int(number) - 1, UInt64(number))) }
+        let open = promises.forget(outside: LockTable()) { $0.member == members[0] }
         #expect(open.isEmpty)
-        let records = table.forgetPromises { _ in true }
+        let records = promises.forget(outside: LockTable()) { _ in true }
         #expect(records == [.forgotten(LamportStamp(clamping: 2)), .forgetPromises(article)])
-        #expect(table.promises.isEmpty && table.forgotten == LamportStamp(clamping: 2))
+        #expect(promises.byArticle.isEmpty && promises.forgotten == LamportStamp(clamping: 2))
+    }
+
+    @Test func `a table that disagrees with the claims breaks its invariant`() {
+        let (mine, empty) = (claim(0, 1), LockTable())
+        var table = empty
+        table.set(
+            mine.member, to: Contender(claim: mine, isEstablished: false), for: article,
+            under: LockPolicy.quorum.rules)
+        #expect(table.isValid)
+
+        var rounds = QuorumRounds()
+        rounds.trackPending(mine, of: mine.member, for: article)
+        #expect(
+            rounds.isValid(in: table, of: members[1]) && !rounds.isValid(in: empty, of: members[1]))
+        #expect(!rounds.isValid(in: table, of: mine.member), "her own claim needs an attempt")
+
+        var acks = AdvisoryAcks()
+        acks.count(members[1], for: PlainAck(article: article, claim: mine.id))
+        #expect(!acks.isValid(in: empty))
+
+        var tombstones = Tombstones(limits: RetentionPolicy())
+        #expect(tombstones.isValid(in: table, of: mine.member))
+        tombstones.add(article, at: .distantPast)
+        #expect(!tombstones.isValid(in: table, of: mine.member))
     }
 
     @Test("An article is listed for each claimant until her claim is released or disappears")

@@ -202,11 +202,11 @@ import Wire
                     member: founding.identities[2].member),
                 term: Term(clamping: number), supersedes: [first.id])
             _ = hear(words(later, by: 2, version: number), at: 10)
-            #expect(store.state.locking.claims.lockTable.promises[article]?[later.term] == later.id)
+            #expect(store.state.locking.claims.promises[article]?[later.term] == later.id)
         }
-        #expect(store.state.locking.claims.lockTable.promises[article]?[first.term] == first.id)
+        #expect(store.state.locking.claims.promises[article]?[first.term] == first.id)
         #expect(
-            store.state.locking.claims.lockTable.promises[article]?.count
+            store.state.locking.claims.promises[article]?.count
                 == NewsroomLimits.promisedTerms)
         let unnamed = claim(by: 3, term: 99, at: 99)
         let obstacles = try #require(refusal(hear(words(unnamed, by: 3), at: 20))).obstacles

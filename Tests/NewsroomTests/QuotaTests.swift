@@ -81,7 +81,7 @@ import Wire
     }
 
     @Test func `promises are limited per claimant, and deleting them frees the quota`() throws {
-        var table = LockTable()
+        var promises = Promises()
         func claim(_ number: Int, of other: Wire.Identity) throws -> Claim {
             Claim(
                 article: try ArticleID("article-\(number)"),
@@ -89,12 +89,12 @@ import Wire
                 term: Term(clamping: 1))
         }
         for number in 0..<NewsroomLimits.promisesPerClaimant {
-            #expect(table.hasRoom(forPromiseTo: grace.member))
-            table.promise(try claim(number, of: grace))
+            #expect(promises.hasRoom(forPromiseTo: grace.member))
+            promises.add(try claim(number, of: grace))
         }
-        #expect(!table.hasRoom(forPromiseTo: grace.member))
-        #expect(table.hasRoom(forPromiseTo: linus.member))
-        _ = table.forgetPromises { $0.member == grace.member }
-        #expect(table.hasRoom(forPromiseTo: grace.member), "what ended is forgotten")
+        #expect(!promises.hasRoom(forPromiseTo: grace.member))
+        #expect(promises.hasRoom(forPromiseTo: linus.member))
+        _ = promises.forget(outside: LockTable()) { $0.member == grace.member }
+        #expect(promises.hasRoom(forPromiseTo: grace.member), "what ended is forgotten")
     }
 }

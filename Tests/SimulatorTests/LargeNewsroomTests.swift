@@ -23,7 +23,7 @@ import Testing
     }
 
     private func voters(for article: ArticleID, at node: Node) -> Set<MemberID> {
-        node.state.locking.claims.lockTable.acknowledged[article]?.members ?? []
+        node.state.locking.claims.advisoryAcks.voters[article] ?? []
     }
 
     @Test func `the running members of a large newsroom see each other and the lock`() throws {

@@ -72,7 +72,7 @@ import Testing
             return
         }
         #expect(cluster[0].state.locking.claims.pending(of: article).isEmpty)
-        #expect(cluster[0].state.locking.claims.lockTable.attempts.isEmpty)
+        #expect(cluster[0].state.locking.claims.ownPending.isEmpty)
         #expect(cluster[0].losses.isEmpty)
     }
 

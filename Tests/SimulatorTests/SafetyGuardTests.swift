@@ -63,7 +63,7 @@ import Wire
         cluster[0].claim(article, offline: true)
         cluster.run(.seconds(2))
         let claim = try #require(cluster[1].lock(article)?.claim)
-        let promised = cluster[1].state.locking.claims.lockTable.promises[article]?[claim.term]
+        let promised = cluster[1].state.locking.claims.promises[article]?[claim.term]
         #expect(promised == (forgotten == 0 ? claim.id : nil))
     }
 
@@ -99,7 +99,7 @@ import Wire
         cluster[2].dispatch(.message(link, .facts(cluster[0].state.facts.ordered)))
         cluster.run(.seconds(2))
         #expect(cluster[2].state.membership.isOutsider)
-        #expect(cluster[2].state.locking.claims.lockTable.promises[article] == nil)
+        #expect(cluster[2].state.locking.claims.promises[article] == nil)
     }
 
     @Test func `an echo of a beacon from before a sleep does not prove that a node is heard`() {

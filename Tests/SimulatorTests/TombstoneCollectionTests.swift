@@ -40,7 +40,7 @@ import Testing
         cluster.run(.seconds(3))
         for node in cluster.nodes {
             #expect(node.state.locking.claims.lockTable.contests.isEmpty)
-            #expect(node.state.locking.claims.lockTable.promises.count <= 10)
+            #expect(node.state.locking.claims.promises.byArticle.count <= 10)
             #expect(node.state.log.replica.namespaces[cluster[0].member]?.current?.count == 1)
         }
         #expect(

@@ -42,7 +42,7 @@ import Testing
         for node in cluster.nodes.prefix(2) {
             let expected = [first.term: claim.id, second.term: second.id]
             let boot = node.disk.boot(member: node.member, newsroom: node.newsroom)
-            #expect(node.state.locking.claims.lockTable.promises[article] == expected)
+            #expect(node.state.locking.claims.promises[article] == expected)
             #expect(boot.promises[article] == expected)
         }
         cluster.settle()

@@ -138,7 +138,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
-            EffectOrder(), Revivals(), Winners(), MissedWrites(),
+            EffectOrder(), Revivals(), Winners(), MissedWrites(), ClaimState(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
         ]
     }

@@ -6,8 +6,12 @@ internal import Replication
 public struct ClaimLayer: Hashable, Sendable {
     /// The layer below.
     public package(set) var log: LogLayer
-    /// The known claims on every article, and this node's promises about them.
+    /// The known claims on every article.
     public internal(set) var lockTable = LockTable()
+    package internal(set) var promises = Promises()
+    package internal(set) var advisoryAcks = AdvisoryAcks()
+    var rounds = QuorumRounds()
+    var tombstones: Tombstones
     /// The notices that this member's editor has not seen yet.
     public internal(set) var inbox = Inbox()
     /// When to repeat relayed acks.
@@ -17,15 +21,13 @@ public struct ClaimLayer: Hashable, Sendable {
     var verification = ClaimVerification()
     /// The latest saves of every article, and the revisions that this member's editor works from.
     var revisions = RevisionState()
-    /// The collection of tombstones that is in progress.
-    var collection: CollectionPlan?
     /// What the layer above has not followed yet.
     package internal(set) var events: [ClaimEvent] = []
     private let rulebook: Rulebook
 
     package init(on log: LogLayer, rulebook: Rulebook, retention: RetentionPolicy) {
         (self.log, self.rulebook) = (log, rulebook)
-        lockTable.setRetentionPolicy(retention)
+        tombstones = Tombstones(limits: retention)
     }
 
     var peers: PeerLayer {
@@ -53,6 +55,15 @@ public struct ClaimLayer: Hashable, Sendable {
 
     /// The rules of the newsroom's lock policy.
     package var rules: LockRules { rulebook.lockRules(of: policy) }
+
+    /// The first part whose invariant does not hold. Only the simulator asks, because it is slow.
+    package var brokenPart: String? {
+        if !lockTable.isValid { return "LockTable" }
+        if !promises.isValid { return "Promises" }
+        if !advisoryAcks.isValid(in: lockTable) { return "AdvisoryAcks" }
+        if !rounds.isValid(in: lockTable, of: member) { return "QuorumRounds" }
+        return tombstones.isValid(in: lockTable, of: member) ? nil : "Tombstones"
+    }
 
     package mutating func takeEvents() -> [ClaimEvent] { exchange(&events, with: []) }
 }

@@ -1,6 +1,6 @@
 internal import Replication
 
-/// Carries the claims across a restart, a change of the roster and the passing of time.
+/// Carries the claims across a restart and the passing of time.
 extension ClaimLayer {
     /// This member's newest claim on each article, held or released.
     package var ownClaims: [Claim] {
@@ -12,13 +12,13 @@ extension ClaimLayer {
 
     /// Restores what the last run persisted besides its claims.
     package mutating func restore(_ boot: Boot, _ out: inout Outbox) {
-        lockTable.restore(boot)
+        promises = Promises(boot.promises, forgotten: boot.forgotten)
         verification = ClaimVerification(boot.memory.departure)
         revisions = RevisionState(boot.memory.saves)
         inbox = Inbox(boot)
         passOverOldRecoveries(isStarting: true, &out)
         guard needsMajority else { return }
-        for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
+        for promised in promises.byArticle.values.flatMap(\.values) {  // order-free: a maximum
             node.clock.merge(promised.lamport)
         }
         node.clock.merge(facts.voters.current?.configuration.floor ?? .zero)
@@ -29,7 +29,7 @@ extension ClaimLayer {
         kept.map { claim in
             let entry = write(hasExpired(claim) ? claim.expired : claim, &out)
             if !claim.isHeld {
-                lockTable.release(claim.article, at: moment - age(ofRelease: claim))
+                tombstones.add(claim.article, at: moment - age(ofRelease: claim))
             }
             return entry
         }
@@ -44,25 +44,12 @@ extension ClaimLayer {
         let unsettled = needsMajority ? kept : kept.filter(isEndedByDeparture)
         settle(others.union(unsettled.map(\.article)), &out)
         guard !needsMajority else { return }
-        for claim in kept where lockTable.promises[claim.article]?[claim.term] == claim.id {
+        for claim in kept where promises[claim.article]?[claim.term] == claim.id {
             countOwnAck(of: claim.id, claim.article, &out)
         }
     }
 
-    package mutating func forgetReleases() { lockTable.forgetReleases() }
-
-    /// Judges every claim again under a new roster.
-    package mutating func followRoster(_ out: inout Outbox) {
-        lockTable.forgetAcks(ofOthersThan: roster)
-        reindex(&out)
-        settle(out.touched, &out)
-        if needsMajority {
-            acknowledgeAgain(to: nil, &out)
-        } else {
-            // The members that acknowledged a claim may now be a majority.
-            establish(ownClaims.filter(\.isHeld).map(\.article), &out)
-        }
-    }
+    package mutating func forgetReleases() { tombstones.removeAll() }
 
     /// Repeats unanswered claims and acks, and ends the contests and marks whose time is over.
     package mutating func retry(_ out: inout Outbox) {

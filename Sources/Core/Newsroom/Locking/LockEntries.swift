@@ -34,7 +34,7 @@ extension LockLayer {
         batch += rewriteDevices(&out) + rewriteStatus(&out)
         batch += rewriteLines(&out)
         let presence = Presence(
-            base: log.version.next, forgotten: claims.lockTable.forgotten, software: node.software)
+            base: log.version.next, forgotten: claims.promises.forgotten, software: node.software)
         batch.append(write(.presence(presence), .presence, &out))
         log.publish(batch, &out)
         // Written above the base version, so that no lock waits for these actions to arrive.
@@ -53,7 +53,7 @@ extension LockLayer {
         batch += rewriteLines(&out)
         log.rewriteActions(&out)
         let presence = Presence(
-            base: log.version.next, floor: floor, forgotten: claims.lockTable.forgotten,
+            base: log.version.next, floor: floor, forgotten: claims.promises.forgotten,
             software: node.software)
         return batch + [write(.presence(presence), .presence, &out)]
     }

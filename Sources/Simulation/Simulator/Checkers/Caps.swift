@@ -52,7 +52,7 @@ final class Caps: Checker {
         }
         check(process.state.roster.members.count, NewsroomLimits.members, "members")
         // Above the limit, each claimant's newest promise is still kept.
-        for terms in process.state.locking.claims.lockTable.promises.values  // order-free: any of them
+        for terms in process.state.locking.claims.promises.byArticle.values  // order-free: any of them
         where terms.count > NewsroomLimits.promisedTerms {
             let claimants = Set(terms.values.map(\.member)).count
             check(terms.count, NewsroomLimits.promisedTerms + claimants, "promises per article")
@@ -67,12 +67,6 @@ final class Caps: Checker {
         }
         check(
             process.state.peers.detector.peers.count, NewsroomLimits.members + 1, "peers")
-        // order-free: any of them
-        for article in process.state.locking.claims.lockTable.acknowledged.keys
-        where process.state.locking.claims.lockTable.contests[article]?.lock == nil {
-            simulation.fail(
-                .caps, "node \(host.index) counts acks of \(article), which is free")
-        }
     }
 
     private func factsByAuthor(_ process: Process) -> [MemberID: Int] {

@@ -15,7 +15,7 @@ extension Simulation {
         case .liveness, .strangers, .revivals, .reportedSaves: hasCopy
         case .savePermission, .unsavedLocks, .actions, .sessions, .revisions, .refused: hasLiar
         case .sameState, .oneHolder, .clocks, .caps, .lastRevision, .removals, .missedWrites,
-            .usefulness, .oracle, .agents, .clones, .effectOrder, .beacons:
+            .usefulness, .oracle, .agents, .clones, .effectOrder, .beacons, .claimState:
             false
         }
     }

@@ -47,9 +47,9 @@ final class Strangers: Checker {
                 "node \(host.index) has a link to non-member \(TraceText.short(link.member))")
         }
         // order-free: any of them
-        for claim in process.state.locking.claims.lockTable.acknowledged.values {
+        for voters in process.state.locking.claims.advisoryAcks.voters.values {
             // order-free: any of them
-            let voter = claim.members.first { !process.state.roster.includes($0) }
+            let voter = voters.first { !process.state.roster.includes($0) }
             if let voter {
                 simulation.fail(
                     .strangers,

@@ -53,7 +53,7 @@ extension Simulation {
             var effects = next(timed)
             for entry in timed.action.receivedMessage?.carriedEntries ?? [] {
                 guard case .claim(let claim) = entry.payload.body, claim.isHeld,
-                    let promised = state().locking.claims.lockTable.promises[claim.article]?[
+                    let promised = state().locking.claims.promises[claim.article]?[
                         claim.term],
                     promised != claim.id
                 else { continue }

@@ -110,6 +110,8 @@ public enum Invariant: String, Sendable, CaseIterable {
     case winners = "I17"
     /// A holder who cannot fetch a write that she has missed permits no save.
     case missedWrites = "I18"
+    /// Each part of the claim layer keeps the invariant that its type states.
+    case claimState = "claim state"
     /// "Saved" is reported only for a save that happened.
     case reportedSaves = "saves"
     /// On a healthy network an editor is not kept from saving her article.

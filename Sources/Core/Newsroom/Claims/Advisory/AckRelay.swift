@@ -64,11 +64,13 @@ extension ClaimLayer {
     /// Repeats the relayed acks that are due. See ``AckRetries``.
     mutating func retryRelayedAcks(_ out: inout Outbox) {
         for article in ackRetries.takeRepetitions(at: moment) {
-            lockTable.forgetGivenAck(of: article)
+            advisoryAcks.forgetGivenAck(of: article)
             queueAck(of: article, &out)
         }
         for claimant in ackRetries.takeDue(at: moment) {
-            for article in lockTable.forgetGivenAcks(to: claimant) { queueAck(of: article, &out) }
+            for article in advisoryAcks.forgetGivenAcks(to: claimant, in: lockTable) {
+                queueAck(of: article, &out)
+            }
         }
     }
 
@@ -76,7 +78,9 @@ extension ClaimLayer {
     /// out of reach were lost.
     package mutating func acknowledgeReturn(of claimant: MemberID, _ out: inout Outbox) {
         guard !needsMajority, peers.needsRelay(to: claimant) else { return }
-        for article in lockTable.forgetGivenAcks(to: claimant, includingEstablished: true) {
+        for article in advisoryAcks.forgetGivenAcks(
+            to: claimant, in: lockTable, includingEstablished: true)
+        {
             queueAck(of: article, &out)
         }
     }

@@ -1,136 +1,91 @@
 package import Replication
 
-/// Establishes claims under the `advisory` policy. Once a majority has acknowledged a claim, the
-/// claimant signs it again, marked as established. See Architecture.md, Advisory policy.
+/// An ack of another member's lock. Each run of the holder gets one, because a restarted holder may
+/// have forgotten its acks.
+struct GivenAck: Hashable {
+    let claim: StampID
+    let run: Instance
+}
+
+/// The acks that this member has received and given under the policy `advisory`.
 ///
-/// A member batches its acks for `NewsroomLimits.ackBatchDelay`. Many claims then cost one
-/// transaction and one packet, and neither delays the propagation of a claim.
-extension ClaimLayer {
-    /// Queues an ack for the article's holder, once per run of the holder's daemon.
-    mutating func queueAck(of article: ArticleID, _ out: inout Outbox) {
-        guard let (_, ack) = dueAck(article), lockTable.queueAck(ack, of: article) else { return }
-        out.add(.gather)
+/// Invariant: received acks belong to the current lock of their article, and a free article has no
+/// given ack.
+package struct AdvisoryAcks: Hashable, Sendable {
+    /// One of this member's locks, and the members that have acknowledged it. They include this
+    /// member once its own promise is durable.
+    private struct AcknowledgedClaim: Hashable {
+        let claim: StampID
+        var members: Set<MemberID> = []
     }
 
-    /// Returns the article's lock and the ack that is due for it, if another member holds it.
-    private func dueAck(_ article: ArticleID) -> (claim: Claim, ack: GivenAck)? {
-        guard let claim = lockTable.lock(of: article), claim.member != member,
-            let run = log.replica.namespaces[claim.member]?.current?.instance
-        else { return nil }
-        return (claim, GivenAck(claim: claim.id, run: run))
+    private var acknowledged: [ArticleID: AcknowledgedClaim] = [:]
+    private var givenAcks: [ArticleID: GivenAck] = [:]
+    private var queuedAcks: Set<ArticleID> = []
+
+    func isValid(in table: LockTable) -> Bool {
+        // order-free: all of them
+        let areCurrent = acknowledged.allSatisfy { table.lock(of: $0.key)?.id == $0.value.claim }
+        // order-free: all of them
+        return areCurrent && givenAcks.keys.allSatisfy { table.contests[$0]?.lock != nil }
     }
 
-    /// Sends the queued acks. Each is a promise that is persisted first, because a member
-    /// acknowledges only one claim per term.
-    ///
-    /// A promise to a removed member is void. That member's claim has been discarded, so a claimant
-    /// that never saw it reuses the term.
-    package mutating func flushQueuedAcks(_ out: inout Outbox) {
-        let articles = lockTable.takeQueuedAcks()
-        guard !membership.isOutsider, !peers.cloneWatch.isSilent, roster.includes(member) else {
-            return
+    /// The members that have acknowledged each of this member's locks.
+    package var voters: [ArticleID: Set<MemberID>] { acknowledged.mapValues(\.members) }
+
+    /// Discards the received acks of an article unless they are for this lock.
+    mutating func follow(lock: StampID?, of article: ArticleID) {
+        if acknowledged[article]?.claim != lock { acknowledged[article] = nil }
+    }
+
+    mutating func follow(_ roster: Roster) {
+        acknowledged = acknowledged.mapValues {
+            AcknowledgedClaim(claim: $0.claim, members: $0.members.filter(roster.includes))
         }
-        var acks: [PlainAck] = []
-        for article in articles {
-            guard let (claim, ack) = dueAck(article) else { continue }
-            let promised = lockTable.promises[article]?[claim.term]
-            let isVoid = promised.map { !roster.includes($0.member) } ?? false
-            guard isVoid || promised ?? claim.id == claim.id else { continue }
-            guard !lockTable.mayHavePromised(claim.term, of: article) else {
-                node.mark(.forgottenPromiseKept)
-                continue
-            }
-            if isVoid { node.mark(.promiseVoided) }
-            if promised != claim.id {
-                guard lockTable.hasRoom(forPromiseTo: claim.member) else {
-                    log.refuse(.promises, of: claim.member)
-                    continue
-                }
-                out.write(lockTable.revokePromise(claim.term, of: article))
-                promise(claim, &out)
-                if peers.needsRelay(to: claim.member) {
-                    ackRetries.begin(for: claim.member, of: article, at: moment)
-                }
-            }
-            lockTable.recordSentAck(ack, of: article)
-            acks.append(PlainAck(article: article, claim: claim.id))
-        }
-        send(acks, &out)
     }
 
-    /// Sends each claimant its acks over a direct link. Acks for claimants without a link go out in
-    /// one multicast message, and also to a relay if multicast does not reach the claimant.
-    private mutating func send(_ acks: [PlainAck], _ out: inout Outbox) {
-        var others: [PlainAck] = []
+    /// Queues an ack unless it was already sent. Returns true if it starts a new batch.
+    mutating func queueAck(_ ack: GivenAck, of article: ArticleID) -> Bool {
+        guard givenAcks[article] != ack else { return false }
+        let isFirst = queuedAcks.isEmpty
+        queuedAcks.insert(article)
+        return isFirst
+    }
+
+    mutating func recordSentAck(_ ack: GivenAck, of article: ArticleID) { givenAcks[article] = ack }
+
+    /// Empties the ack queue and returns its articles, sorted.
+    mutating func takeQueuedAcks() -> [ArticleID] {
+        defer { queuedAcks = [] }
+        return queuedAcks.sorted()
+    }
+
+    mutating func forgetGivenAck(of article: ArticleID) { givenAcks[article] = nil }
+
+    /// Forgets the acks sent for the locks of `holder`, by default only for the unestablished ones.
+    /// Forgets all sent acks if `holder` is nil. Returns their articles, sorted.
+    mutating func forgetGivenAcks(
+        to holder: MemberID?, in table: LockTable, includingEstablished: Bool = false
+    ) -> [ArticleID] {
         // order-free: sorted
-        for claimant in Set(acks.map(\.claim.member)).sorted() {
-            let own = acks.filter { $0.claim.member == claimant }
-            if let link = peers.linkTable.direct(to: claimant) {
-                out.send(.plainAcks(own, by: member), to: [link], barrier: .onAllWrites)
-                continue
-            }
-            others += own
-            if !peers.isReachedByMulticast(claimant),
-                let link = peers.nextHop(towards: claimant, except: nil)
-            {
-                let message = Message.relayedAcks(own, by: member, hops: NewsroomLimits.ackHops)
-                out.send(message, to: [link], barrier: .onAllWrites)
-            }
-        }
-        if !others.isEmpty {
-            out.add(.multicast(.plainAcks(others, by: member)), barrier: .onAllWrites)
-        }
+        let articles = givenAcks.filter { article, ack in
+            guard let holder else { return true }
+            return ack.claim.member == holder
+                && (includingEstablished || table.lock(of: article)?.isEstablished == false)
+        }.keys.sorted()
+        for article in articles { givenAcks[article] = nil }
+        return articles
     }
 
-    /// Handles acks that were not relayed. Acks of other members' claims are ignored.
-    package mutating func receive(
-        _ acks: [PlainAck], by voter: MemberID, on source: LinkID?, _ out: inout Outbox
-    ) {
-        guard roster.includes(voter), voter != member,
-            source.map({ peers.linkTable.links[$0]?.member == voter }) ?? true
-        else { return node.drop(.notAMember) }
-        count(acks, by: voter, &out)
+    /// Counts a member's ack of one of this member's locks.
+    mutating func count(_ voter: MemberID, for ack: PlainAck) {
+        // Mutate in place, because a large newsroom has many acks.
+        acknowledged[ack.article, default: AcknowledgedClaim(claim: ack.claim)].members.insert(
+            voter)
     }
 
-    mutating func count(_ acks: [PlainAck], by voter: MemberID, _ out: inout Outbox) {
-        var articles: [ArticleID] = []
-        for ack in acks where ack.claim.member == member {
-            guard lockTable.lock(of: ack.article)?.id == ack.claim, !needsMajority else {
-                node.drop(.strayAck)
-                continue
-            }
-            lockTable.count(voter, for: ack)
-            articles.append(ack.article)
-        }
-        establish(articles, &out)
-    }
-
-    /// Republishes this member's claims as established if a majority, including this member, has
-    /// acknowledged them. Uses one transaction and one message.
-    mutating func establish(_ articles: [ArticleID], _ out: inout Outbox) {
-        var entries: [NewsroomEntry] = []
-        var records: [Record] = []
-        for article in articles {
-            guard var mine = lockTable.lock(of: article), mine.member == member,
-                !mine.isEstablished, let voters = lockTable.voters(for: mine),
-                voters.contains(member), roster.isMajority(voters),
-                !rivalries.contested.contains(article)
-            else { continue }
-            let term = mine.term
-            mine.isEstablished = true
-            if mine.tenure?.established == nil { mine.tenure?.established = term }
-            entries.append(write(mine, &out))
-            records.append(.ownClaim(mine, written: now.wall))
-        }
-        guard !entries.isEmpty else { return }
-        log.publish(entries, recording: records, &out)
-        peers.cancelEarlyBeacon()
-    }
-
-    /// Counts this member's ack of its own claim, which is now durable.
-    mutating func countOwnPlainAck(for claim: StampID, _ article: ArticleID, _ out: inout Outbox) {
-        guard roster.includes(member), lockTable.lock(of: article)?.id == claim else { return }
-        lockTable.count(member, for: PlainAck(article: article, claim: claim))
-        establish([article], &out)
+    /// Returns the members that have acknowledged this member's lock; nil if none has.
+    func voters(for claim: Claim) -> Set<MemberID>? {
+        acknowledged[claim.article].flatMap { $0.claim == claim.id ? $0.members : nil }
     }
 }

@@ -26,14 +26,3 @@ public struct Contest: Hashable, Sendable {
         pending = rules.pending(all)
     }
 }
-
-/// The acks received for a pending claim (`quorum` policy).
-public struct AckTally: Hashable, Sendable {
-    /// The claim.
-    public let claim: StampID
-    /// The newest ack of each member.
-    public var acks: [MemberID: Ack] = [:]
-    /// The members that have refused since the claim was last written, so that each refusal is
-    /// relayed only once.
-    var refusers: Set<MemberID> = []
-}

@@ -36,13 +36,13 @@ extension ClaimLayer {
                 contender = after
             }
             let lock = lockTable.lock(of: article)
-            lockTable.set(member, to: contender, for: article, under: rules)
+            set(member, to: contender, for: article)
             // A holder's new run may come from a copy of its home, which lacks the newer claims.
             // The original then follows shortly, and in between no event should be emitted and the
             // article should not move. A real release is always explicit.
             let isOthers = lock.map { $0.member != self.member && roster.includes($0.member) }
             lockTable.track(isOthers == true ? lock : nil, of: article, at: moment)
-            lockTable.forgetAcks(of: article)
+            advisoryAcks.follow(lock: lockTable.contests[article]?.lock?.claim.id, of: article)
             indexPending(article, of: member, &out)
             out.touched.insert(article)
         }
@@ -54,12 +54,18 @@ extension ClaimLayer {
             for member in contest.contenders.keys.sorted() {
                 guard let claim = contest.contenders[member]?.claim else { continue }
                 let contender = judged(claim)
-                lockTable.set(member, to: contender, for: article, under: rules)
+                set(member, to: contender, for: article)
                 indexPending(article, of: member, &out)
             }
-            lockTable.forgetAcks(of: article)
+            advisoryAcks.follow(lock: lockTable.contests[article]?.lock?.claim.id, of: article)
             out.touched.insert(article)
         }
+    }
+
+    private mutating func set(_ member: MemberID, to contender: Contender?, for article: ArticleID)
+    {
+        lockTable.set(member, to: contender, for: article, under: rules)
+        if lockTable.contests[article]?.lock == nil { advisoryAcks.forgetGivenAck(of: article) }
     }
 
     func judged(_ claim: Claim) -> Contender {

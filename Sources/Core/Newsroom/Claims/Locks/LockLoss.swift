@@ -46,7 +46,7 @@ extension ClaimLayer {
     /// For example, Ada claims an article, and her machine loses power before the claim is on disk.
     /// Grace's daemon has heard the claim, and reminds Ada's next run of it.
     private func wasNeverWritten(_ stored: Claim) -> Bool {
-        guard stored.isHeld, stored.id.lamport > lockTable.forgotten else { return false }
+        guard stored.isHeld, stored.id.lamport > promises.forgotten else { return false }
         guard stored.since >= log.pastRuns.lastAlive else { return false }
         // Otherwise the clock was set far back, and `lastAlive` says nothing.
         return stored.since.isWithin(NewsroomLimits.horizon, after: now.wall)

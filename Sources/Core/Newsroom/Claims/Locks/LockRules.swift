@@ -36,7 +36,7 @@ extension AdvisoryPolicy {
         settle: { own, contenders, node in settle(own, among: contenders, knowing: node) },
         supersededClaims: { _, _, requested in requested },
         judge: { state, claim, _ in
-            state.lockTable.promises[claim.article]?[claim.term] == nil
+            state.promises[claim.article]?[claim.term] == nil
                 ? .acknowledge : .refuse(Obstacles(claims: [], isOutranked: true))
         },
         persistsClaimsBeforeSending: false,

@@ -44,7 +44,7 @@ extension ClaimLayer {
         guard let lock = lockTable.contests[article]?.lock else { return nil }
         let isCounted = lock.claim.member == member && !needsMajority
         // order-free: a count
-        let voters = lockTable.voters(for: lock.claim)?.count {
+        let voters = advisoryAcks.voters(for: lock.claim)?.count {
             peers[$0]?.status == .here
         }
         return LockView(
@@ -62,7 +62,7 @@ extension ClaimLayer {
                 return PendingView(claim: claim, missing: nil, waitingFor: [])
             }
             let current = facts.voters.current
-            let acks = (lockTable.pendingTallies[article]?[member]?.acks ?? [:]).filter {
+            let acks = (rounds.tally(of: claim.id, for: article)?.acks ?? [:]).filter {
                 $0.value.rosterDigest == current?.id.digest
             }
             return PendingView(
@@ -73,7 +73,7 @@ extension ClaimLayer {
 
     /// This member's claims that are waiting for acks from a majority, sorted by article.
     public var ownPending: [PendingView] {
-        lockTable.attempts.keys.sorted().flatMap { article in
+        rounds.attempted.flatMap { article in
             pending(of: article).filter { $0.claim.member == member }
         }
     }

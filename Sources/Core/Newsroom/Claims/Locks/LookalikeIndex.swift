@@ -48,6 +48,10 @@ package struct LookalikeIndex: Hashable, Sendable {
         return Set(keys.flatMap { (groups[$0] ?? []).prefix(Self.searched) })
     }
 
+    func contains(_ article: ArticleID) -> Bool {
+        groups[Key(spelling: Self.spelling(of: article), kind: .whole)]?.contains(article) == true
+    }
+
     package mutating func insert(_ article: ArticleID) {
         for key in Self.keys(of: article) { groups[key, default: []].insert(article) }
     }

@@ -67,7 +67,7 @@ extension ClaimLayer {
         } else if facts.voters.current?.configuration.voters != [member] {
             out.answer(.pending(claim))
         } else if let request = out.request {
-            lockTable.hold(request, for: claim.article)
+            rounds.hold(request, for: claim.article)
         }
     }
 
@@ -80,12 +80,12 @@ extension ClaimLayer {
         let known = max(
             lockTable.contests[article]?.highestTerm ?? .zero,
             revisions.ledger.highestTerm(of: article))
-        let promised = lockTable.promises[article]?.keys.max() ?? .zero
+        let promised = promises[article]?.keys.max() ?? .zero
         // The current voters may not know the promises of earlier voters.
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
         let past = pastToKeep(article)
         if past != nil { node.mark(.pastCertificateCarried) }
-        let attempted = lockTable.attempts[article]?.term ?? .zero
+        let attempted = rounds.attempt(for: article)?.term ?? .zero
         var term = max(known, promised, attempted, forgottenTerm, handedOn).next
         if skipsTerm {
             term = term.next
@@ -100,7 +100,7 @@ extension ClaimLayer {
             revision: lastRevision(of: article),
             isTakeover: details.isTakeover)
         claim.context = details.context
-        lockTable.reclaim(article)
+        tombstones.remove(article)
         return claim
     }
 
@@ -176,7 +176,7 @@ extension ClaimLayer {
     ) -> (claim: Claim, entry: NewsroomEntry) {
         var released = mine.released(at: now.wall)
         released.offer = heir
-        lockTable.release(mine.article, at: moment)
+        tombstones.add(mine.article, at: moment)
         endTenure(of: mine.article)
         return (released, write(released, &out))
     }

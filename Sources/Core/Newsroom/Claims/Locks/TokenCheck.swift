@@ -93,7 +93,7 @@ extension ClaimLayer {
     public func check(
         _ article: ArticleID, token: LamportStamp, revision copy: Text? = nil
     ) throws(AmbiguousToken) -> Verdict {
-        let known = lockTable.knownClaims(of: article)
+        let known = knownClaims(of: article)
         let matching = known.filter { $0.lamport == token }
         guard matching.count < 2 else { throw AmbiguousToken(claims: matching) }
         if let claim = matching.first { return check(article, claim, revision: copy) }
@@ -128,5 +128,14 @@ extension ClaimLayer {
     /// Whether this node can verify its own locks, apart from `unconfirmedArticles`.
     package var isTrusted: Bool {
         peers.isConnectedOrAlone && !log.isMute && !peers.isFarAhead && !peers.isCloned(member)
+    }
+
+    /// Returns each member's newest claim of an article and the claims promised here, sorted.
+    private func knownClaims(of article: ArticleID) -> [StampID] {
+        // order-free: sorted below
+        let newest = lockTable.contests[article]?.contenders.values.map(\.claim.id) ?? []
+        // order-free: sorted below
+        let promised = promises[article].map { Array($0.values) } ?? []
+        return Set(newest + promised).sorted()
     }
 }

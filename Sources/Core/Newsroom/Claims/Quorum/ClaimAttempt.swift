@@ -1,11 +1,11 @@
 /// The retry state of one of this member's pending claims.
-public struct ClaimAttempt: Hashable, Sendable {
+struct ClaimAttempt: Hashable, Sendable {
     /// The claim.
-    public internal(set) var claim: StampID
+    var claim: StampID
     /// The conflicting claims reported for this or an earlier attempt.
-    public internal(set) var obstacles: Set<StampID> = []
+    var obstacles: Set<StampID> = []
     /// Whether a voter has promised a claim with an equal or higher term or stamp.
-    public internal(set) var isOutranked = false
+    var isOutranked = false
     /// The highest term that any voter has reported promising.
     var term = Term.zero
     /// The number of retries so far, used for backoff.

@@ -12,7 +12,7 @@ extension ClaimLayer {
         guard let configuration = facts.voters.votingConfiguration(of: member) else { return }
         for claim in lockTable.contests[article]?.pending ?? [] {
             let isAsking = out.asking.contains(claim.id)
-            if lockTable.promises[article]?[claim.term] == claim.id {
+            if promises[article]?[claim.term] == claim.id {
                 // A promise is permanent, so a late ack is equivalent to one delayed by the
                 // network.
                 if isAsking && isPromiseWritten(claim, out) { giveAck(claim, &out) }
@@ -20,7 +20,7 @@ extension ClaimLayer {
             }
             switch rules.judge(self, claim, configuration) {
             case .acknowledge:
-                guard claim.member == member || lockTable.hasRoom(forPromiseTo: claim.member)
+                guard claim.member == member || promises.hasRoom(forPromiseTo: claim.member)
                 else {
                     log.refuse(.promises, of: claim.member)
                     continue
@@ -38,8 +38,8 @@ extension ClaimLayer {
             return .refuse(Obstacles(claims: [], isOutranked: false))
         }
         return QuorumPolicy.judge(
-            claim, under: configuration, promises: lockTable.promises[claim.article] ?? [:],
-            forgotten: lockTable.forgotten,
+            claim, under: configuration, promises: promises[claim.article] ?? [:],
+            forgotten: promises.forgotten,
             contenders: lockTable.contests[claim.article]?.contenders ?? [:],
             heardUpTo: log.syncedStamp, isHere: peers.detector.isHere)
     }
@@ -91,8 +91,8 @@ extension ClaimLayer {
             obstacles: Obstacles(
                 claims: Array(obstacles.claims.suffix(NewsroomLimits.obstacles)),
                 isOutranked: obstacles.isOutranked),
-            term: lockTable.promises[claim.article]?.keys.max()
-                ?? Term(clamping: lockTable.forgotten.value),
+            term: promises[claim.article]?.keys.max()
+                ?? Term(clamping: promises.forgotten.value),
             lamport: node.clock.now,
             entries: entries)
         // Without a direct link, send by multicast and over all links, for peers to relay.
@@ -120,7 +120,7 @@ extension ClaimLayer {
             node.drop(.strayRefusal)
             return false
         }
-        guard lockTable.addRefusal(refusal) else { return false }
+        guard rounds.addRefusal(refusal) else { return false }
         guard claimant == member else {
             out.send(
                 .ackRefusal(refusal),
@@ -139,12 +139,12 @@ extension ClaimLayer {
     package mutating func prepareRetry(after refusal: AckRefusal) {
         let article = refusal.article
         // Continue only if the claim is still pending after merging the refuser's entries.
-        guard ownPending(article)?.id == refusal.claim, var attempt = lockTable.attempts[article]
+        guard ownPending(article)?.id == refusal.claim, var attempt = rounds.attempt(for: article)
         else { return }
         attempt.addObstacles(refusal.obstacles)
         // An honest member's term never exceeds its clock.
         attempt.term = max(attempt.term, min(refusal.term, Term(clamping: node.clock.now.value)))
         attempt.next = min(attempt.next, moment + node.random.attemptPause(round: attempt.round))
-        lockTable.track(attempt, for: article)
+        rounds.track(attempt, for: article)
     }
 }

@@ -47,30 +47,29 @@ extension ClaimLayer {
     /// Updates the tally for a member's claim and, for this member's claim, the retry state.
     mutating func indexPending(_ article: ArticleID, of claimant: MemberID, _ out: inout Outbox) {
         let claim = lockTable.pendingClaim(article, of: claimant)
-        lockTable.trackPending(claim, of: claimant, for: article)
+        rounds.trackPending(claim, of: claimant, for: article)
         guard let claim else {
-            guard claimant == member, let request = lockTable.endAttempt(for: article) else {
+            guard claimant == member, let request = rounds.endAttempt(for: article) else {
                 return
             }
             return out.add(
                 .answer(request, lockTable.lock(of: article).map { .held($0) } ?? .free))
         }
         out.asking.insert(claim.id)
-        guard claimant == member, lockTable.attempts[article]?.claim != claim.id else { return }
+        guard claimant == member, rounds.attempt(for: article)?.claim != claim.id else { return }
         let next =
-            moment + node.random.attemptPause(round: (lockTable.attempts[article]?.round ?? 0) + 1)
-        var attempt = lockTable.attempts[article] ?? ClaimAttempt(claim: claim.id, next: next)
+            moment + node.random.attemptPause(round: (rounds.attempt(for: article)?.round ?? 0) + 1)
+        var attempt = rounds.attempt(for: article) ?? ClaimAttempt(claim: claim.id, next: next)
         // Keep the obstacles of the previous claim, which may still apply.
         (attempt.claim, attempt.isOutranked, attempt.next) = (claim.id, false, next)
-        lockTable.track(attempt, for: article)
+        rounds.track(attempt, for: article)
     }
 
     /// Retries this member's pending claims: makes a new claim if that helps, or else requests the
     /// acks again.
     mutating func retryPendingClaims(_ out: inout Outbox) {
-        guard !lockTable.attempts.isEmpty, !peers.isCloned(member) else { return }
-        for article in lockTable.attempts.keys.sorted() {
-            guard var attempt = lockTable.attempts[article], moment >= attempt.next,
+        for article in rounds.attempted where !peers.isCloned(member) {
+            guard var attempt = rounds.attempt(for: article), moment >= attempt.next,
                 let mine = ownPending(article)
             else { continue }
             // A holder that was considered gone may be present with its certified claim.
@@ -88,7 +87,7 @@ extension ClaimLayer {
             if case .refuse(let obstacles) = judgement { attempt.addObstacles(obstacles) }
             attempt.round += 1
             attempt.next = moment + node.random.attemptPause(round: attempt.round)
-            lockTable.track(attempt, for: article)
+            rounds.track(attempt, for: article)
             // Supersede the claims of members gone for the grace period, who cannot end them. Live
             // members end their own.
             // order-free: sorted

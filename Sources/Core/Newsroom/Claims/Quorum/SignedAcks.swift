@@ -2,10 +2,8 @@ internal import Replication
 
 /// Handles signed acks and builds certificates from them under the `quorum` policy.
 extension ClaimLayer {
-    /// Counts this member's ack of its own claim. Called once the promise is durable, so that a
-    /// certificate can rely on it.
-    package mutating func countOwnAck(of id: StampID, _ article: ArticleID, _ out: inout Outbox) {
-        guard needsMajority else { return countOwnPlainAck(for: id, article, &out) }
+    /// Counts this member's ack of its own claim, which is now durable.
+    mutating func countOwnSignedAck(for id: StampID, _ article: ArticleID, _ out: inout Outbox) {
         guard roster.includes(member), let claim = lockTable.stillPendingClaim(id, of: article),
             isPromiseValidAck(claim)
         else { return }
@@ -28,19 +26,9 @@ extension ClaimLayer {
         }
     }
 
-    /// Resends this member's acks, signed under its current roster. Called after a roster change,
-    /// or for a link whose peer may have missed them. That peer also gets the acks received from
-    /// others.
-    package mutating func acknowledgeAgain(to link: LinkID?, _ out: inout Outbox) {
-        guard !membership.isOutsider else { return }
-        guard needsMajority else {
-            let holder = link.flatMap { peers.linkTable.links[$0]?.member }
-            // A link that this one replaces may have lost an ack, also of an established claim.
-            for article in lockTable.forgetGivenAcks(to: holder, includingEstablished: true) {
-                queueAck(of: article, &out)
-            }
-            return
-        }
+    /// Resends this member's acks, signed under its current roster. The peer of a link also gets
+    /// the acks received from others.
+    mutating func resendSignedAcks(to link: LinkID?, _ out: inout Outbox) {
         var acks: [Ack] = []
         let claims = lockTable.contests.keys.sorted().flatMap { article in
             (lockTable.contests[article]?.pending ?? []).sorted { $0.member < $1.member }
@@ -49,8 +37,8 @@ extension ClaimLayer {
             // This member acknowledges its own claim only after the promise is durable.
             let isGiven =
                 claim.member != member
-                || lockTable.tally(of: claim.id, for: claim.article)?.acks[member] != nil
-            if isGiven && lockTable.promises[claim.article]?[claim.term] == claim.id
+                || rounds.tally(of: claim.id, for: claim.article)?.acks[member] != nil
+            if isGiven && promises[claim.article]?[claim.term] == claim.id
                 && isPromiseValidAck(claim)
             {
                 let ack = facts.makeAck(claim, out.signing)
@@ -58,7 +46,7 @@ extension ClaimLayer {
                 if claim.member != member { acks.append(ack) }
             }
             if link != nil {
-                let heard = lockTable.tally(of: claim.id, for: claim.article)?.acks ?? [:]
+                let heard = rounds.tally(of: claim.id, for: claim.article)?.acks ?? [:]
                 // order-free: sorted
                 acks += heard.values.filter { $0.member != member }.sorted { $0.member < $1.member }
             }
@@ -82,7 +70,7 @@ extension ClaimLayer {
                 node.drop(.strayAck)
                 continue
             }
-            let held = lockTable.tally(of: ack.claim, for: ack.article)?.acks[ack.member]
+            let held = rounds.tally(of: ack.claim, for: ack.article)?.acks[ack.member]
             guard facts.voters.isNewerAck(ack, besides: held) else { continue }
             count(ack, &out)
             relay(ack, from: source, &out)
@@ -97,14 +85,9 @@ extension ClaimLayer {
             to: peers.relayLinks(of: ack.member, towards: ack.claim.member, from: source))
     }
 
-    mutating func promise(_ claim: Claim, _ out: inout Outbox) {
-        lockTable.promise(claim)
-        out.write([.promise(claim.article, claim.term, claim.id)])
-    }
-
     /// Counts an ack, and certifies this member's claim if that completes a majority.
     mutating func count(_ ack: Ack, _ out: inout Outbox) {
-        let tally = lockTable.tally(pending: ack)
+        let tally = rounds.tally(pending: ack)
         guard ack.claim.member == member, let tally,
             let mine = lockTable.stillPendingClaim(ack.claim, of: ack.article)
         else { return }
@@ -132,7 +115,7 @@ extension ClaimLayer {
 
     /// Returns whether an ack is already known or useless, and so need not be verified.
     package func knows(_ ack: Ack) -> Bool {
-        lockTable.tally(of: ack.claim, for: ack.article).map {
+        rounds.tally(of: ack.claim, for: ack.article).map {
             !facts.voters.isNewerAck(ack, besides: $0.acks[ack.member])
         } ?? true
     }

@@ -6,7 +6,7 @@ extension ClaimLayer {
     /// promised them, and that their owners have not ended.
     package var openClaims: [OpenClaim] {
         var claims = Set(facts.voters.current?.configuration.open ?? [])
-        for (article, terms) in lockTable.promises {  // order-free: builds a set
+        for (article, terms) in promises.byArticle {  // order-free: builds a set
             claims.formUnion(terms.values.map { OpenClaim(article: article, claim: $0) })
         }
         for lock in lockTable.contests.values.compactMap(\.lock?.claim) {  // order-free: a set
@@ -42,7 +42,7 @@ extension ClaimLayer {
     /// above all earlier promises.
     package mutating func applyNewVoters(_ out: inout Outbox) {
         reindex(&out)
-        for article in lockTable.attempts.keys.sorted() {
+        for article in rounds.attempted {
             guard let mine = ownPending(article), !peers.isCloned(member) else { continue }
             node.mark(.claimRenewedForNewVoters)
             claimAgain(mine, naming: mine.supersedes, &out)

@@ -63,13 +63,10 @@ extension ClaimLayer {
     /// This member's releases that are older than the horizon. There are none until a sync has
     /// shown the other members' claims.
     var oldReleases: [Claim] {
-        let oldest = moment - NewsroomLimits.horizon
-        // order-free: any of them
-        guard lockTable.releases.values.contains(where: { $0 < oldest }) else { return [] }
+        let old = tombstones.released(before: moment - NewsroomLimits.horizon)
+        guard !old.isEmpty else { return [] }
         guard peers.connectivity == .connected || !roster.hasPeers(of: member) else { return [] }
-        // order-free: sorted
-        return lockTable.releases.compactMap { $0.value < oldest ? $0.key : nil }.sorted()
-            .compactMap { lockTable.claim(of: $0, by: member) }
+        return old.compactMap { lockTable.claim(of: $0, by: member) }
     }
 
     /// Returns whether deleting a release could let another claim decide, or repeat a gift.

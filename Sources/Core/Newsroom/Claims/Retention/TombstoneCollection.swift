@@ -15,29 +15,42 @@ extension ClaimLayer {
     package mutating func collectReleases(beside others: some OtherEntries, _ out: inout Outbox)
         -> CollectionStep?
     {
-        if collection?.instance != node.instance {
-            collection = dueCollection(beside: others, &out)
-        }
-        guard var plan = collection else { return nil }
-        lockTable.collect(at: moment)
+        let begun = tombstones.collection(of: node.instance)
+        guard var plan = begun ?? dueCollection(beside: others, &out) else { return nil }
         // An article may have been claimed since the collection began.
         var live: [Claim] = []
         let room = isAlmostOutOfEntries ? Int.max : NewsroomLimits.claimsRewrittenAtOnce
         while live.count < room, let article = plan.live.popFirst() {
             if let claim = ownClaim(of: article, upTo: plan.floor) { live.append(claim) }
         }
-        collection = plan.live.isEmpty ? nil : plan
+        tombstones.recordCollection(at: moment, remaining: plan.live.isEmpty ? nil : plan)
         var dead: Set<ArticleID> = []
         for article in plan.live.isEmpty ? plan.dead : [] {
             guard let release = ownClaim(of: article, upTo: plan.floor) else { continue }
             if isStillNeeded(release) { live.append(release) } else { dead.insert(article) }
         }
-        let records = lockTable.forget(dead, of: member)
+        let records = forgetReleases(of: dead.sorted())
         // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
-        node.clock.merge(lockTable.forgotten)
+        node.clock.merge(promises.forgotten)
         let batch = live.map { write(plan.expiring.contains($0.article) ? $0.expired : $0, &out) }
         return CollectionStep(
             entries: batch, records: records, floor: plan.live.isEmpty ? plan.floor : nil)
+    }
+
+    private mutating func forgetReleases(of articles: [ArticleID]) -> [Record] {
+        guard !articles.isEmpty else { return [] }
+        for article in articles {
+            tombstones.remove(article)
+            if let mine = lockTable.claim(of: article, by: member) {
+                promises.raiseForgottenStamp(mine.id, mine.term)
+            }
+        }
+        return [.forgotten(promises.forgotten)] + articles.map { .forgetOwnClaim($0) }
+    }
+
+    /// Whether too many articles without claims still have promises.
+    private var hasManyPromises: Bool {
+        promises.byArticle.count - lockTable.contests.count > tombstones.limits.promises
     }
 
     private func ownClaim(of article: ArticleID, upTo floor: Version) -> Claim? {
@@ -57,16 +70,16 @@ extension ClaimLayer {
     private mutating func dueCollection(beside others: some OtherEntries, _ out: inout Outbox)
         -> CollectionPlan?
     {
-        let isCrowded = hasTooManyReleases || lockTable.hasManyPromises || others.isCrowded
+        let isCrowded = hasTooManyReleases || hasManyPromises || others.isCrowded
         let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
-        guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return nil }
+        guard !tombstones.wereCollected(within: pause, at: moment) else { return nil }
         let old = oldReleases
         var dead = Set(old.filter { !isStillNeeded($0) }.map(\.article))
         let expiring = Set(old.filter { $0 != $0.expired }.map(\.article))
         let mustRewrite = !expiring.isEmpty || others.needsCollection(at: moment)
         guard isCrowded || mustRewrite || !dead.isEmpty else { return nil }
         if isCrowded {
-            lockTable.collect(at: moment)
+            tombstones.recordCollection(at: moment)
             dead.formUnion(collectableReleases(beside: others))
         }
         let records = forgetPromises()
@@ -83,7 +96,7 @@ extension ClaimLayer {
     /// A collection signs every held claim again. While there are many, as during `release --all`,
     /// it therefore waits until the member's namespace is nearly full.
     private var hasTooManyReleases: Bool {
-        guard lockTable.releases.count > lockTable.retentionPolicy.releases,
+        guard tombstones.count > tombstones.limits.releases,
             let own = log.replica.namespaces[member]?.current
         else { return false }
         guard own.count < NewsroomLimits.nearlyFullNamespace else { return true }
@@ -92,7 +105,7 @@ extension ClaimLayer {
 
     /// Whether this member has just rewritten its live entries, which may still be propagating.
     package var isCollecting: Bool {
-        lockTable.lastCollection.map { moment - $0 < NewsroomLimits.beaconPeriod * 2 } ?? false
+        tombstones.wereCollected(within: NewsroomLimits.beaconPeriod * 2, at: moment)
     }
 
     /// The oldest tombstones over the limit that are safe to delete: the article has no known held
@@ -100,18 +113,16 @@ extension ClaimLayer {
     /// that has just started or was cut off does not know the others' claims yet, so it waits as
     /// long as it has room.
     private func collectableReleases(beside others: some OtherEntries) -> [ArticleID] {
-        let excess = lockTable.releases.count - lockTable.retentionPolicy.releases / 2
+        let excess = tombstones.count - tombstones.limits.releases / 2
         let isInformed =
             !peers.detector.hearsNobody
             && moment - peers.detector.listeningSince >= NewsroomLimits.orphanGrace
             || !roster.hasPeers(of: member)
         let isFull =
-            lockTable.releases.count > lockTable.retentionPolicy.releases + NewsroomLimits.releases
+            tombstones.count > tombstones.limits.releases + NewsroomLimits.releases
         guard excess > 0, isInformed || isFull else { return [] }
         let heard = log.syncedStamps
-        // order-free: sorted
-        let oldest = lockTable.releases.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(
-            \.key)
+        let oldest = tombstones.oldestFirst
         return Array(
             oldest.filter { !others.refers(to: $0) && isSafeToCollect($0, heard) }.prefix(excess))
     }
@@ -133,9 +144,9 @@ extension ClaimLayer {
     /// promises are known before claims, so each promised claim must have been ended by its owner.
     private mutating func forgetPromises() -> [Record] {
         // An ack may still be waiting for its promise to be persisted.
-        guard lockTable.hasManyPromises, log.gate.areOwnClaimsDurable else { return [] }
+        guard hasManyPromises, log.gate.areOwnClaimsDurable else { return [] }
         let (roster, heard) = (roster, log.syncedStamps)
-        return lockTable.forgetPromises {
+        return promises.forget(outside: lockTable) {
             !roster.includes($0.member) || $0.lamport <= heard[$0.member] ?? .zero
         }
     }
@@ -144,7 +155,7 @@ extension ClaimLayer {
     var forgottenTerm: Term {
         // order-free: a maximum
         let others = log.replica.namespaces.values.compactMap(\.current?.forgotten)
-        return Term(clamping: max(lockTable.forgotten, others.max() ?? .zero).value)
+        return Term(clamping: max(promises.forgotten, others.max() ?? .zero).value)
     }
 
     /// Returns whether another member may have held this article and deleted its tombstone without
@@ -154,7 +165,7 @@ extension ClaimLayer {
     /// rival. For a claim established in an earlier run, the acknowledging members are unknown.
     func mayHaveMissedRival(of mine: Claim) -> Bool {
         let isEstablished = lockTable.contests[mine.article]?.lock?.isEstablished ?? true
-        let voters = lockTable.voters(for: mine) ?? []
+        let voters = advisoryAcks.voters(for: mine) ?? []
         let isOfEarlierRun =
             mine.id.lamport <= node.instance.start && !roster.isMajority(voters)
         let isSettled = isEstablished && (needsMajority || isOfEarlierRun)
@@ -182,36 +193,6 @@ package struct CollectionStep {
     package let records: [Record]
     /// In the last step, the floor to publish once all other live entries are rewritten.
     package let floor: Version?
-}
-
-/// A collection that has begun. Nothing is deleted before its last step, so a crash loses nothing.
-struct CollectionPlan: Hashable, Sendable {
-    let instance: Instance
-    /// The entries up to this version end with the collection.
-    let floor: Version
-    /// The articles whose claims are still to be written above the floor.
-    var live: ArraySlice<ArticleID>
-    let dead: [ArticleID]
-    /// The articles whose releases stay, but lose their details.
-    let expiring: Set<ArticleID>
-}
-
-/// Limits on retained tombstones and promises. The simulator lowers them, because its runs are much
-/// shorter than the horizon.
-package struct RetentionPolicy: Hashable, Sendable {
-    /// The number of released claims kept within the horizon.
-    package var releases = NewsroomLimits.releases
-    /// The number of articles without claims whose promises are kept.
-    package var promises = NewsroomLimits.promisedArticles
-
-    package init() {}
-
-    /// The smallest limits, for tests.
-    package static let minimal: RetentionPolicy = {
-        var keeping = RetentionPolicy()
-        (keeping.releases, keeping.promises) = (0, 0)
-        return keeping
-    }()
 }
 
 extension InstanceLog<EntryKey, NewsroomPayload> {

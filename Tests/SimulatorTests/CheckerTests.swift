@@ -69,7 +69,7 @@ import Wire
         of member: MemberID, with claim: Claim?, on host: Host, in simulation: Simulation
     ) throws {
         var state = try #require(host.process?.state)
-        state.locking.claims.lockTable.set(
+        state.locking.mutableClaims.lockTable.set(
             member, to: claim.map { Contender(claim: $0, isEstablished: false) },
             for: try ArticleID("story"), under: LockPolicy.advisory.rules)
         host.process = Process(

@@ -94,11 +94,10 @@ struct HistoryCheck {
         for host in simulation.newsroomHosts {
             guard let state = host.process?.state else { continue }
             if host.isTainted, !state.peers.detector.hasSynced { continue }
-            let locking = state.locking
+            let claims = state.locking.claims
             let open = Set(tenures(of: host).filter { $0.end == nil }.map(\.claim.id))
             // order-free: the result is a set
-            let locks = Set(
-                locking.claims.lockTable.contests.keys.compactMap { locking.claims.lock(of: $0) })
+            let locks = Set(claims.lockTable.contests.keys.compactMap { claims.lock(of: $0) })
             guard let odd = open.symmetricDifference(locks.map(\.claim.id)).min() else { continue }
             let fault = open.contains(odd) ? "an open tenure but no lock" : "a lock but no tenure"
             simulation.fail(.history, "on node \(host.index), the claim \(odd) is \(fault)")

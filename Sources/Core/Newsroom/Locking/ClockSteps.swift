@@ -20,7 +20,7 @@ extension LockLayer {
         guard max(step, step * -1) > NewsroomLimits.clockTolerance / 2 else { return }
         for claim in claims.ownClaims {
             let corrected = correcting(claim, by: step, setDuring: thisRun)
-            if corrected != claim { claims.amend(corrected, &out) }
+            if corrected != claim { mutableClaims.amend(corrected, &out) }
         }
         // After a restart, a time from 1970 would put all claims beyond the horizon.
         log.saveLiveness(&out)

@@ -20,7 +20,7 @@ extension LockLayer {
     /// Runs before a command. Returns the articles to pass to ``endAway(ifHolding:_:)`` after it.
     package mutating func prepare(_ command: Command, _ out: inout Outbox) -> [ArticleID] {
         if let article = command.requirements.article, let details = command.claimDetails {
-            claims.renewOwnClaim(of: article, sessionTable.attributed(details), &out)
+            mutableClaims.renewOwnClaim(of: article, sessionTable.attributed(details), &out)
         }
         return ownAway == nil ? [] : articlesClaimedByHand(in: command)
     }

@@ -23,14 +23,14 @@ extension LockLayer {
             waitQueue.setEntry(wish, of: member, for: article)
             out.touched.insert(article)
         }
-        claims.index(changed, of: member, &out)
+        mutableClaims.index(changed, of: member, &out)
     }
 
     /// Starts a new instance above every known stamp, and writes its first batch.
     package mutating func beginInstance(keeping kept: [Claim], _ out: inout Outbox) {
         log.renewInstance()
         guard !membership.isOutsider else { return }
-        var batch = claims.rewrite(kept, &out)
+        var batch = mutableClaims.rewrite(kept, &out)
         batch += rewriteDevices(&out) + rewriteStatus(&out)
         batch += rewriteLines(&out)
         let presence = Presence(
@@ -43,7 +43,7 @@ extension LockLayer {
 
     /// Deletes released claims and obsolete wait requests.
     package mutating func collectTombstones(_ out: inout Outbox) {
-        guard let step = claims.collectReleases(beside: waitQueue, &out) else { return }
+        guard let step = mutableClaims.collectReleases(beside: waitQueue, &out) else { return }
         let rest = step.floor.map { raiseFloor(to: $0, &out) } ?? []
         log.publish(step.entries + rest, recording: step.records, isUrgent: false, &out)
     }

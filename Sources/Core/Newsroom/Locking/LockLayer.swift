@@ -4,14 +4,8 @@ internal import Replication
 ///
 /// Sessions, lines and hand-overs change together, and act on the claims below.
 public struct LockLayer: Hashable, Sendable {
-    /// The layer below. Its events are applied straight after each call, because one action can lose
-    /// an article and claim it again.
-    public package(set) var claims: ClaimLayer {
-        didSet {
-            guard !claims.events.isEmpty else { return }
-            for event in claims.takeEvents() { follow(event) }
-        }
-    }
+    /// The layer below.
+    public private(set) var claims: ClaimLayer
     /// The wait lines, with their asks and answers.
     public internal(set) var waitQueue = WaitQueue()
     /// The sessions and activity of the people and programs on this machine.
@@ -35,22 +29,33 @@ public struct LockLayer: Hashable, Sendable {
         sessionTable = SessionTable(at: claims.log.peers.membership.node.started)
     }
 
-    var log: LogLayer {
+    /// The only way to change the claims. Their events are applied straight after each call, because
+    /// one action can lose an article and claim it again. A `didSet` would copy the whole layer.
+    package var mutableClaims: ClaimLayer {
+        _read { yield claims }
+        _modify {
+            yield &claims
+            guard !claims.events.isEmpty else { return }
+            for event in claims.takeEvents() { follow(event) }
+        }
+    }
+
+    package var log: LogLayer {
         _read { yield claims.log }
         _modify { yield &claims.log }
     }
 
-    var peers: PeerLayer {
+    package var peers: PeerLayer {
         _read { yield claims.log.peers }
         _modify { yield &claims.log.peers }
     }
 
-    var membership: MembershipLayer {
+    package var membership: MembershipLayer {
         _read { yield claims.log.peers.membership }
         _modify { yield &claims.log.peers.membership }
     }
 
-    var node: LocalNode {
+    package var node: LocalNode {
         _read { yield claims.log.peers.membership.node }
         _modify { yield &claims.log.peers.membership.node }
     }

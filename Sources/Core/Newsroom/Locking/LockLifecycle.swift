@@ -8,7 +8,7 @@ extension LockLayer {
     /// stamp may be issued before, because it must be above every promised one.
     package mutating func restore(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         (hasInherited, ownAway) = (boot.hasInherited, boot.away)
-        claims.restore(boot, &out)
+        mutableClaims.restore(boot, &out)
         let kept = keepClaims(boot, &out)
         giftQuota.restore(kept)
         sessionTable.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
@@ -31,20 +31,20 @@ extension LockLayer {
         out.write(
             boot.waits.map { .forgetOwnWish($0.wish.article) }
                 + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
-        return isOut ? [] : claims.expire(kept, absentSince: left, &out)
+        return isOut ? [] : mutableClaims.expire(kept, absentSince: left, &out)
     }
 
     /// Begins the run's first instance, once the peers' last known entries have been loaded.
     package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
         markLastKnownLocksAnnounced()
-        claims.resume(kept, &out)
+        mutableClaims.resume(kept, &out)
     }
 
     /// Records a suspend, after which this node cannot vouch for its claims.
     package mutating func handleWaking(_ out: inout Outbox) {
         removeSleepMarks(&out)
-        claims.recordAbsence()
+        mutableClaims.recordAbsence()
     }
 
     /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
@@ -56,8 +56,8 @@ extension LockLayer {
         for other in log.replica.namespaces.keys.sorted() where other != member {
             index(log.makeDormant(other, &out), of: other, &out)
         }
-        for article in claims.heldArticles.sorted() { claims.endTenure(of: article) }
-        let released = claims.expire(
+        for article in claims.heldArticles.sorted() { mutableClaims.endTenure(of: article) }
+        let released = mutableClaims.expire(
             claims.ownClaims, absentSince: now.wall.deadline(after: slept * -1), &out)
         out.write(waitQueue.forgetOwn())
         sessionTable.disownAll()
@@ -71,7 +71,7 @@ extension LockLayer {
     package mutating func dropAsOutsider(wasOutsider: Bool, _ out: inout Outbox) {
         if !wasOutsider {
             for claim in claims.ownClaims where claim.isHeld {
-                claims.reportLoss(of: claim, to: nil, .removed, &out)
+                mutableClaims.reportLoss(of: claim, to: nil, .removed, &out)
             }
             // If the removal is invalidated, peers that were away still have some of these
             // claims.
@@ -129,7 +129,7 @@ extension LockLayer {
 
     /// Handles the return of a member. Its locks that were announced as orphaned are so no longer.
     package mutating func handleReturn(of other: MemberID, _ out: inout Outbox) {
-        claims.acknowledgeReturn(of: other, &out)
+        mutableClaims.acknowledgeReturn(of: other, &out)
         out.touched.formUnion(lastAnnounced.orphans(of: other))
     }
 
@@ -139,6 +139,6 @@ extension LockLayer {
         // Release the claims of abandoned sessions before pending claims are retried.
         expireSessions(&out)
         withdrawFoldersIfUnwatched(&out)
-        claims.retry(&out)
+        mutableClaims.retry(&out)
     }
 }

@@ -79,7 +79,7 @@ extension NewsroomState {
         case .report(let id, let activity): locking.report(activity, of: id, &out)
         case .endSession(let id): locking.endSession(id, &out)
         case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)
-        case .see(let notices): locking.claims.markNoticesSeen(notices, &out)
+        case .see(let notices): locking.mutableClaims.markNoticesSeen(notices, &out)
         case .adopt(let fact): propose(membership.adopt(fact, out.signing), &out)
         case .invite where !canProveAdminRole, .rekey where !canProveAdminRole:
             out.answer(.full(limit: NewsroomLimits.credentialFacts))

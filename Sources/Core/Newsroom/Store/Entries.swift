@@ -9,7 +9,7 @@ extension NewsroomState {
         for entry in entries {
             if entry.member == member {
                 // Peers send reminders over links. A datagram could be a replay of any age.
-                if source != nil { locking.claims.recall(entry, &out) }
+                if source != nil { locking.mutableClaims.recall(entry, &out) }
                 peers.handleDuplicate(entry.instance, beaconContent, &out)
                 continue
             }
@@ -27,7 +27,7 @@ extension NewsroomState {
             fresh.append(entry)
         }
         log.countUnknown(fresh)
-        locking.claims.settle(out.touched, &out)
+        locking.mutableClaims.settle(out.touched, &out)
         log.relay(fresh, from: source, &out)
         peers.probeGoneAuthors(fresh, on: source, &out)
     }
@@ -49,7 +49,7 @@ extension NewsroomState {
             locking.index(log.merge(delta, on: source, fresh: &fresh, &out), of: delta.member, &out)
         }
         log.completeDeltas(on: source, fresh: fresh, &out)
-        locking.claims.settle(out.touched, &out)
+        locking.mutableClaims.settle(out.touched, &out)
         // Application actions that arrive in a delta can fill whole windows, so they are not
         // relayed.
         let pushed = fresh.filter { if case .action = $0.key { false } else { true } }

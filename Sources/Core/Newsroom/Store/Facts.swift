@@ -28,14 +28,14 @@ extension NewsroomState {
         let wasOutsider = membership.isOutsider
         if let added = membership.merge(new, stranger: stranger, &out) {
             log.countUnknown(added)
-            locking.claims.passOverOldRecoveries(isStarting: false, &out)
+            locking.mutableClaims.passOverOldRecoveries(isStarting: false, &out)
             peers.followRoster()
             // Send before closing links, so that a removed member learns the reason.
             out.send(.facts(added), to: peers.linkTable.greeted(except: id))
             followRoster(after: knew, wasOutsider: wasOutsider, &out)
             if facts.voters.current?.id != voted {
                 membership.resetBallots()
-                locking.claims.applyNewVoters(&out)
+                locking.mutableClaims.applyNewVoters(&out)
             }
         }
         // A node that has not been admitted itself does not refuse others.
@@ -56,7 +56,7 @@ extension NewsroomState {
         if roster.orderedIDs != knew.orderedIDs || roster.removed != knew.removed {
             rosterChanged(wasOutsider: wasOutsider, &out)
         } else if roster.ended != knew.ended {
-            locking.claims.followRoster(&out)
+            locking.mutableClaims.followRoster(&out)
         }
         membership.announceOverusedInvites(since: knew, &out)
         peers.installRotatedKey(&out)
@@ -80,12 +80,12 @@ extension NewsroomState {
             guard other != member || membership.isOutsider else { continue }
             locking.index(log.forgetEntries(of: other, &out), of: other, &out)
         }
-        locking.claims.followRoster(&out)
+        locking.mutableClaims.followRoster(&out)
         // A new member's entries may have been dropped before its admission was known.
         log.syncAgain(&out)
         // A removed member writes nothing more, unless its removal is invalidated.
         if membership.isOutsider {
-            locking.claims.forgetReleases()
+            locking.mutableClaims.forgetReleases()
         } else if wasOutsider {
             locking.beginInstance(keeping: [], &out)
             peers.dialDue(&out)

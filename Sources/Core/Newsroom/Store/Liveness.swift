@@ -97,7 +97,7 @@ extension NewsroomState {
         proveAlive(link.member, hello.instance, at: moment, &out)
         // A handshake proves that both directions work.
         peers.recordAcknowledgement(by: link.member, sent: link.since, received: moment)
-        locking.claims.acknowledgeAgain(to: id, &out)
+        locking.mutableClaims.acknowledgeAgain(to: id, &out)
         peers.pruneLinks(after: id, to: link.member, &out)
         // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
         if hello.digestHint == log.digestHint {
@@ -117,7 +117,7 @@ extension NewsroomState {
             locking.follow(changes, &out)
         }
         if peers.connectivity == .connected { log.clearLastKnown() }
-        locking.claims.updateVerification(&out)
+        locking.mutableClaims.updateVerification(&out)
     }
 
     /// Expires old evidence and requests new evidence. Runs at every tick.
@@ -138,7 +138,7 @@ extension NewsroomState {
 
     mutating func changeNetwork(_ out: inout Outbox) {
         guard let changes = peers.changeNetwork(&out) else { return }
-        locking.claims.markClaimsUnverified()
+        locking.mutableClaims.markClaimsUnverified()
         locking.follow(changes, &out)
     }
 
@@ -166,7 +166,7 @@ extension NewsroomState {
         if peers.isCloned(member) {
             peers.markDuplicateGone()
             supersedeDuplicate(&out)
-            locking.claims.settle(locking.claims.ownClaims.map(\.article), &out)
+            locking.mutableClaims.settle(locking.claims.ownClaims.map(\.article), &out)
             peers.updateCloneNotice(of: member, &out)
         }
         peers.forgetDuplicate()

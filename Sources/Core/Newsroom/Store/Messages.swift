@@ -6,8 +6,9 @@ extension NewsroomState {
         switch message {
         case .entries(let entries): receive(entries, on: nil, &out)
         case .beacons(let beacons): receive(beacons, from: endpoint, on: nil, &out)
-        case .plainAcks(let acks, let voter): locking.claims.receive(acks, by: voter, on: nil, &out)
-        case .acks(let acks): locking.claims.receive(acks, on: nil, &out)
+        case .plainAcks(let acks, let voter):
+            locking.mutableClaims.receive(acks, by: voter, on: nil, &out)
+        case .acks(let acks): locking.mutableClaims.receive(acks, on: nil, &out)
         case .ackRefusal(let refusal): receive(refusal, on: nil, &out)
         case .downReport(let other, let instance): peers.probeReported(other, instance, &out)
         default: node.drop(.outOfPlace)
@@ -41,11 +42,12 @@ extension NewsroomState {
             receive(counting, from: nil, on: id, &out)
         case .heardBeacons(let beacons, let ago):
             receive(link.isEnding ? [] : beacons, from: nil, on: id, ago: ago, &out)
-        case .plainAcks(let acks, let voter): locking.claims.receive(acks, by: voter, on: id, &out)
+        case .plainAcks(let acks, let voter):
+            locking.mutableClaims.receive(acks, by: voter, on: id, &out)
         case .relayedAcks(let acks, let voter, let hops):
-            locking.claims.receive(relayed: acks, by: voter, hops: hops, on: id, &out)
+            locking.mutableClaims.receive(relayed: acks, by: voter, hops: hops, on: id, &out)
         case .downReport(let other, let instance): peers.probeReported(other, instance, &out)
-        case .acks(let acks): locking.claims.receive(acks, on: id, &out)
+        case .acks(let acks): locking.mutableClaims.receive(acks, on: id, &out)
         case .ackRefusal(let refusal): receive(refusal, on: id, &out)
         case .digest(let digest, let factsDigest):
             if factsDigest != facts.digest { out.send(.facts(facts.ordered), to: [id]) }
@@ -59,8 +61,8 @@ extension NewsroomState {
     }
 
     private mutating func receive(_ refusal: AckRefusal, on source: LinkID?, _ out: inout Outbox) {
-        guard locking.claims.receive(refusal, on: source, &out) else { return }
+        guard locking.mutableClaims.receive(refusal, on: source, &out) else { return }
         receive(refusal.entries, on: source, &out)
-        locking.claims.prepareRetry(after: refusal)
+        locking.mutableClaims.prepareRetry(after: refusal)
     }
 }

@@ -52,7 +52,7 @@ extension NewsroomState {
         locking.announce(&out)
         log.deliverActions(&out)
         // Last, so that all acks of the action go in one message.
-        locking.claims.sendAcks(&out)
+        locking.mutableClaims.sendAcks(&out)
         if !out.journal.isEmpty { out.add(.journal(.note(out.journal))) }
     }
 
@@ -87,14 +87,14 @@ extension NewsroomState {
         case .refused(let write, let records):
             log.failWrite(write, &out)
             locking.announceUnwritten(records, &out)
-        case .gathered: locking.claims.flushQueuedAcks(&out)
+        case .gathered: locking.mutableClaims.flushQueuedAcks(&out)
         case .checked(let article, let revision):
             locking.recordSaveActivity(of: article)
-            locking.claims.recordWorkingCopy(revision, of: article)
+            locking.mutableClaims.recordWorkingCopy(revision, of: article)
         case .sessionClosed(let id): locking.disconnectSession(id)
         case .journalAnswered(let answer):
             log.receive(answer, &out)
-            locking.claims.learnSaves(from: answer, &out)
+            locking.mutableClaims.learnSaves(from: answer, &out)
         case .stopping: stop(&out)
         }
     }
@@ -129,9 +129,9 @@ extension NewsroomState {
         log.remind(&out)
         log.keepDurable(&out)
         log.savePeerCacheIfDue(&out)
-        locking.claims.expireSaves(&out)
+        locking.mutableClaims.expireSaves(&out)
         checkDuplicate(&out)
-        locking.claims.dropVanishedLocks(&out)
+        locking.mutableClaims.dropVanishedLocks(&out)
         log.exchangeHistory(&out)
         locking.applySuccessions(&out)
     }
@@ -192,7 +192,7 @@ extension NewsroomState {
             switch record {
             case .ceiling(let stamp): node.clock.reservationCompleted(stamp)
             case .promise(let article, _, let claim) where claim.member == member:
-                locking.claims.countOwnAck(of: claim, article, &out)
+                locking.mutableClaims.countOwnAck(of: claim, article, &out)
             case .ownAction(let action): log.publishAction(action, &out)
             default: continue
             }
@@ -203,7 +203,7 @@ extension NewsroomState {
             membership.completeStaging(&out)
         }
         // The acks that were waiting for the failed write were dropped.
-        if wasRefusing { locking.claims.acknowledgeAgain(to: nil, &out) }
+        if wasRefusing { locking.mutableClaims.acknowledgeAgain(to: nil, &out) }
         for (request, command) in commands { begin(command, request, &out) }
     }
 }

@@ -31,25 +31,25 @@ public struct NewsroomState: Hashable, Sendable {
     /// The replica and the write gate.
     public internal(set) var log: LogLayer {
         _read { yield locking.claims.log }
-        _modify { yield &locking.claims.log }
+        _modify { yield &locking.log }
     }
 
     /// Liveness, links and connectivity.
     public internal(set) var peers: PeerLayer {
         _read { yield locking.claims.log.peers }
-        _modify { yield &locking.claims.log.peers }
+        _modify { yield &locking.peers }
     }
 
     /// The facts, keys and voters.
     public internal(set) var membership: MembershipLayer {
         _read { yield locking.claims.log.peers.membership }
-        _modify { yield &locking.claims.log.peers.membership }
+        _modify { yield &locking.membership }
     }
 
     /// This run and its clocks.
     public internal(set) var node: LocalNode {
         _read { yield locking.claims.log.peers.membership.node }
-        _modify { yield &locking.claims.log.peers.membership.node }
+        _modify { yield &locking.node }
     }
 
     /// This member.

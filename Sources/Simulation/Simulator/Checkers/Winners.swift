@@ -48,8 +48,7 @@ final class Winners: Checker {
         switch observation {
         case .reduced(let host, _, let effects):
             if host.clock.wallOffset != 0 { areClocksRight = false }
-            guard simulation.changedHost != nil else { return }
-            noteRivals(of: host, at: simulation.now)
+            if simulation.changedHost != nil { noteRivals(of: host, at: simulation.now) }
             for case .write(_, let records) in effects {
                 for case .ownClaim(let claim, _) in records {
                     follow(claim, of: host, at: simulation.now)

@@ -133,7 +133,7 @@ extension LockLayer {
         }
         guard sessionTable.hasOpen(article, report.session) else { return out.answer(.superseded) }
         if report.state == .unsaved, !report.cannotSave { recordSaveActivity(of: article) }
-        if track(report, in: &mine) { claims.amend(mine, &out) }
+        if track(report, in: &mine) { mutableClaims.amend(mine, &out) }
         out.answer(.reported(mine))
     }
 

@@ -19,7 +19,7 @@ extension LockLayer {
         let before = mine
         if let name = report.revision, name != claims.lastRevision(of: article)?.name {
             guard !isOvertaken(report, of: article) else { return out.answer(.saved(mine)) }
-            mine.revision = claims.recordRevision(name, from: report.base, under: mine)
+            mine.revision = mutableClaims.recordRevision(name, from: report.base, under: mine)
         }
         if mine.isHeld, sessionTable.hasOpen(article, report.changes.session) {
             recordSaveActivity(of: article)
@@ -28,7 +28,7 @@ extension LockLayer {
             track(saved, revision: report.revision, in: &mine)
             if report.changes.state.isUnsaved { track(report.changes, in: &mine) }
         }
-        if mine != before { claims.amend(mine, &out) }
+        if mine != before { mutableClaims.amend(mine, &out) }
         out.answer(.saved(mine))
     }
 

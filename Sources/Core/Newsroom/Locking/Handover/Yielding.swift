@@ -133,7 +133,7 @@ extension LockLayer {
         guard let yield = handovers.yields[article] else { return }
         if let lock = claims.lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
             guard let after = lockAfterYield(of: lock, since: yield.started) else { return }
-            if after != lock { claims.amend(after, &out) }
+            if after != lock { mutableClaims.amend(after, &out) }
         }
         handovers.yields[article] = nil
         for move in yield.moves {

@@ -68,7 +68,7 @@ extension LockLayer {
     }
 
     mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
-        claims.keep(.answered(heard), &out)
+        mutableClaims.keep(.answered(heard), &out)
         out.add(.notify(.answered(heard)), barrier: .onAllWrites)
     }
 
@@ -230,6 +230,6 @@ extension LockLayer {
 
     private mutating func surrender(_ lock: Claim, to wish: WaitEntry, _ out: inout Outbox) {
         let offer = Offer(to: wish.member, wish: wish.lamport)
-        claims.lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
+        mutableClaims.lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }
 }

@@ -281,7 +281,7 @@ extension LockLayer {
             !mine.isHeld
         else { return }
         mine.offer = nil
-        claims.amend(mine, &out)
+        mutableClaims.amend(mine, &out)
         followVacancy(of: article)
     }
 

@@ -15,7 +15,7 @@ extension LockLayer {
         }
         let request = out.request.take()
         for article in articles {
-            claims.renewOwnClaim(of: article, details, &out)
+            mutableClaims.renewOwnClaim(of: article, details, &out)
             claim(article, details, offline: offline, &out)
         }
         setLeases(of: articles, details)

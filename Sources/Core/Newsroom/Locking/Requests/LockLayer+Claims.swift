@@ -93,7 +93,7 @@ extension LockLayer {
         }
         if let name, isLock { track(ChangeReport(.saved), revision: name, in: &mine) }
         mine.handoverNote = note
-        let released = claims.withdraw(mine, leavingTo: heir, &out)
+        let released = mutableClaims.withdraw(mine, leavingTo: heir, &out)
         for id in sessionTable.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
         }
@@ -115,11 +115,11 @@ extension LockLayer {
         }
         sessionTable.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
-        var claim = claims.makeFirstClaim(article, details, naming: named)
+        var claim = mutableClaims.makeFirstClaim(article, details, naming: named)
         handovers.trackers[article] = nil
         assumeGuestChanges(in: &claim, session: details.session)
         let owners = sessionTable.claimOwners[article].map { Record.claimOwners(article, $0) }
-        claims.beginTenure(claim, from: details.revision, owners: owners, &out)
+        mutableClaims.beginTenure(claim, from: details.revision, owners: owners, &out)
     }
 
     /// Answers a request if this member has a pending claim of the article. Returns false

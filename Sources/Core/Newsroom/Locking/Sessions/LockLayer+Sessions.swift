@@ -87,7 +87,7 @@ extension LockLayer {
             if owners == nil {
                 releaseOwnClaim(mine, &out)
             } else if hasChanged {
-                claims.amend(mine, &out)
+                mutableClaims.amend(mine, &out)
             }
         }
         guard let owners else { return true }
@@ -115,7 +115,7 @@ extension LockLayer {
             lock.metadata.title = details.title ?? before.title
             lock.metadata.note = details.note ?? before.note
         }
-        if lock != before { claims.amend(lock, &out) }
+        if lock != before { mutableClaims.amend(lock, &out) }
         out.answer(.held(lock))
     }
 
@@ -142,7 +142,7 @@ extension LockLayer {
         if var mine = claims.lockTable.claim(of: article, by: member), mine.changes != nil,
             track(&mine, { _ in })
         {
-            claims.amend(mine, &out)
+            mutableClaims.amend(mine, &out)
         }
         if let last = shared.before { out.add(.notify(.moved(article, of: last, to: .elsewhere))) }
     }

@@ -21,7 +21,7 @@ extension LockLayer {
             mine.changes = Changes(.possiblyUnsaved, since: now.wall)
             marked.append(mine)
         }
-        claims.amendForThisRun(marked, &out)
+        mutableClaims.amendForThisRun(marked, &out)
     }
 
     /// Puts back what the editor's programs had reported before the sleep.
@@ -32,7 +32,7 @@ extension LockLayer {
                 continue
             }
             track(&mine) { _ in }
-            claims.amend(mine, &out)
+            mutableClaims.amend(mine, &out)
         }
     }
 

@@ -230,7 +230,7 @@ extension LockLayer {
         {
             return forgetWait(for: article, &out)
         }
-        guard let vacancy = waitQueue.vacancies[article] else { return }
+        guard let vacancy = waitQueue.vacancies[article], vacancy.since <= moment else { return }
         if isGiven(vacancy), vacancy.claim?.member == member {
             withdrawGift(vacancy, of: article, &out)
         }
@@ -290,7 +290,11 @@ extension LockLayer {
         let isVacant =
             claims.lockTable.vanished[article] == nil
             && deciding.map { !$0.isHeld || claims.isOrphaned($0) && !$0.isUnsaved } ?? true
-        waitQueue.trackVacancy(article, isVacant: isVacant, after: deciding, at: moment)
+        // Ada wakes, and reports her article as saved. That can arrive before her sign of life.
+        let mayBeBack =
+            deciding?.isHeld == true && lastAnnounced.locks[article]?.claim.isUnsaved == true
+        let start = mayBeBack ? moment + NewsroomLimits.goneAfter : moment
+        waitQueue.trackVacancy(article, isVacant: isVacant, after: deciding, at: start)
     }
 
     /// Rewrites this member's wait requests and undelivered answers for a new instance or floor.

@@ -48,7 +48,7 @@ struct LocksCommand: AsyncParsableCommand {
     func run() async throws {
         let desk = try desk.normalized
         let locks = try await daemon.home.ask { try await filtered($0.locks(desk: desk), $0) }
-        let removal = locks.isEmpty ? await daemon.removalMessage() : nil
+        let removal = locks.contains(where: \.holder.isSelf) ? nil : await daemon.removalMessage()
         if daemon.json { return try Output.json(locks) }
         if let removal { return try Output.lines([removal]) }
         let isFiltered = path != nil || mine || editor != nil

@@ -30,7 +30,9 @@ import Testing
         simulation.connectivity.heal()
         simulation.connectivityChanged()
         simulation.run(.seconds(10))
-        let views = Views(state: try #require(simulation.hosts[0].process?.state))
+        #expect(simulation.hosts.map(\.heldClaims.count) == [0, 0, 1])
+        // The loser may have retried with another token. Her own daemon still knows the first.
+        let views = Views(state: try #require(simulation.hosts[1].process?.state))
         let error = try #require(throws: APIError.self) {
             try views.verdict(on: article, token: tokens[0], revision: nil).get()
         }

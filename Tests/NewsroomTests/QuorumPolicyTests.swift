@@ -18,11 +18,11 @@ private func term(_ number: UInt64) -> Term { Term(clamping: number) }
 
 private func contender(
     _ member: UInt8, term: UInt64, at stamp: UInt64, names: [StampID] = [],
-    released: Bool = false, certified: Bool = false
+    released: Bool = false, certified: Bool = false, takes: Bool = false
 ) throws -> Contender {
     let claim = Claim(
         article: try ArticleID("a"), id: id(member, stamp), term: Term(clamping: term),
-        supersedes: names, status: released ? .released : .held)
+        supersedes: names, status: released ? .released : .held, isTakeover: takes)
     return Contender(claim: claim, isEstablished: certified)
 }
 
@@ -72,8 +72,11 @@ private func contender(
         #expect(settle(mine, try contender(2, term: 3, at: 9)) == .keep)
         #expect(settle(mine, try contender(2, term: 1, at: 3, certified: true)) == .keep)
         #expect(settle(mine, try contender(2, term: 2, at: 9, certified: true)) == .keep)
-        let taker = try contender(2, term: 3, at: 9, names: [id(1, 5)], certified: true)
+        let taker = try contender(
+            2, term: 3, at: 9, names: [id(1, 5)], certified: true, takes: true)
         #expect(settle(mine, taker) == .withdraw(to: taker.claim, .takenOver))
+        let successor = try contender(2, term: 3, at: 9, names: [id(1, 5)], certified: true)
+        #expect(settle(mine, successor) == .withdraw(to: successor.claim, .away))
         let later = try contender(2, term: 3, at: 9, certified: true)
         #expect(settle(mine, later) == .withdraw(to: later.claim, .away))
         let ended = try contender(2, term: 3, at: 9, released: true, certified: true)

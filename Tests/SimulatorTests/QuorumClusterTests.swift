@@ -147,7 +147,7 @@ import Testing
         cluster.start(0)
         cluster.start(1)
         cluster.run(.seconds(10))
-        #expect(cluster[0].losses.map(\.reason) == [.takenOver])
+        #expect(cluster[0].losses.map(\.reason) == [.away])
         #expect(Set(cluster.nodes.map { $0.lock(article)?.claim }).count == 1)
     }
 

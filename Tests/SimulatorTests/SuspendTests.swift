@@ -49,7 +49,7 @@ import Testing
         cluster.settle()
         let isKept = span < NewsroomLimits.horizon
         #expect(cluster[2].losses.count == 1)
-        #expect(cluster[2].losses[0].reason == (isKept ? .takenOver : .expired))
+        #expect(cluster[2].losses[0].reason == (isKept ? .away : .expired))
         #expect(
             cluster[2].losses[0].winner?.member == (isKept ? cluster[0].member : nil))
         #expect(cluster[2].lock(article)?.claim.member == cluster[0].member)

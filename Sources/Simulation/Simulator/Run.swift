@@ -76,16 +76,12 @@ public enum Run {
             // A violation ended the run early.
             steps.append(Step(at: simulation.now + .seconds(1), verb: .setup(.recover), words: []))
         }
-        var holders: [ArticleID: [Int]] = [:]
-        for host in simulation.hosts {
-            for claim in host.heldClaims { holders[claim.article, default: []].append(host.index) }
-        }
         return Outcome(
             seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
             milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions,
             rareBranches: simulation.rareBranches,
             exemptions: Invariant.allCases.filter(simulation.isExempt),
-            holders: holders, script: steps.isEmpty ? nil : Script(steps: steps))
+            holders: runner.holders, script: steps.isEmpty ? nil : Script(steps: steps))
     }
 
     private static func runWithFaults(_ runner: StepRunner, using random: inout SplitMix64) {

@@ -43,7 +43,7 @@ import Testing
         let founding = ["init", "Gazette", "--name", "Ada"]
         let founded = try await Command(founding, home: home, output: try Self.full()).result()
         #expect(founded.status == 74)
-        #expect(founded.errors.contains("remove \(home) and run `byline init` again"))
+        #expect(founded.errors.contains("run `byline init` again, with --replace"))
         try FileManager.default.removeItem(atPath: home)
         // With discovery, it would ask this machine's network for other newsrooms.
         let script = #"BYLINE_DISCOVERY=off exec "$0" "$@""#

@@ -70,12 +70,13 @@ import Testing
     @Test func `a word of a name finds one person, and is only suggested for a removal`()
         async throws
     {
-        try await ada.byline("give \(report) Maria", exits: 1, saying: "host-4, host-5")
+        try await ada.byline("give \(report) Maria", exits: 64, saying: "host-4, host-5")
         try await ada.byline("remove 山田 --yes", exits: 1, saying: #"did you mean "山田 太郎""#)
         await office.advance(by: .seconds(130))
         try await laptop.byline("claim weather")
         await office.advance(by: .seconds(2))
-        try await ada.byline("give \(report) grace", saying: "Grace Hopper on host-3")
+        try await ada.byline("claim leader")
+        try await ada.byline("give leader grace", saying: "Grace Hopper on host-3")
         try await laptop.byline("give weather '\u{200E}Ada\u{A0} Lovelace'", saying: "on host-1")
     }
 

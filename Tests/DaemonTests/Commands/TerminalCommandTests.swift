@@ -35,11 +35,11 @@ import Testing
         }
         let route = Route(.get, "/v1/presence", openTo: .writers) { _ in members }
         let text = try await TestServer.run(routes: [route]) { server in
-            try await shown(["who"], server) { $0.count(where: \.isNewline) >= 61 }
+            try await shown(["who"], server) { $0.count(where: \.isNewline) >= 121 }
         }
         let plain = text.replacing(/\u{1B}\[[0-9;]*m/, with: "")
         let lines = plain.split(whereSeparator: \.isNewline)
-        #expect(lines.count == 61)
+        #expect(lines.count == 121, "each article has a line")
         let widest = lines.map { $0.replacing("\u{200E}", with: "").count }.max() ?? 0
         #expect((60...80).contains(widest), "\(plain)")
         #expect(lines[1].hasPrefix("Editor 60 (you)"))

@@ -21,6 +21,9 @@ extension StepRunner {
         if !simulation.isExempt(from: .liveness) { simulation.observe(.converged) }
         simulation.run(.seconds(25))
         simulation.observe(.finished)
+        for host in simulation.hosts {
+            for claim in host.heldClaims { holders[claim.article, default: []].append(host.index) }
+        }
         if options.hasHistory { HistoryCheck(simulation: simulation).run() }
         if options.hasAgents, simulation.violation == nil {
             AskCheck(simulation, seed: options.seed)?.run()

@@ -8,6 +8,8 @@ final class StepRunner {
     private(set) var steps: [Step] = []
     /// The identities of the machines that can still join, by index in the newsroom.
     var lateJoiners: [Int] = []
+    /// The nodes that hold each article after the recovery, before the last checks change that.
+    var holders: [ArticleID: [Int]] = [:]
     /// The copied disks, by host index.
     var backups: [Int: Disk] = [:]
     /// The daemon run in which each open session was opened.

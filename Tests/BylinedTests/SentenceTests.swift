@@ -59,11 +59,9 @@ import Testing
         switch last {
         case nil: return (.claimed(claim), "\(holder) claimed budget")
         case .claimed?:
-            return (
-                .overlapped(claim, at: .unknown),
-                "\(holder) also worked on budget while you held it; "
-                    + "check that your text has their changes before you save"
-            )
+            let news = "\(holder) also worked on budget while you held it"
+            let advice = "check that your text has their changes before you save"
+            return (.overlapped(claim, at: .unknown), "\(news); \(advice)")
         case .overlapped?: return (.released(claim), "budget was released; it is free")
         case .released?:
             return (

@@ -24,7 +24,8 @@ extension Data {
         guard data.count <= CommandLimits.inputBytes else {
             throw Failure(
                 .usage,
-                "standard input has over \(CommandLimits.inputBytes >> 20) MiB; pass only \(content)"
+                "standard input has over \(CommandLimits.inputBytes >> 20) MiB; "
+                    + "pass only \(content)"
             )
         }
         return data

@@ -29,7 +29,7 @@ public struct LockLayer: Hashable, Sendable {
         sessionTable = SessionTable(at: claims.log.peers.membership.node.started)
     }
 
-    /// The only way to change the claims. Their events are applied straight after each call, because
+    /// The only way to change the claims. Their events apply straight after each call, because
     /// one action can lose an article and claim it again. A `didSet` would copy the whole layer.
     package var mutableClaims: ClaimLayer {
         _read { yield claims }

@@ -44,14 +44,6 @@ public enum NewsroomLimits {
     public static let messageBytes = 256
     /// An IP address as text, including the interface of a link-local address.
     public static let hostBytes = 64
-    /// Claims that one claim may supersede. A take-over names one, and a `quorum` claim names the
-    /// few that conflict with it.
-    public static let supersedes = 8
-    /// The rivals that a tenure lists as passed. An advisory claim supersedes at most three claims,
-    /// and the tenure's numbers take the room of an eighth id.
-    public static let passedRivals = 4
-    /// The longest time for which a rival's claim keeps a holder from renewing or establishing.
-    package static let contest = Span.seconds(5)
     /// Acks in a certificate: a majority of the largest roster.
     public static let certificateAcks = 513
     /// Members of a newsroom: ten times the editors expected on one LAN.

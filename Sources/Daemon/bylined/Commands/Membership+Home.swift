@@ -4,8 +4,8 @@ internal import Storage
 internal import Wire
 
 extension Membership {
-    /// Creates a newsroom in a home that is new, or whose editor is a former member or has agreed to
-    /// replace her newsroom.
+    /// Creates a newsroom in a home that is new, or whose editor is a former member or has agreed
+    /// to replace her newsroom.
     static func found(
         _ name: Text, policy: LockPolicy, by names: Names, in home: HomeLocation, replacing: Bool
     ) async throws -> Membership {

@@ -92,8 +92,8 @@ struct NewsroomChange {
             try await Helper(home: home).perform(.retire(home: aside, options: lastRunOptions()))
         } catch {
             warnings.append(
-                "the old history is not saved as CSV; run `bylined` and `byline history --csv` with "
-                    + "the home \(aside)")
+                "the old history is not saved as CSV; run `bylined` and `byline history --csv` "
+                    + "with the home \(aside)")
         }
         membership.former = aside
         membership.warning = warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")

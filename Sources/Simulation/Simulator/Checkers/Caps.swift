@@ -52,7 +52,8 @@ final class Caps: Checker {
         }
         check(process.state.roster.members.count, NewsroomLimits.members, "members")
         // Above the limit, each claimant's newest promise is still kept.
-        for terms in process.state.locking.claims.promises.byArticle.values  // order-free: any of them
+        // order-free: any of them
+        for terms in process.state.locking.claims.promises.byArticle.values
         where terms.count > NewsroomLimits.promisedTerms {
             let claimants = Set(terms.values.map(\.member)).count
             check(terms.count, NewsroomLimits.promisedTerms + claimants, "promises per article")

@@ -46,7 +46,8 @@ final class SameState: Checker {
             }
             sum &+= mixer.value
         }
-        for contest in process.state.locking.claims.lockTable.contests.values {  // order-free: a sum
+        // order-free: a sum
+        for contest in process.state.locking.claims.lockTable.contests.values {
             sum &+= derived(contest)
         }
         var mixer = Mixer(seed: sum)

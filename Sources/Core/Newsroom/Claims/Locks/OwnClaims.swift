@@ -2,8 +2,8 @@ internal import Replication
 
 /// Begins, renews and ends this member's tenures.
 extension ClaimLayer {
-    /// Returns the first claim of a tenure. Desk and title belong to the article, so they carry over
-    /// unless the claimant supplies new ones.
+    /// Returns the first claim of a tenure. Desk and title belong to the article, so they carry
+    /// over unless the claimant supplies new ones.
     package mutating func makeFirstClaim(
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID]
     ) -> Claim {

@@ -28,7 +28,7 @@ public struct CloneWatch: Hashable, Sendable {
         if rank == nil { rank = Instance(start: clock.tick(), nonce: run.nonce) }
     }
 
-    /// The rank to report. A daemon that has fallen silent stays so for the other's later instances.
+    /// The rank to report. A daemon that fell silent stays so for the other's later instances.
     private var shownRank: Instance? {
         rank.map { hasBeenSilent ? Instance(start: .max, nonce: $0.nonce) : $0 }
     }

@@ -90,7 +90,7 @@ struct ReplayCommand: ParsableCommand {
         let action = Inspection(of: timed.action).line
         let changes = Inspection.changes(from: old, to: new).map { change in
             // The layers contain each other, and would begin nearly every path.
-            let layers = ["log.", "peers.", "membership.", "node."]
+            let layers = ["claims.", "log.", "peers.", "membership.", "node."]
             return "    \(layers.reduce(change.description[...]) { $0.trimmingPrefix($1) })\n"
         }.joined()
         try StandardStream.output.write(

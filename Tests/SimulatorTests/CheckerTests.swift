@@ -12,7 +12,7 @@ import Wire
 /// Shows that every checker can fail. Where no bug is planted, a test damages a node's state.
 @Suite(.long) struct CheckerTests {
     private static let withoutPlantedBug: [Invariant] = [
-        .sameState, .oneHolder, .revivals, .voters, .history,
+        .sameState, .oneHolder, .revivals, .voters, .history, .claimState,
     ]
 
     @Test func `every invariant has a planted bug or a negative test`() {
@@ -26,8 +26,11 @@ import Wire
         options.hasHistory = true
         let simulation = Simulation(options)
         // The oracle would report most damage first.
-        simulation.watch(
-            with: invariant == .sameState ? [SameState()] : [OneHolder(), Revivals(), Voters()])
+        switch invariant {
+        case .sameState: simulation.watch(with: [SameState()])
+        case .claimState: simulation.watch(with: [ClaimState()])
+        default: simulation.watch(with: [OneHolder(), Revivals(), Voters()])
+        }
         let runner = StepRunner(simulation)
         func play(_ steps: String...) throws {
             for step in steps {
@@ -45,6 +48,10 @@ import Wire
             let id = StampID(lamport: claim.id.lamport, member: MemberID(.zero))
             let foreign = Claim(article: claim.article, id: id, term: claim.term.next)
             try replaceClaim(of: id.member, with: foreign, on: grace, in: simulation)
+        case .claimState:
+            // The acks of her lock remain. The checker samples the actions.
+            try replaceClaim(of: ada.member, with: nil, on: ada, in: simulation)
+            for _ in 0..<100 { simulation.dispatch(.gathered, to: ada) }
         case .revivals:
             try play("stop n0", "take n1 @story", "release n1 @story")
             simulation.observe(.settled)

@@ -46,7 +46,7 @@ import Testing
             (["history"], [Self.vote, "Grace Hopper"]),
             (["why", report], ["two minutes for the caption"]),
             (["claim", report], [report]), (["check", report], [report]),
-            (["prompt"], [Self.final + " ?1"]), (["notices"], ["seen all"]),
+            (["notices"], ["seen all"]),
             (
                 [],
                 [": Grace Hopper, Maria Rossi on host-4, Maria Rossi on host-5 and", "the caption"]
@@ -65,6 +65,11 @@ import Testing
             let flowing = shown.split(whereSeparator: \.isWhitespace).joined(separator: " ")
             #expect(texts.filter { !flowing.contains($0) } == [], "\(shown)")
         }
+    }
+
+    /// The prompt waits only briefly for the daemon.
+    @Test(.timed) func `the prompt shows the name of the file`() async throws {
+        try await ada.byline("prompt", saying: Self.final + " ?1")
     }
 
     @Test func `a word of a name finds one person, and is only suggested for a removal`()

@@ -37,6 +37,6 @@ import Testing
             try views.verdict(on: article, token: tokens[0], revision: nil).get()
         }
         #expect(error.status == 400 && error.field == "claim")
-        #expect(["Editor 1", "Editor 2", "--claim"].allSatisfy { error.message.contains($0) })
+        #expect(["by you and Editor 2", "--claim"].allSatisfy { error.message.contains($0) })
     }
 }

@@ -4,8 +4,8 @@ import Simulator
 /// The seeds at which a search last found the rarer bugs. `fast` starts there. If a code
 /// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
-    .restampForgotten: 24, .quorumUnnamedTenure: 326, .quorumOpenPromiseIgnored: 284,
-    .instanceNotCompared: 34, .relaysRunOpened: 47,
+    .restampForgotten: 24, .quorumUnnamedTenure: 360, .quorumOpenPromiseIgnored: 321,
+    .instanceNotCompared: 34, .relaysRunOpened: 51,
     .relaysOmissionBelieved: 593, .relayedEntriesDropped: 206,
     .ceilingNotReserved: 137, .quorumWordBeforeItsDisk: 800,
     .orphanJudgedFromOwnHearingOnly: 673, .suspendUnnoticed: 11,

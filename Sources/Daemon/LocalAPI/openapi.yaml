@@ -222,7 +222,7 @@ paths:
       summary: Lists all members, including this one. With `desk`, lists only the members who edit articles of that desk, and those articles.
       parameters:
         - { $ref: '#/components/parameters/desk' }
-        - { name: editor, in: query, description: 'Only the members with this name, word of a name, device or key, and their linked machines. Since 0.15.0', schema: { type: string } }
+        - { name: editor, in: query, description: 'Only the members with this name, word of a name, device or key, and their linked machines. Since 0.15.0', schema: { type: string, minLength: 1 } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Presence' } } } } }

@@ -135,6 +135,14 @@ const losses = {
     assert.equal(page.byline.permit("budget").revision, cms.name(0));
     assert.ok(!await page.save());
   },
+  async "a new element ends the wait for the current text, unless it has the old one"({ cms, ada }) {
+    const page = await open(ada);
+    await loseAndRegain(page, () => cms.import());
+    await mount(page);
+    await assertOutdated(page);
+    await mount(page, cms.text);
+    assert.ok(await page.save());
+  },
   async "she cannot keep her text after a colleague's reported save"({ cms, ada }) {
     const page = await open(ada);
     await loseAndRegain(page, (linus) => linus.save("budget", cms.name(1)));
@@ -163,6 +171,14 @@ test("without the option, she cannot keep her text", () => withTabs({}, async ({
   await loseAndRegain(await open(ada));
   assert.deepEqual(verbsOf(ada.page), ["load"]);
 }));
+
+test("without the option, a new element with a cached autosave does not end the wait", () =>
+  withTabs({}, async ({ cms, ada }) => {
+    assert.ok(await (await open(ada)).saveByPermit());
+    await loseAndRegain(ada.page, () => cms.import());
+    await mount(ada.page, 1);
+    await assertOutdated(ada.page);
+  }));
 
 test("she can type before the claim is answered, and copy her words if it is refused", () =>
   withTabs({}, async ({ ada, grace }) => {

@@ -213,6 +213,8 @@ export class FormBase {
     const endsTakeover = this.#wasTakenOver && followsStop;
     if (isDeclared || namesOtherText || endsTakeover) {
       this.replaceText(revision, isDeclared ? load : { ...load, kind: "fresh" });
+      // The last element may have awaited this text. Only the server can tell it from a cached autosave.
+      if (isNewForm && isNew && this.isServerChecked) this.awaitsText = false;
       return isNew;
     }
     if (isNewForm) this.#beginForm(revision);

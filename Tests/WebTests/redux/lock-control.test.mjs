@@ -1,6 +1,7 @@
 // The control of <byline-lock>, in the pages of the model.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
 import { Editor } from "../../../Sources/Web/redux/src/editor.js";
@@ -191,4 +192,25 @@ test("she can type before the claim is answered, and copy her words if it is ref
     page.control.noteInput();
     await answered;
     assert.match(page.control.view.text, /^Grace is editing this article\. Your text is still below/);
+  }));
+
+test("the manual's autosave reports its revision only to the element that sent it", () =>
+  withTabs({ rule: mayStore }, async ({ cms, ada }) => {
+    const manual = readFileSync(new URL("../../../Sources/Documentation/integrator/ReduxApps.md", import.meta.url), "utf8");
+    const example = manual.match(/^```js\n([^`]*byline\.permit\([^`]*)```/m)[1];
+    const autosave = new Function("byline", "document", "fetch", `const editor = {}; return (async () => { ${example} })()`);
+    const page = await open(ada);
+    const element = { isConnected: true };
+    const send = (meanwhile) => autosave(page.byline, { querySelector: () => element }, (_, { body }) => ({
+      ok: cms.store(page, JSON.parse(body)),
+      json: async () => (await meanwhile(), { revision: cms.text }),
+    }));
+    await send(pass);
+    assert.equal(page.byline.permit("budget").revision, "1");
+    await send(async () => {
+      element.isConnected = false;
+      await mount(page, 1);
+      assert.ok(!await page.saveByPermit());
+    });
+    assert.ok(!await page.saveByPermit());
   }));

@@ -113,6 +113,33 @@ import Wire
         #expect(requests(at: 1_502) == [], "they were asked for just now")
     }
 
+    @Test("A clone's older instances are relayed once for each counter, and only up to a limit")
+    func olderInstancesAreRelayedOnce() {
+        var detector = FailureDetector(of: members[0], at: start)
+        var newest = Instance(start: .zero, nonce: 100)
+        var signatures: UInt8 = 0
+        func isRelayed(run: UInt64, counter: UInt64) -> Bool {
+            signatures += 1
+            let beacon = Beacon(
+                member: members[1], instance: Instance(start: .zero, nonce: run), counter: counter,
+                lamport: .zero, version: .zero, digestHint: 0, port: 0, isGoodbye: false,
+                echoes: [],
+                twin: DuplicateIdentityReport(run: newest, rank: .lowest, isAlive: true, host: nil),
+                wall: .unknown, activity: nil,
+                statement: SignedStatement(content: [], signature: [signatures]))
+            return detector.classify(beacon, isDirect: false, echoed: nil, roster, at: start)
+                == .outdated(isNews: true)
+        }
+        _ = detector.proveAlive(members[1], newest)
+        let relayed = [5, 5, 4, 6].map { isRelayed(run: 1, counter: $0) }
+        #expect(relayed == [true, false, false, true])
+        let others = (2...50).count { isRelayed(run: $0, counter: 1) }
+        #expect(others == NewsroomLimits.duplicateInstances - 1)
+        newest = Instance(start: .zero, nonce: 101)
+        _ = detector.proveAlive(members[1], newest)
+        #expect(isRelayed(run: 50, counter: 2), "a newer instance makes room")
+    }
+
     @Test("A clone's address is found even if every beacon arrives over a link first")
     func multicastTellsWhereABeaconComesFrom() throws {
         var detector = FailureDetector(of: members[0], at: start)

@@ -312,6 +312,8 @@ public enum NewsroomLimits {
     /// Earlier runs that this daemon remembers as its own. Relayed messages refer only to the last
     /// few.
     public static let ownRuns = 16
+    /// Older instances of one key whose beacons are relayed. Each copied machine runs one.
+    public static let duplicateInstances = 16
     /// Beacon periods that a newer run of this member's key gets to respond, after which it is
     /// considered ended.
     public static let twinAnswerBeacons: Int64 = 2

@@ -44,11 +44,15 @@ extension FailureDetector {
     /// Returns whether an unseen beacon of an older instance comes from a machine that runs
     /// concurrently with the newest. The newest instance must receive it, and may be reachable only
     /// over links. If three machines use one key, the beacon may report an even newer instance.
+    ///
+    /// The counter decides what is unseen, and not the signature. Otherwise a dishonest machine
+    /// with that key could sign each relayed copy again, and the copies would multiply without end.
     func isNewForDuplicate(_ beacon: Beacon) -> Bool {
-        guard let run = beacon.twin?.run, let newest = peers[beacon.member]?.instance else {
-            return false
-        }
-        return run >= newest && !echoes.holds(beacon.mark)
+        guard let run = beacon.twin?.run, let newest = peers[beacon.member]?.instance, run >= newest
+        else { return false }
+        let counters = duplicateCounters[beacon.member] ?? [:]
+        if let relayed = counters[beacon.instance] { return beacon.counter > relayed }
+        return counters.count < NewsroomLimits.duplicateInstances
     }
 
     /// Forgets an instance that a link announced but that never sent a beacon. Otherwise all

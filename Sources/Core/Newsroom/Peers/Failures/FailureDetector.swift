@@ -16,6 +16,8 @@ public struct FailureDetector: Hashable, Sendable {
     /// Each member's last accepted beacon. It belongs to the instance that was last proved alive,
     /// or to an earlier one until that instance's first beacon arrives.
     package private(set) var newestBeacons: [MemberID: Beacon] = [:]
+    /// For a key on several machines, the highest relayed beacon counter of each older instance.
+    private(set) var duplicateCounters: [MemberID: [Instance: UInt64]] = [:]
     /// The seats on this machine. They are heard whatever the network does, so they are no evidence
     /// about it, or about the other members.
     package private(set) var ownSeats: Set<MemberID> = []
@@ -66,11 +68,12 @@ public struct FailureDetector: Hashable, Sendable {
         let signed = isDirect ? now : echoes.date(of: beacon.echoes, since: now - roster.goneAfter)
         let known = peers[beacon.member]?.instance
         if let known, beacon.instance < known {
-            let isNews = isNewForDuplicate(beacon)
+            guard isNewForDuplicate(beacon) else { return .outdated(isNews: false) }
+            duplicateCounters[beacon.member, default: [:]][beacon.instance] = beacon.counter
             // Echo it like any other beacon, or its sender could never tell which beacons are
             // recent.
-            if isNews { echoes.record(beacon.mark, notBefore: signed) }
-            return .outdated(isNews: isNews)
+            echoes.record(beacon.mark, notBefore: signed)
+            return .outdated(isNews: true)
         }
         echoes.record(beacon.mark, notBefore: signed, echoed: echoed)
         if beacon.instance == known { return .newestRun(isRecent: signed != nil) }
@@ -126,6 +129,7 @@ public struct FailureDetector: Hashable, Sendable {
         }
         if peer.instance != instance {
             peer.counter = 0
+            duplicateCounters[other] = nil
             // The new instance may run on another machine.
             peer.host = nil
         }
@@ -172,6 +176,7 @@ public struct FailureDetector: Hashable, Sendable {
         for other in outsiders {
             watch.forget(other)
             newestBeacons[other] = nil
+            duplicateCounters[other] = nil
             lapsed.remove(other)
         }
         return outsiders

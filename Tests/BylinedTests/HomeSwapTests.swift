@@ -28,8 +28,8 @@ import Testing
         }
     }
 
-    @Test func `a staged newsroom changes nothing before the swap begins`() throws {
-        try swap.resume()
+    @Test func `a staged newsroom changes nothing before the swap begins`() {
+        #expect(!swap.isUnderWay)
         #expect(contents(of: swap.home) == ["old", "old", "old", "old"])
     }
 
@@ -38,15 +38,20 @@ import Testing
         "home.left/byline.sqlite-wal", "home.left/identity.key", "home/next-newsroom/arriving",
     ])
     func `the next start completes a swap that was interrupted`(obstacle: String) throws {
-        let aside = try swap.begin()
+        try swap.begin()
         mkdir("\(root)/\(obstacle)", 0o700)
         #expect(throws: (any Error).self) { try self.swap.complete() }
         #expect(access(swap.home + "/byline.sqlite", F_OK) == 0)
         rmdir("\(root)/\(obstacle)")
-        try swap.resume()
-        #expect(contents(of: swap.home) == ["new", "new", "new", "old"])
-        #expect(contents(of: aside) == ["old", "old", "old", nil])
-        #expect(access(swap.staging, F_OK) != 0)
+        // The second round is that of a start after a crash during the old newsroom's last run.
+        for _ in 1...2 {
+            #expect(swap.isUnderWay)
+            let aside = try swap.complete()
+            #expect(contents(of: swap.home) == ["new", "new", "new", "old"])
+            #expect(contents(of: aside) == ["old", "old", "old", nil])
+        }
+        try swap.discardStaging()
+        #expect(!swap.isUnderWay)
     }
 
     @Test func `only a changed boot id is a new boot`() throws {

@@ -33,7 +33,9 @@ struct Daemon {
 
     /// Runs until SIGTERM or SIGINT.
     func run() async throws {
-        try HomeSwap(home: location.state).resume()
+        if let warning = try await NewsroomChange.resume(at: location) {
+            logger.warning("\(warning)")
+        }
         let home = try Home.open(at: location.state)
         let lock = try home.lock()
         Language.current = location.language

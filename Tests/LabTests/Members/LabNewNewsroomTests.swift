@@ -8,5 +8,17 @@ extension LabSuite {
         {
             try await Lab.play("move", of: "new_newsroom", emptyHosts: 4)
         }
+
+        @Test
+        func `an interrupted move keeps the recovery code and the history, and leaves no lock`()
+            async throws
+        {
+            try await Lab.play("interrupted", of: "new_newsroom", emptyHosts: 3)
+        }
+
+        @Test func `a founder who starts afresh twice still warns her first newsroom`() async throws
+        {
+            try await Lab.play("renamed", of: "new_newsroom", emptyHosts: 2)
+        }
     }
 }

@@ -1,9 +1,13 @@
 """Ada, Grace and Linus replace their newsroom with one of another policy, while Noor is on holiday."""
 
 import csv
+import json
+import os
 import pathlib
 import shutil
+import signal
 import subprocess
+import time
 
 from first_run import ARTICLE, Desktop
 from harness import eventually, lab, main, start, steadily
@@ -38,6 +42,19 @@ class Member(Desktop):
 
     def is_warned(self):
         return self.status()["protection"].get("code") == "colleaguesMoved"
+
+    def interrupt(self, number, *words):
+        """Signals a command and its children, as a terminal does, once the files are swapped. Returns its output."""
+        command = self.command("byline", *words, "--replace", "--yes", "--json")
+        process = start(command, stdout=subprocess.PIPE, text=True, start_new_session=True)
+        while not (self.home / ".local/state/byline/next-newsroom/arriving").exists():
+            assert process.poll() is None, "the command has ended before the signal"
+            time.sleep(0.001)
+        os.killpg(process.pid, number)
+        return process.communicate(timeout=60)[0]
+
+    def old_history(self):
+        return (self.home / ".local/state/byline.left/history.csv").read_text()
 
     def open_document(self):
         """Leaves the traces of LibreOffice: a process of its name with the open file, and its marker."""
@@ -155,5 +172,39 @@ def move(*machines):
     return_from_holiday(noor, grace)
 
 
+def interrupted(*machines):
+    ada, grace, linus = map(Member, machines)
+    lab("router", "answering")
+    ada.found()
+    for member, name in ((grace, "Grace"), (linus, "Linus")):
+        member.byline("join", ada.invite(), "--name", name)
+        member.start_daemon()
+        member.become_service()
+        member.claim(f"column of {name}")
+
+    founded = json.loads(grace.interrupt(signal.SIGINT, "init", "Curier"))
+    assert founded["recovery"] and "warning" not in founded, founded
+    assert grace.status()["name"] == "Curier"
+    assert "column of Grace" in grace.old_history()
+    eventually("her old lock is released", lambda: len(ada.byline("locks")) == 1)
+
+    assert not linus.interrupt(signal.SIGKILL, "join", grace.invite())
+    linus.start_daemon()
+    assert linus.status()["name"] == "Curier"
+    assert "column of Linus" in linus.old_history()
+    eventually("his old lock is released", lambda: not ada.byline("locks"))
+
+
+def renamed(*machines):
+    """A founder who corrects the new newsroom's name still warns the colleague who stayed behind."""
+    ada, grace = map(Member, machines)
+    ada.found()
+    grace.byline("join", ada.invite(), "--name", "Grace")
+    for name in ("Curier", "Courier"):
+        grace.byline("init", name, "--replace", "--yes")
+    grace.start_daemon()
+    eventually("she is warned", ada.is_warned)
+
+
 if __name__ == "__main__":
-    main({"move": move}, is_founded=False)
+    main({"move": move, "interrupted": interrupted, "renamed": renamed}, is_founded=False)

@@ -21,6 +21,8 @@ extension HomeLocation {
     /// This runs on a socket of its own. The editor's programs see no release, and so claim their
     /// open documents again in the new newsroom.
     func retire(_ options: [String]) async throws {
+        // Ctrl-C in the caller's terminal would leave the old newsroom's daemon running.
+        setsid()
         let quiet = ["--home=" + state, "--port=0", "--discovery=off", "--no-board", "--no-notify"]
         guard await DaemonProgram.launch(quiet + options, serving: socket) else {
             throw Failure(.noDaemon, nil)

@@ -62,6 +62,8 @@ struct ReplaceOptions: ParsableArguments {
         } catch {
             result = .failure(error)
         }
+        // The result may have the only copy of a recovery code.
+        signal(SIGINT, SIG_IGN)
         if restarts { _ = try? await startup.board() }
         return (try result.get(), await client.isListening())
     }

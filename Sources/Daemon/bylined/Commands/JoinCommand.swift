@@ -41,7 +41,7 @@ struct JoinCommand: AsyncParsableCommand {
                 code: try JoinCode(parsing: StandardStream.readLine() ?? ""), names: names,
                 host: host.flatMap(Bytes32.init(hex:)).map(MemberID.init), home: home,
                 options: (configured ?? self).daemon.network, logger: logger)
-            if replace, let change = try NewsroomChange(of: location, isConfirmed: true) {
+            if replace, let change = try await NewsroomChange(of: location, isConfirmed: true) {
                 return try await change.join(newcomer, within: .seconds(seconds))
             }
             try await newcomer.join(within: .seconds(seconds))

@@ -10,7 +10,8 @@ extension Membership {
         _ name: Text, policy: LockPolicy, by names: Names, in home: HomeLocation, replacing: Bool
     ) async throws -> Membership {
         let mayReplace = replacing || StoredMembership(of: home)?.member == nil
-        guard mayReplace, let change = try NewsroomChange(of: home, isConfirmed: replacing) else {
+        guard mayReplace, let change = try await NewsroomChange(of: home, isConfirmed: replacing)
+        else {
             return try found(name, policy: policy, by: names, at: home.state)
         }
         return try await change.found(name, policy: policy, by: names)

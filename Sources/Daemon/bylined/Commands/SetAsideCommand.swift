@@ -12,7 +12,7 @@ struct MembershipCommand: AsyncParsableCommand {
     func run() async throws {
         try await answer {
             let home = try HomeLocation(home: daemon.home)
-            try HomeSwap(home: home.state).resume()
+            try await NewsroomChange.resume(at: home)
             return StoredMembership(of: home)
         }
     }

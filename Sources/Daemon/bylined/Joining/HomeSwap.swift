@@ -7,8 +7,8 @@ internal import Storage
 /// place. Folders, kept versions, hooks, settings and allowed sites stay.
 ///
 /// A file in the staging directory records which half is under way, so that the next start can
-/// complete an interrupted swap. The home has a `byline.sqlite` throughout, or systemd would not
-/// start its daemon.
+/// complete an interrupted swap. The swap counts as under way until that directory is discarded.
+/// The home has a `byline.sqlite` throughout, or systemd would not start its daemon.
 struct HomeSwap {
     private static let database = "byline.sqlite"
     /// The beginnings of the other names that belong to a newsroom.
@@ -26,6 +26,8 @@ struct HomeSwap {
     private var leaving: String { staging + "/leaving" }
     private var arriving: String { staging + "/arriving" }
 
+    var isUnderWay: Bool { Self.exists(leaving) || Self.exists(arriving) }
+
     /// Waits for the daemon, which has been asked to stop.
     func lock() async throws -> HomeLock {
         let end = ContinuousClock.now + DaemonLimits.shutdownTimeout
@@ -36,27 +38,19 @@ struct HomeSwap {
         return try Home.lock(at: home)
     }
 
-    /// Commits to the swap, and returns where the old newsroom goes. The caller holds the lock.
-    func begin() throws -> String {
+    /// Commits to the swap. The caller holds the lock.
+    func begin() throws {
         let paths = (1...).lazy.map { "\(home).left" + ($0 > 1 ? "-\($0)" : "") }
         let aside = paths.first { !Self.exists($0) } ?? home
         // Moving the new directory there shows that the files can follow.
         for directory in [staging, staging + "/aside"] { mkdir(directory, 0o700) }
         try Self.move(staging + "/aside", to: aside)
         try DurableFile.replace(leaving, with: aside.utf8)
-        return aside
     }
 
-    /// Completes a swap that an earlier process has begun.
-    func resume() throws {
-        guard Self.exists(leaving) || Self.exists(arriving) else { return }
-        let lock = try Home.lock(at: home)
-        try complete()
-        lock.release()
-    }
-
-    /// Every step can be repeated. The caller holds the lock.
-    func complete() throws {
+    /// Moves the files of a swap that is under way, and returns where the old newsroom is. Every
+    /// step can be repeated. The caller holds the lock.
+    func complete() throws -> String {
         let (old, new) = ("\(home)/\(Self.database)", "\(staging)/\(Self.database)")
         if Self.exists(leaving) {
             let aside = try String(contentsOfFile: leaving, encoding: .utf8)
@@ -66,10 +60,10 @@ struct HomeSwap {
             if !Self.exists(kept) { try Self.move(old, to: kept) }
             try Self.move(leaving, to: arriving)
         }
-        guard Self.exists(arriving) else { return }
+        let aside = try String(contentsOfFile: arriving, encoding: .utf8)
         try Self.moveFiles(from: staging, to: home)
         if Self.exists(new) { try Self.move(new, to: old) }
-        try discardStaging()
+        return aside
     }
 
     func discardStaging() throws {

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import Glibc
 internal import Newsroom
 internal import Replication
 internal import Storage
@@ -14,11 +15,21 @@ struct NewsroomChange {
     private let isConfirmed: Bool
 
     /// Returns nil for a home without a newsroom.
-    init?(of home: HomeLocation, isConfirmed: Bool) throws {
+    init?(of home: HomeLocation, isConfirmed: Bool) async throws {
         (self.home, self.isConfirmed, swap) = (home, isConfirmed, HomeSwap(home: home.state))
-        try swap.resume()
+        try await Self.resume(at: home)
         guard StoredMembership(of: home) != nil else { return nil }
         try requireFreedom()
+    }
+
+    /// Completes a change that an earlier process has begun, and returns a warning if it has one.
+    @discardableResult
+    static func resume(at home: HomeLocation) async throws -> String? {
+        guard HomeSwap(home: home.state).isUnderWay else { return nil }
+        let lock = try Home.lock(at: home.state)
+        let warning = try await complete(at: home).warning
+        lock.release()
+        return warning
     }
 
     func found(_ name: Text, policy: LockPolicy, by names: Names) async throws -> Membership {
@@ -53,8 +64,9 @@ struct NewsroomChange {
         let lock = try await swap.lock()
         try requireFreedom()
         try swap.discardStaging()
-        let aside = try swap.begin()
-        try swap.complete()
+        try swap.begin()
+        let aside = try swap.complete()
+        try swap.discardStaging()
         lock.release()
         return aside
     }
@@ -70,34 +82,58 @@ struct NewsroomChange {
 
     private func finish(_ staged: Membership, clockStep: UInt64) async throws -> Membership {
         try requireFreedom()
+        // Ctrl-C would now leave her without a daemon, and lose the only copy of a recovery code.
+        signal(SIGINT, SIG_IGN)
         try await Helper(home: home).perform(.stopDaemon)
         let lock = try await swap.lock()
-        let stored = StoredMembership(of: home)
         if let old = try HomeSurvey.boot(at: home.state) {
             try carryClock(old.ceiling, atMost: clockStep)
-            if "\(old.newsroom)" != staged.newsroom, stored?.colleagues != 0 {
-                try DatedTag.write(
-                    "\(NewsroomTag(old.newsroom))", as: DatedTag.former, in: swap.staging)
-            }
+            try recordFormerNewsroom(old.newsroom)
         }
-        let aside = try swap.begin()
-        try swap.complete()
+        try swap.begin()
+        let (aside, warning) = try await Self.complete(at: home)
         lock.release()
         var membership = Membership(
             newsroom: staged.newsroom, name: staged.name, member: staged.member,
             editor: staged.editor, device: staged.device, home: home.state,
             recovery: staged.recovery)
-        var warnings = [staged.warning].compactMap(\.self)
-        do {
-            try await Helper(home: home).perform(.retire(home: aside, options: lastRunOptions()))
-        } catch {
-            warnings.append(
-                "the old history is not saved as CSV; run `bylined` and `byline history --csv` "
-                    + "with the home \(aside)")
-        }
+        let warnings = [staged.warning, warning].compactMap(\.self)
         membership.former = aside
         membership.warning = warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
         return membership
+    }
+
+    /// Swaps the files, releases the old newsroom's articles, and saves its history. The caller
+    /// holds the lock.
+    private static func complete(at home: HomeLocation) async throws -> (
+        aside: String, warning: String?
+    ) {
+        let swap = HomeSwap(home: home.state)
+        let aside = try swap.complete()
+        var warning: String?
+        do {
+            let options = try lastRunOptions(of: home)
+            try await Helper(home: home).perform(.retire(home: aside, options: options))
+        } catch {
+            warning =
+                "the old history is not saved as CSV; run `bylined` and `byline history --csv` "
+                + "with the home \(aside)"
+        }
+        try swap.discardStaging()
+        return (aside, warning)
+    }
+
+    /// Stores the tag of the last newsroom in which she had colleagues.
+    ///
+    /// Grace leaves the Gazette for a new "Curier", and replaces that at once with the "Courier".
+    /// Her machine still announces the Gazette, where Noor is.
+    private func recordFormerNewsroom(_ old: NewsroomID) throws {
+        let hadColleagues = StoredMembership(of: home)?.colleagues != 0
+        let former =
+            hadColleagues ? "\(NewsroomTag(old))" : DatedTag.read(DatedTag.former, in: home.state)
+        let new = try Home.open(at: swap.staging).newsroom
+        guard let former, former != "\(NewsroomTag(new))" else { return }
+        try DatedTag.write(former, as: DatedTag.former, in: swap.staging)
     }
 
     /// A store that compares tokens has seen those of the old newsroom.
@@ -110,7 +146,7 @@ struct NewsroomChange {
     }
 
     /// The home's settings that the old newsroom's last run must keep to.
-    private func lastRunOptions() throws -> [String] {
+    private static func lastRunOptions(of home: HomeLocation) throws -> [String] {
         let options = try Bylined.parse(Settings.effective(at: home, beside: []).arguments)
         return ["--history-days=\(options.historyDays)"]
             + options.network.interfaces.map { "--interface=\($0)" }

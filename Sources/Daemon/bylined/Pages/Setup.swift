@@ -191,7 +191,7 @@ final class Setup: Service {
     private func complete(_ attempt: JoinAttempt, keeping address: String?) async {
         var progress = Progress()
         do {
-            if let change = try NewsroomChange(
+            if let change = try await NewsroomChange(
                 of: home, isConfirmed: state.withLock { $0.isReplacing })
             {
                 _ = try await change.join(attempt, within: DaemonLimits.setupJoin)

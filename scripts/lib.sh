@@ -94,7 +94,13 @@ need_conda_packages() {
 # system writes, and a newer Swift has another default. That one is reported not to link Foundation statically,
 # and to write no *.xctest. Drop the option once `scripts/test --all` passes without it.
 # Without fixed hashing, SwiftPM lists a package's traits in any order, and then compiles the package again.
-swiftpm() { SWIFT_DETERMINISTIC_HASHING=1 swift "$1" --build-system native "${@:2}"; }
+# SwiftPM reuses its last plan unless the environment has changed. The plan for one product includes the libraries'
+# own programs, so a whole build after it would also compile protoc. BYLINE_PLAN keeps the two plans apart.
+swiftpm() {
+    local plan=whole
+    [[ " $* " != *' --product '* ]] || plan=product
+    BYLINE_PLAN=$plan SWIFT_DETERMINISTIC_HASHING=1 swift "$1" --build-system native "${@:2}"
+}
 
 # SwiftPM leaves C's assertions in release builds: with BoringSSL's, to verify a signature takes 1.07
 # million instructions instead of 0.65.

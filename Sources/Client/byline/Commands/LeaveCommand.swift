@@ -7,9 +7,10 @@ struct LeaveCommand: AsyncParsableCommand {
         abstract: "Leave the newsroom permanently.",
         discussion: """
             Your locks are released, and this machine's key can never rejoin. To join again, use \
-            `byline join` with a new invite code. An admin cannot leave and must be removed instead.
+            `byline join` with a new invite code. An admin who has colleagues cannot leave: a \
+            more senior admin must remove her.
 
-            The only member can always leave: the daemon stops, and the key and the newsroom's \
+            If you are the only member, the daemon stops, and the key and the newsroom's \
             history move into a directory beside the home. Folders and kept versions stay.
 
             To leave the line for an article, use `byline unwait`.

@@ -1,4 +1,4 @@
-import Replication
+internal import Replication
 
 /// Tracks the claims and releases that this member or its peers lost in a crash.
 public struct PastRuns: Hashable, Sendable {

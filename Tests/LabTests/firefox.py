@@ -23,17 +23,20 @@ async def main(port, verb, what, *arguments):
             return answer["result"]
 
         await ask("session.new", capabilities={})
-        page = (await ask("browsingContext.getTree"))["contexts"][0]["context"]
-        if verb == "open":
-            await ask("browsingContext.navigate", context=page, url=what, wait="complete")
-        else:
-            answer = await ask(
-                "script.callFunction", functionDeclaration=what, target={"context": page}, awaitPromise=True,
-                arguments=[{"type": "string", "value": one} for one in arguments])
-            if answer["type"] == "exception":
-                sys.exit(answer["exceptionDetails"]["text"])
-            print(answer["result"].get("value", ""))
-        await ask("session.end")
+        try:
+            page = (await ask("browsingContext.getTree"))["contexts"][0]["context"]
+            if verb == "open":
+                await ask("browsingContext.navigate", context=page, url=what, wait="complete")
+            else:
+                answer = await ask(
+                    "script.callFunction", functionDeclaration=what, target={"context": page}, awaitPromise=True,
+                    arguments=[{"type": "string", "value": one} for one in arguments])
+                if answer["type"] == "exception":
+                    sys.exit(answer["exceptionDetails"]["text"])
+                print(answer["result"].get("value", ""))
+        finally:
+            # Firefox allows one session, and keeps it after the connection has closed.
+            await ask("session.end")
 
 
 asyncio.run(main(*sys.argv[1:]))

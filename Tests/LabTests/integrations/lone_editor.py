@@ -259,6 +259,7 @@ def first_keys(ada, grace):
 
     def type_while_connecting(when):
         page.open(f"focus={when}", "offline")
+        assert "editing" not in page.run("() => formerStates")
         if when == "later":
             page.run("() => document.forms[0].title.focus()")
         page.paste("Budget")

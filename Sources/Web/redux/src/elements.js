@@ -71,6 +71,8 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   #render = () => {
     const control = this.#control;
+    // The language can be ready before `#plan` has begun the claim.
+    if (!control && shownArticle(this)) return;
     // A new article has no id yet, so nobody else can have it.
     /** @type {LockView} */
     const view = control?.view ?? { state: "editing", text: "" };

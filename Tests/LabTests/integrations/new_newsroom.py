@@ -44,7 +44,7 @@ class Member(Desktop):
         return self.status()["protection"].get("code") == "colleaguesMoved"
 
     def interrupt(self, number, *words):
-        """Signals a command and its children, as a terminal does, once the files are swapped. Returns its output."""
+        """Signals a command's process group during its swap, and returns its output."""
         command = self.command("byline", *words, "--replace", "--yes", "--json")
         process = start(command, stdout=subprocess.PIPE, text=True, start_new_session=True)
         while not (self.home / ".local/state/byline/next-newsroom/arriving").exists():

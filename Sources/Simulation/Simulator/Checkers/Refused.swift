@@ -7,6 +7,8 @@ final class Refused: Checker {
     private struct Progress {
         var instance: Instance
         var version: Version
+        var time: Time
+        var claims: [Claim]
     }
 
     private var progress: [Int: Progress] = [:]
@@ -25,8 +27,7 @@ final class Refused: Checker {
                     done[host.index, default: []].insert(request)
                 }
             }
-            progress[host.index] = Progress(
-                instance: process.state.node.instance, version: process.state.log.version)
+            progress[host.index] = Self.progress(of: process.state, after: progress[host.index])
         case .performs(let host, .answer(let request, .diskRefused(isDone: false))):
             guard host.isHonest, done[host.index]?.remove(request) != nil,
                 let command = host.process?.waiting[request]
@@ -40,6 +41,27 @@ final class Refused: Checker {
         }
     }
 
+    private static func progress(of state: NewsroomState, after last: Progress?) -> Progress {
+        let (instance, version) = (state.node.instance, state.log.version)
+        let unchanged = last?.instance == instance && last?.version == version ? last?.claims : nil
+        return Progress(
+            instance: instance, version: version, time: state.node.now,
+            claims: unchanged ?? state.locking.claims.ownClaims)
+    }
+
+    /// Returns whether the action began with a step of the wall clock, which rewrote the node's
+    /// claim on this article with corrected times and changed nothing else.
+    private func hasOnlyCorrectedTimes(
+        of article: ArticleID, since before: Progress, _ state: NewsroomState
+    ) -> Bool {
+        guard state.node.now.clockStep(since: before.time) != nil,
+            let old = before.claims.first(where: { $0.article == article }),
+            let new = state.locking.claims.ownClaims.first(where: { $0.article == article })
+        else { return false }
+        return old.id == new.id && old.isHeld == new.isHeld
+            && old.changes?.state == new.changes?.state && old.revision?.name == new.revision?.name
+    }
+
     /// Returns whether the command's action wrote one of the node's own entries about the command's
     /// subject.
     private func hasWritten(
@@ -51,7 +73,10 @@ final class Refused: Checker {
         let new = state.log.replica.namespaces[host.member]?.current?.entries(above: before.version)
         return (new ?? []).map(\.key).contains { key in
             switch key {
-            case .claim(let article), .wish(let article), .answer(let article, _):
+            case .claim(let article):
+                command.requirements.article == article
+                    && !hasOnlyCorrectedTimes(of: article, since: before, state)
+            case .wish(let article), .answer(let article, _):
                 command.requirements.article == article
             case .devices: if case .vouch = command { true } else { false }
             case .status:

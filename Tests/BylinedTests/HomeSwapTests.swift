@@ -1,3 +1,4 @@
+import BylineClient
 import Foundation
 import Testing
 
@@ -28,8 +29,8 @@ import Testing
         }
     }
 
-    @Test func `a staged newsroom changes nothing before the swap begins`() {
-        #expect(!swap.isUnderWay)
+    @Test func `a staged newsroom changes nothing before the swap begins`() async throws {
+        try await NewsroomChange.resume(at: HomeLocation(home: swap.home))
         #expect(contents(of: swap.home) == ["old", "old", "old", "old"])
     }
 

@@ -211,19 +211,39 @@ export const matchers: {
  *
  * Dispatching it gives a promise of the action, or of `byline/emitFailed`. After 30 s, or when the client stops, that
  * gives `byline/emitDelayed` instead, and the action stays queued. A field with a name such as `token` or `password`
- * is sent too, with one warning in the console.
+ * is sent too, and a `Map` or a `Set` arrives as `{}`. Each gives one warning in the console.
  */
 export function emitAction<Creator extends (...values: any[]) => any>(actionCreator: Creator): Creator;
 
 /**
- * One state for all members, whatever the reducer does and in whatever order emitted actions come. It applies an
- * optimistic action only when the daemon has confirmed it.
+ * Applies emitted actions once each, and in the same order on every page. Read the result from `present`.
+ *
+ * **It covers only the window's actions, and ignores actions that were not emitted.** The window has each member's last
+ * 1,000 actions of 24 hours. A page that stays open or persists the slice remembers more, and then differs from a new one.
+ *
+ * - A late action replays the later ones, so the reducer must be pure: ids and times belong in the action.
+ * - An action for which the reducer throws is skipped, with one warning in the console, and tried at each replay.
+ * - During a burst of late actions, `present` waits for its end, which is 0.1 s after the last one.
+ * - It applies an optimistic action only when the daemon has confirmed it.
  */
 export function converge<State>(reducer: Reducer<State>): Reducer<{
   present: State;
   base: State;
   log: EmittedAction[];
 }>;
+/**
+ * `converge` for a text field and the like. It also applies the actions that the option `optimistic` selects at once,
+ * on top of the confirmed ones. It withdraws an action if sending fails, or if the page is reloaded before it is sent.
+ */
+export const convergeOptimistically: typeof converge;
+/**
+ * Gives the window's actions to the `converge` slices again, and to no other reducer or listener. Dispatch it after you
+ * add, reset or rehydrate such a slice. That gives a `Promise<Answer>`, which never fails:
+ * - `replayed`: the slices have the actions.
+ * - `failed`: the daemon did not answer within `timeout`, and Byline keeps trying.
+ * - `refused`: the daemon refused the request.
+ */
+export function replayWindow<Returned extends Partial<Action> = {}>(): RequestAction<{}, Returned>;
 
 /** What became of a request about an article. */
 export interface Answer {
@@ -369,7 +389,8 @@ export interface Options {
   serverChecksBase?: boolean;
   /**
    * Which emitted actions this store applies at once, before the daemon has them. They have `meta.byline.local`, and
-   * no id or stamp. They are not applied again when they come back, and not undone if sending fails.
+   * no id or stamp. They are not applied again when they come back, and not undone if sending fails, except by
+   * `convergeOptimistically`.
    */
   optimistic?: boolean | ((action: any) => boolean);
   /** Milliseconds after which a request counts as lost; 10,000 by default. */

@@ -3,9 +3,9 @@
 // The daemon serves this file and those in src as one module. JoinedModule.swift joins them, and states
 // the rules that they must follow. Keep each export below on one line.
 
-export { emitAction, events, matchers, startEditingArticle, stopEditingArticle } from "./src/actions.js";
+export { emitAction, events, matchers, replayWindow, startEditingArticle, stopEditingArticle } from "./src/actions.js";
 export { createByline } from "./src/client.js";
-export { converge } from "./src/converge.js";
+export { converge, convergeOptimistically } from "./src/converge.js";
 export { Refused, causeOf } from "./src/errors.js";
 export { redeem } from "./src/http.js";
 export { initialState, reducer } from "./src/reducer.js";

@@ -189,6 +189,10 @@ class Member {
       id: `${stamp}-${by.id}`, stamp, by: this.#holder(by), at: at.toISOString(), window } } };
   }
 
+  #window() {
+    return [...this.#heard].sort((one, other) => one.stamp - other.stamp).map((action) => this.#emission(action, true));
+  }
+
   #frame(event, number) {
     const id = number === undefined ? "" : `id: ${this.#run}-${number}\n`;
     return `${id}${event ? `event: ${event.event}\ndata: ${JSON.stringify(event)}\n` : ""}\n`;
@@ -202,6 +206,7 @@ class Member {
     const [, , subject, name, verb] = pathname.split("/").map(decodeURIComponent);
     const asked = body ? JSON.parse(body) : {};
     if (subject === "events") return this.#stream(searchParams, signal);
+    if (subject === "actions" && method === "GET") return json(200, this.#window());
     if (subject === "actions") return json(200, { id: this.emit(asked) });
     if (subject === "sessions" && method === "DELETE") return json(200, { released: this.#end(name) });
     if (subject === "sessions" && verb === "activity") return json(200, asked);
@@ -316,7 +321,7 @@ class Member {
     const snapshot = { event: "snapshot", text: "", gap: after ? true : undefined, daemon,
       presence: this.#newsroom.members.map((member) => this.#presence(member)),
       locks: [...this.#newsroom.locks.keys()].map((article) => this.#lock(article)),
-      actions: [...this.#heard].sort((one, other) => one.stamp - other.stamp).map((action) => this.#emission(action, true)) };
+      actions: this.#window() };
     return [this.#frame(snapshot), this.#frame({ event: "caughtUp", text: "" }), end];
   }
 }

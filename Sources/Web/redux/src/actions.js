@@ -39,7 +39,17 @@ export const events = Object.fromEntries([
 export const actionOfEvent = (event) =>
   creator(eventNames[event.event] ?? event.event)(event, { at: Date.now() });
 
-export const requests = { start: creator("startEditing"), stop: creator("stopEditing") };
+/** The actions that only `converge` slices read. */
+export const signals = {
+  windowReplayed: creator("windowReplayed"), burstBegan: creator("burstBegan"), burstEnded: creator("burstEnded"),
+};
+
+export const requests = {
+  start: creator("startEditing"), stop: creator("stopEditing"), replay: creator("replayWindow"),
+};
+
+/** Gives the window's actions to the `converge` slices again. */
+export const replayWindow = () => requests.replay({});
 
 /**
  * Claims an article for as long as this tab has it open.

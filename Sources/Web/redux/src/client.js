@@ -1,7 +1,6 @@
 // Puts the parts together for one store.
 
 import { actionOfEvent, events, requests } from "./actions.js";
-import { safely } from "./async.js";
 import { BaseMemory, recordsOfBrowser } from "./base-memory.js";
 import { Connector } from "./connector.js";
 import { Editor } from "./editor.js";
@@ -14,6 +13,7 @@ import { reducer } from "./reducer.js";
 import { createSelectors } from "./selectors.js";
 import { StoreBridge, combine, createPlainStore } from "./store.js";
 import { Visit } from "./visit.js";
+import { WindowReplay } from "./window-replay.js";
 
 /** @import { Byline, BylineClient, Options } from "../byline-redux.js" */
 
@@ -44,19 +44,19 @@ export function createClient({
   const memory = new BaseMemory(visit, recordsOfBrowser(page?.defaultView, fetch));
   const link = new Link({
     event({ action, actions = [], ...event }) {
-      if (!action) {
-        store.deliver(actionOfEvent(event));
-        editor.hear(event);
-      }
-      for (const emitted of action ? [action] : actions) safely(() => emitter.receive(emitted));
+      if (action) return emitter.receive(action);
+      store.deliver(actionOfEvent(event));
+      editor.hear(event);
+      if (actions.length > 0) emitter.receiveSnapshot(actions);
     },
     status(status) {
       memory.noteStatus(status);
-      store.update(events.connectionChanged({ ...status, since: Date.now() }));
+      store.update(events.connectionChanged({ ...status, since: Date.now() }, emitter.progress));
     },
     sessions() {
       editor.reconcile();
       emitter.flush();
+      replay.resume();
     },
   });
   const connector = new Connector({ http, link, url, locks, Channel, page });
@@ -66,9 +66,10 @@ export function createClient({
     // A page without the option `locking` broadcasts starts for which it has no lock.
     http, link, store, optimistic, accept: (action) => !locking?.isStartOrStop(action) && accept(action),
   });
+  const replay = new WindowReplay({ http, link, deliver: (actions) => emitter.receiveAgain(actions) });
   store.watch(() => locking?.update());
   store.onRestore = () => locking?.replay();
-  const middleware = createMiddleware({ store, editor, emitter, locking });
+  const middleware = createMiddleware({ store, editor, emitter, replay, locking });
 
   return {
     reducer, middleware, selectors: createSelectors((state) => state[key]),
@@ -97,6 +98,7 @@ export function createClient({
         if (connector.isStarted) return;
         editor.expire();
         emitter.expire();
+        replay.expire();
       });
     },
     restart() {
@@ -108,10 +110,11 @@ export function createClient({
 }
 
 /**
- * @param {{store: StoreBridge, editor: Editor, emitter: Emitter, locking?: LockingActions}} parts
+ * @param {{store: StoreBridge, editor: Editor, emitter: Emitter, replay: WindowReplay,
+ *   locking?: LockingActions}} parts
  * @returns {Byline["middleware"]}
  */
-function createMiddleware({ store, editor, emitter, locking }) {
+function createMiddleware({ store, editor, emitter, replay, locking }) {
   return (api) => {
     store.attach(api);
     // A preloaded state may show locks of the past. Redux allows no dispatch before the store is complete.
@@ -124,6 +127,7 @@ function createMiddleware({ store, editor, emitter, locking }) {
         return editor.start(article, { title, desk, revision, latest, confirmed, take, undo, owner });
       }
       if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload);
+      if (requests.replay.match(action)) return replay.request();
       if (byline?.emit) return emitter.emit(action);
       if (String(action?.type).startsWith("byline/")) return next(action);
       const before = store.slice;

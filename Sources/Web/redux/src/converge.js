@@ -1,60 +1,172 @@
 // A reducer wrapper that applies emitted actions in the same order on every machine.
 
-import { events } from "./actions.js";
+import { addToFolded, addToLog, countExpired, inferFolded } from "./action-log.js";
+import { events, signals } from "./actions.js";
+import { Checkpoints } from "./checkpoints.js";
+import { warnDeveloper } from "./details.js";
 
-/** @import { Emission, EmittedAction, Reducer } from "../byline-redux.js" */
-
-/**
- * @template State
- * @typedef {{present: State, base: State, log: EmittedAction[]}} Converged
- */
-
-/** Members keep actions for 24 hours, so none arrives later than this. */
-const actionWindow = 25 * 3600 * 1000;
-
-/** @type {(one: Emission, other: Emission) => boolean} */
-const isEarlier = (one, other) => one.stamp < other.stamp
-  || one.stamp === other.stamp && one.by.member < other.by.member;
-
-/** @type {<State>(log: EmittedAction[], base: State, reduce: Reducer<State>) => State} */
-const replay = (log, base, reduce) => log.reduce((state, action) => reduce(state, action), base);
+/** @import { EmittedAction, Reducer } from "../byline-redux.js" */
+/** @import { Folded } from "./action-log.js" */
 
 /**
- * Applies emitted actions in the order of their stamps, and ignores all others. When an earlier action
- * arrives late, the log is replayed.
+ * Apps persist this, so each new field must be optional.
  * @template State
- * @param {Reducer<State>} reduce
- * @returns {Reducer<Converged<State>>}
+ * @typedef {object} Converged
+ * @property {State} present
+ * @property {State} base the state before the log
+ * @property {EmittedAction[]} log
+ * @property {Folded} [folded]
+ * @property {any[]} [unconfirmed] optimistic actions, which `present` includes on top of the log
+ * @property {true} [isInBurst] `present` may lag behind the log until the burst ends
  */
-export function converge(reduce) {
-  const begin = () => {
-    const present = reduce(undefined, { type: "byline/init" });
+
+/**
+ * Applies emitted actions in the order of their stamps, and ignores all others.
+ * @type {<State>(reduce: Reducer<State>) => Reducer<Converged<State>>}
+ */
+export const converge = (reduce) => new Convergence(reduce, false).reducer;
+
+/**
+ * Also applies this page's unconfirmed actions on top.
+ * @type {<State>(reduce: Reducer<State>) => Reducer<Converged<State>>}
+ */
+export const convergeOptimistically = (reduce) => new Convergence(reduce, true).reducer;
+
+/** @template State */
+class Convergence {
+  #reduce;
+  #isOptimistic;
+  /**
+   * By the slice's log. They only save work: a slice without them replays from its base.
+   * @type {WeakMap<EmittedAction[], Checkpoints<State>>}
+   */
+  #checkpoints = new WeakMap();
+  /**
+   * The ids of the actions for which the reducer has thrown.
+   * @type {Set<string>}
+   */
+  #reported = new Set();
+
+  /**
+   * @param {Reducer<State>} reduce
+   * @param {boolean} isOptimistic
+   */
+  constructor(reduce, isOptimistic) {
+    this.#reduce = reduce;
+    this.#isOptimistic = isOptimistic;
+  }
+
+  /** @type {Reducer<Converged<State>>} */
+  reducer = (slice = this.#begin(), action) => {
+    if (this.#isOptimistic && action.meta?.byline?.local && action.meta.byline.sequence !== undefined) {
+      const unconfirmed = [...slice.unconfirmed ?? [], action];
+      // The confirmed state is known only while `present` does not include this action.
+      this.#checkpoints.set(slice.log, this.#checkpointsOf(slice));
+      return { ...slice, present: this.#step(slice.present, action), unconfirmed };
+    }
+    const next = this.#record(followBurst(settleUnconfirmed(slice, action), action), emissionsIn(action));
+    if (next === slice) return slice;
+    let checkpoints = this.#checkpointsOf(slice).forLog(next.log);
+    const mayWait = next.isInBurst && checkpoints.unapplied > 1;
+    if (!mayWait) checkpoints = checkpoints.complete(this.#step);
+    this.#checkpoints.set(next.log, checkpoints);
+    if (mayWait) return next;
+    const present = (next.unconfirmed ?? []).reduce(this.#step, checkpoints.latest);
+    return this.#fold({ ...next, present }, checkpoints);
+  };
+
+  #initial = () => this.#reduce(undefined, { type: "byline/init" });
+
+  /** @returns {Converged<State>} */
+  #begin() {
+    const present = this.#initial();
     return { present, base: present, log: [] };
+  }
+
+  /**
+   * Skips an action for which the reducer throws, as every other page does.
+   * @type {(state: State, action: any) => State}
+   */
+  #step = (state, action) => {
+    try {
+      return this.#reduce(state, action);
+    } catch (error) {
+      // An unconfirmed action has no id, and is reported once it has one.
+      const { id } = action.meta.byline;
+      if (id !== undefined && !this.#reported.has(id)) {
+        this.#reported.add(id);
+        warnDeveloper(`converge skips ${action.type} (${id}), because the reducer threw ${error}; let the reducer `
+          + "ignore an action that no longer fits the state");
+      }
+      return state;
+    }
   };
-  return (state = begin(), dispatched) => {
-    // An optimistic action gets its stamp only when the daemon confirms it.
-    const action = events.emitConfirmed.match(dispatched) ? dispatched.payload.action : dispatched;
-    const emission = action.meta?.byline;
-    if (emission?.id === undefined) return state;
-    let place = state.log.length;
-    while (place > 0 && isEarlier(emission, state.log[place - 1].meta.byline)) place -= 1;
-    if (state.log[place - 1]?.meta.byline.id === emission.id) return state;
-    const log = [...state.log.slice(0, place), action, ...state.log.slice(place)];
-    const present = place === state.log.length
-      ? reduce(state.present, action) : replay(log, state.base, reduce);
-    return compact({ present, base: state.base, log }, reduce);
-  };
+
+  /** @type {(slice: Converged<State>, actions: EmittedAction[]) => Converged<State>} */
+  #record(slice, actions) {
+    if (actions.length === 0) return slice;
+    const folded = slice.folded ?? inferFolded(slice, this.#initial);
+    const log = addToLog(slice.log, folded, actions);
+    return log === slice.log ? slice : { ...slice, log, folded };
+  }
+
+  /** @type {(slice: Converged<State>) => Checkpoints<State>} */
+  #checkpointsOf({ present, base, log, unconfirmed, isInBurst }) {
+    const known = this.#checkpoints.get(log);
+    const isPresentConfirmed = !unconfirmed && !isInBurst;
+    const wasPresentReplaced = isPresentConfirmed && known?.latest !== present;
+    if (known && known.base === base && !wasPresentReplaced) return known;
+    const points = [{ count: 0, state: base }];
+    if (isPresentConfirmed) points.push({ count: log.length, state: present });
+    return new Checkpoints(log, points);
+  }
+
+  /**
+   * Moves the actions that nothing can precede any more into the base.
+   * @type {(slice: Converged<State>, checkpoints: Checkpoints<State>) => Converged<State>}
+   */
+  #fold(slice, checkpoints) {
+    const expired = slice.log.slice(0, countExpired(slice.log));
+    if (expired.length === 0 || !slice.folded) return slice;
+    const base = expired.reduce(this.#step, slice.base);
+    const log = slice.log.slice(expired.length);
+    this.#checkpoints.set(log, checkpoints.afterFolding(log, base));
+    return { ...slice, base, log, folded: addToFolded(slice.folded, expired) };
+  }
+}
+
+/** @type {(action: any) => EmittedAction[]} */
+function emissionsIn(action) {
+  if (signals.windowReplayed.match(action)) return action.payload.actions;
+  // An optimistic action gets its stamp only when the daemon confirms it.
+  const emitted = events.emitConfirmed.match(action) ? action.payload.action : action;
+  return emitted.meta?.byline?.id === undefined ? [] : [emitted];
 }
 
 /**
- * Folds the actions that nothing can precede any more into the base.
- * @type {<State>(state: Converged<State>, reduce: Reducer<State>) => Converged<State>}
+ * Drops the unconfirmed actions that were confirmed or have failed. Those of another origin were persisted by
+ * an earlier page, which can no longer send them.
+ * @type {<State>(slice: Converged<State>, action: any) => Converged<State>}
  */
-function compact(state, reduce) {
-  const time = (/** @type {EmittedAction} */ action) => Date.parse(action.meta.byline.at);
-  const end = time(state.log[state.log.length - 1]) - actionWindow;
-  if (time(state.log[0]) >= end) return state;
-  const count = state.log.findIndex((action) => time(action) >= end);
-  const base = replay(state.log.slice(0, count), state.base, reduce);
-  return { ...state, base, log: state.log.slice(count) };
+function settleUnconfirmed(slice, action) {
+  const { unconfirmed = [], ...rest } = slice;
+  const mayConfirm = [events.emitConfirmed, events.connectionChanged, signals.windowReplayed]
+    .some((creator) => creator.match(action));
+  if (!mayConfirm && !events.emitFailed.match(action)) return slice;
+  const { origin, confirmed = 0, failed } = action.meta ?? {};
+  const open = unconfirmed.filter(({ meta: { byline } }) =>
+    byline.origin === origin && byline.sequence > confirmed && byline.sequence !== failed);
+  if (open.length === unconfirmed.length) return slice;
+  return open.length > 0 ? { ...rest, unconfirmed: open } : rest;
+}
+
+/**
+ * A slice that was persisted during a burst never gets its end, so other signs end it too.
+ * @type {<State>(slice: Converged<State>, action: any) => Converged<State>}
+ */
+function followBurst(slice, action) {
+  if (signals.burstBegan.match(action)) return { ...slice, isInBurst: true };
+  const { isInBurst, ...rest } = slice;
+  const ends = [signals.burstEnded, signals.windowReplayed, events.connectionChanged];
+  return isInBurst && ends.some((creator) => creator.match(action)) ? rest : slice;
 }

@@ -1,7 +1,8 @@
 // Sends the app's actions to the newsroom, and delivers those of all members.
 
-import { events } from "./actions.js";
-import { Waiters, randomID } from "./async.js";
+import { events, signals } from "./actions.js";
+import { Waiters, randomID, safely } from "./async.js";
+import { Bursts } from "./bursts.js";
 import { warnDeveloper } from "./details.js";
 import { Refused, causeOf } from "./errors.js";
 import { credentialWarning, packAction, unmarked, unpackAction } from "./sharing.js";
@@ -11,7 +12,13 @@ import { credentialWarning, packAction, unmarked, unpackAction } from "./sharing
 /** @import { Link } from "./link.js" */
 /** @import { StoreBridge } from "./store.js" */
 
-/** @typedef {{action: any, body: any, isApplied: boolean, caller: Waiters<unknown>}} Outgoing */
+/**
+ * @typedef {object} Outgoing
+ * @property {any} action
+ * @property {any} [body]
+ * @property {number} [sequence] of an optimistic action
+ * @property {Waiters<unknown>} caller
+ */
 
 export class Emitter {
   /** @type {Outgoing[]} */
@@ -39,18 +46,27 @@ export class Emitter {
    * @type {string | undefined}
    */
   #origin;
+  /** The number of the last optimistic action. */
+  #sequence = 0;
   /**
    * Each is given once, because an app may emit at every keystroke.
    * @type {Set<string>}
    */
   #warnings = new Set();
+  #bursts;
   #parts;
 
   /**
    * @param {{http: HTTPClient, link: Link, store: StoreBridge, accept: (action: EmittedAction) => boolean,
    *   optimistic: Options["optimistic"]}} parts
    */
-  constructor(parts) { this.#parts = parts; }
+  constructor(parts) {
+    this.#parts = parts;
+    this.#bursts = new Bursts(parts.store);
+  }
+
+  /** The `meta` by which a `converge` slice tells this store's optimistic actions from an earlier page's. */
+  get progress() { return this.#origin === undefined ? undefined : { origin: this.#origin }; }
 
   /**
    * Queues an action. Actions are sent in order, and wait while the daemon is away.
@@ -63,11 +79,14 @@ export class Emitter {
     const isApplied = typeof optimistic === "function" ? optimistic(action) : Boolean(optimistic);
     /** @type {Waiters<unknown>} */
     const caller = new Waiters();
+    if (isApplied) this.#origin ??= randomID();
+    const sequence = isApplied ? ++this.#sequence : undefined;
     // Queued first, because applying it may make the app emit another action.
-    this.#enqueue(action, isApplied, caller);
+    this.#enqueue({ action, sequence, caller });
     if (isApplied) {
       const { member = "", editor = "", device = "", kind = "person" } = store.state.self ?? {};
-      const byline = { by: { member, editor, device, kind, self: true }, at: http.clock.timestamp(), local: true };
+      const by = { member, editor, device, kind, self: true };
+      const byline = { by, at: http.clock.timestamp(), local: true, origin: this.#origin, sequence };
       const applied = { ...action, meta: { ...action.meta, byline } };
       store.deliver(applied);
       return Promise.resolve(applied);
@@ -83,24 +102,29 @@ export class Emitter {
 
   /**
    * Copies the action now, because the app may change its objects before they are sent.
-   * @type {(action: any, isApplied: boolean, caller: Waiters<unknown>) => void}
+   * @param {Outgoing} outgoing
    */
-  #enqueue(action, isApplied, caller) {
+  #enqueue(outgoing) {
+    const { action } = outgoing;
     let body;
     try {
       body = packAction(action);
+      this.#warnOnce(collectionWarning(action));
     } catch (error) {
       const text = `the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`;
       // The caller does not wait yet.
-      return queueMicrotask(() => this.#fail(action, caller, text));
+      return queueMicrotask(() => this.#fail(outgoing, text));
     }
-    const warning = credentialWarning(action.type, body, "leave it out");
-    if (warning && !this.#warnings.has(warning)) {
-      this.#warnings.add(warning);
-      warnDeveloper(warning);
-    }
-    this.#outbox.push({ action, body, isApplied, caller });
+    this.#warnOnce(credentialWarning(action.type, body, "leave it out"));
+    this.#outbox.push({ ...outgoing, body });
     this.flush();
+  }
+
+  /** @param {string | undefined} warning */
+  #warnOnce(warning) {
+    if (!warning || this.#warnings.has(warning)) return;
+    this.#warnings.add(warning);
+    warnDeveloper(warning);
   }
 
   /** Sends what waits, for as long as the daemon is there. */
@@ -114,19 +138,60 @@ export class Emitter {
 
   /** Ends all waiting, because the client was stopped. The actions stay queued. */
   expire() {
+    this.#bursts.end();
     this.#current?.caller.expire();
     for (const caller of [...this.#outbox.map((one) => one.caller), ...this.#awaited.values()]) caller.expire();
   }
 
   /** @param {EmittedAction} received */
-  receive(received) {
+  receive(received) { safely(() => this.#deliver(received)); }
+
+  /** @param {EmittedAction[]} actions */
+  receiveSnapshot(actions) {
+    this.#bursts.duringSnapshot(actions.length, () => actions.forEach((action) => this.receive(action)));
+  }
+
+  /**
+   * Gives the window to the `converge` slices alone. It may have actions that the stream has yet to deliver.
+   * @param {EmittedAction[]} received
+   */
+  receiveAgain(received) {
     const { store, accept } = this.#parts;
+    /** @type {EmittedAction[]} */
+    const actions = [];
+    let confirmed = 0;
+    for (const one of received) {
+      safely(() => {
+        const { action, sequence } = this.#unpack(one);
+        confirmed = Math.max(confirmed, sequence ?? 0);
+        if (sequence !== undefined || accept(action)) actions.push(action);
+      });
+    }
+    this.#bursts.end();
+    store.update(signals.windowReplayed({ actions }, { ...this.progress, confirmed }));
+  }
+
+  /**
+   * @param {EmittedAction} received
+   * @returns {{action: EmittedAction, sequence?: number}} with a sequence if this store has applied it already
+   */
+  #unpack(received) {
     const { bylineOrigin, ...meta } = received.meta;
     const action = unpackAction({ ...received, meta });
-    const { id, stamp, by } = meta.byline;
+    if (!meta.byline.by.self || typeof bylineOrigin !== "string") return { action };
+    const [origin, sequence] = bylineOrigin.split("-");
+    return origin === this.#origin ? { action, sequence: Number(sequence) } : { action };
+  }
+
+  /** @param {EmittedAction} received */
+  #deliver(received) {
+    const { store, accept } = this.#parts;
+    const { action, sequence } = this.#unpack(received);
+    const { id, stamp, by } = action.meta.byline;
     if (stamp <= (this.#cursors.get(by.member) ?? 0)) return;
     this.#cursors.set(by.member, stamp);
-    if (by.self && bylineOrigin && bylineOrigin === this.#origin) store.update(events.emitConfirmed({ action }));
+    this.#bursts.expect(action.meta.byline);
+    if (sequence) store.update(events.emitConfirmed({ action }, { ...this.progress, confirmed: sequence }));
     else if (accept(action)) store.deliver(action);
     if (!by.self) return;
     this.#awaited.get(id)?.resolve(action);
@@ -134,27 +199,39 @@ export class Emitter {
   }
 
   /** @param {Outgoing} outgoing */
-  async #send({ action, body, isApplied, caller }) {
-    if (isApplied) body.meta = { ...body.meta, bylineOrigin: this.#origin ??= randomID() };
+  async #send(outgoing) {
+    const { body, sequence, caller } = outgoing;
+    if (sequence) body.meta = { ...body.meta, bylineOrigin: `${this.#origin}-${sequence}` };
     try {
       const { id } = await this.#parts.http.request("POST", "/v1/actions", body);
       if (this.#early.has(id)) caller.resolve(this.#early.get(id));
       else if (!caller.isEmpty) this.#awaited.set(id, caller);
     } catch (error) {
       const doubt = error instanceof Refused ? "" : "; it may have been emitted all the same";
-      this.#fail(action, caller, causeOf(error) + doubt);
+      this.#fail(outgoing, causeOf(error) + doubt);
     }
     this.#early.clear();
   }
 
   /**
-   * @param {unknown} action
-   * @param {Waiters<unknown>} caller
+   * @param {Outgoing} outgoing
    * @param {string} text
    */
-  #fail(action, caller, text) {
-    const failure = { ...events.emitFailed({ action, text }), error: true };
+  #fail({ action, sequence, caller }, text) {
+    const meta = this.progress && { ...this.progress, failed: sequence ?? 0 };
+    const failure = { ...events.emitFailed({ action, text }, meta), error: true };
     this.#parts.store.update(failure);
     caller.resolve(failure);
   }
+}
+
+/** @type {(action: {type: string}) => string | undefined} */
+function collectionWarning(action) {
+  let hasCollection = false;
+  JSON.stringify(action, (_, value) => {
+    hasCollection ||= value instanceof Map || value instanceof Set;
+    return value;
+  });
+  if (!hasCollection) return undefined;
+  return `${action.type} has a Map or a Set, which colleagues get as {}; use an array or a plain object`;
 }

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
@@ -34,6 +34,8 @@ const examples = pages.trim().split("\n").flatMap((page) => {
   });
 });
 
+const declaration = examples.find((file) => readFileSync(`${project}/${file}`, "utf8").includes("BylineElements"));
+
 /** Fails with the compiler's report unless the project's files compile. */
 function compile(options, ...files) {
   const all = `--noEmit --strict --target es2022 --module es2022 --moduleDetection force --skipDefaultLibCheck ${options}`;
@@ -48,7 +50,8 @@ for (const resolution of ["bundler", "node10"]) {
   test(`the manual's examples compile with moduleResolution ${resolution}`, () => {
     assert.ok(examples.length > 15);
     // The examples are JavaScript, so their own parameters have no types.
-    compile(`--noImplicitAny false --jsx preserve --moduleResolution ${resolution}`, "manual.d.ts", ...examples);
+    compile(`--noImplicitAny false --jsx preserve --moduleResolution ${resolution}`, "manual.d.ts",
+      ...examples.filter((file) => file !== declaration));
   });
 }
 
@@ -59,10 +62,18 @@ test("each release's program compiles, also without the DOM's types", () => {
   compile("--moduleResolution bundler --lib es2022,webworker", ...programs);
 });
 
-const reactTypes = "/usr/share/nodejs/@types/react/index.d.ts";
+const reactTypes = "/usr/share/nodejs/@types/react";
 const needsReact = { skip: !existsSync(reactTypes) && "needs Debian's node-react" };
 
-test("the manual's declaration gives the elements their types in React", needsReact, () => {
-  const declaration = examples.find((file) => readFileSync(`${project}/${file}`, "utf8").includes("BylineElements"));
-  compile("--moduleResolution bundler --jsx preserve --skipLibCheck", reactTypes, declaration, "elements.tsx");
-});
+// React 19 has moved the namespace JSX from the global scope into its module. So does this, with Debian's types.
+for (const [version, scope, opening] of [["18.0", "global", "global"], ["19", "namespace React", 'module "react"']]) {
+  test(`the manual's declaration gives the elements their types in React ${version}`, needsReact, () => {
+    const types = `${project}/node_modules/react/index.d.ts`;
+    cpSync(reactTypes, dirname(types), { recursive: true, dereference: true });
+    writeFileSync(types, readFileSync(types, "utf8").replace(/^declare global/m, `declare ${scope}`));
+    const text = readFileSync(`${project}/${declaration}`, "utf8");
+    assert.match(text, /^declare module "react"/m);
+    writeFileSync(`${project}/declaration.ts`, text.replace('module "react"', opening));
+    compile("--moduleResolution bundler --jsx preserve --skipLibCheck", "declaration.ts", "elements.tsx");
+  });
+}

@@ -22,7 +22,6 @@ declare global {
     reducer: Record<string, Reducer>;
     middleware(defaults: () => { prepend(...middlewares: Middleware[]): unknown }): unknown;
   }): Store;
-  function persistReducer(options: object, reducer: Reducer): Reducer;
   function createStateSyncMiddleware(options: { predicate(action: UnknownAction): boolean }): Middleware;
   const thunk: Middleware;
   const listener: {
@@ -43,14 +42,11 @@ declare global {
   function useSyncExternalStore<Value>(subscribe: Store["subscribe"], read: () => Value): Value;
   function useEffect(effect: () => () => void, dependencies: unknown[]): void;
   function useId(): string;
-  namespace React {
-    type HTMLProps<Element> = { children?: unknown; key?: string | number; ref?: { current: Element | null } };
-  }
   namespace JSX {
     interface IntrinsicElements { [tag: string]: object }
   }
 
-  const byline: module.BylineClient, store: Store, url: string, token: string, storage: unknown;
+  const byline: module.BylineClient, store: Store, url: string, token: string;
   const rootReducer: Reducer, flags: Reducer, storeText: module.SaveCallback;
   const editor: { text: string }, textarea: HTMLTextAreaElement;
   const cms: Reducer & {

@@ -26,6 +26,10 @@ extension LabSuite {
             try await Lab.play(scenario, of: "lone_editor")
         }
 
+        @Test func `going back brings no old words`() async throws {
+            try await Lab.play("last_words", of: "back")
+        }
+
         @Test func `a new element starts from its own revision`() async throws {
             try await Lab.play("new_element", of: "lone_editor")
         }

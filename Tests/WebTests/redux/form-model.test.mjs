@@ -7,6 +7,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { beyondGrace, leave, mayStore, pass, revisionKinds, withTabs } from "./model-browser.mjs";
+import { richTexts } from "./model-form.mjs";
 
 const { BYLINE_SEED: onlySeed, BYLINE_SEEDS: seedCount = 30 } = process.env;
 const namedKinds = [revisionKinds.numbers, revisionKinds.hashes];
@@ -83,6 +84,11 @@ function serverCheckedSteps(pick) {
   const inTransit = [];
   return {
     backToNewPage: (tab) => tab.entries.length > 0 && tab.backToNewPage(pick(tab.entries.slice(-3))),
+    async backAfterPreview(tab) {
+      (tab.page ?? await tab.load()).fillTextarea();
+      await tab.page.save();
+      await tab.backToNewPage();
+    },
     import: ({ cms }) => cms.import(),
     loseAnswer: ({ page }) => page?.save({ losesAnswer: true }),
     send: ({ page }) => page && inTransit.push(page.send(), page.send()),
@@ -218,6 +224,7 @@ async function runSeeds(run, options, seeds = Array.from({ length: seedCount }, 
 for (const [title, run, options] of [
   ["F1 holds with a server that checks little", crowdedRun, {}],
   ["F1 holds with the manual's rule", crowdedRun, { rule: mayStore }],
+  ["F1 holds with the manual's rule and a rich-text editor", crowdedRun, { rule: mayStore, richText: richTexts.usual }],
   ["F2 holds with the manual's rule", loneRun, { rule: mayStore }],
 ]) {
   test(title, () => runSeeds(run, options, onlySeed && [Number(onlySeed)]));

@@ -4,24 +4,14 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
-import { Editor } from "../../../Sources/Web/redux/src/editor.js";
 import { LockControl } from "../../../Sources/Web/redux/src/lock-control.js";
 import { StoreBridge } from "../../../Sources/Web/redux/src/store.js";
-import { assertOutdated, leave, mayStore, pass, revisionKinds, withTabs } from "./model-browser.mjs";
-
-/** Returns the object whose method `call` reaches. A client gives its parts only to real elements. */
-function receiverOf({ prototype }, method, call) {
-  const original = prototype[method];
-  prototype[method] = function () { return this; };
-  const receiver = call();
-  prototype[method] = original;
-  return receiver;
-}
+import { assertOutdated, leave, mayStore, pass, receiverOf, revisionKinds, withTabs } from "./model-browser.mjs";
 
 /** Replaces the page's form with an element that has the given text. */
 function mount(page, text = page.loaded) {
-  const { byline, store, cms } = page;
-  const parts = { editor: receiverOf(Editor, "permit", byline.permit), store: receiverOf(StoreBridge, "listen", byline.listen) };
+  const { byline, store, cms, editor } = page;
+  const parts = { editor, store: receiverOf(StoreBridge, "listen", byline.listen) };
   const attributes = { revision: cms.name(text) };
   const element = { getAttribute: (name) => attributes[name], hasAttribute: () => false, querySelector: () => null };
   if (page.control) page.control.end();

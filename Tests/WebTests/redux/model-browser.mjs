@@ -3,9 +3,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createByline, startEditingArticle, stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
+import { Editor } from "../../../Sources/Web/redux/src/editor.js";
 import { navigationStart } from "../../../Sources/Web/redux/src/visit.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
+import { ModelForm } from "./model-form.mjs";
 import "./support.mjs";
 
 const address = "https://cms.example/budget";
@@ -46,6 +48,15 @@ export const pass = simulateTime();
 /** Longer than the daemon keeps the session of a page that has gone. */
 export const beyondGrace = 1500;
 
+/** Returns the object whose method `call` reaches. A client gives its parts only to real elements. */
+export function receiverOf({ prototype }, method, call) {
+  const original = prototype[method];
+  prototype[method] = function () { return this; };
+  const receiver = call();
+  prototype[method] = original;
+  return receiver;
+}
+
 class Storage {
   getItem(key) { return this[key] ?? null; }
   setItem(key, value) { this[key] = value; }
@@ -61,9 +72,9 @@ class CMS {
   /** The permit of the last save. */
   last = { token: 0 };
 
-  /** Without a `rule`, it compares tokens, and perhaps the base. */
-  constructor({ comparesBase = false, name = String, rule, serverChecksBase = rule !== undefined } = {}) {
-    Object.assign(this, { comparesBase, name, rule, serverChecksBase });
+  /** Without a `rule`, it compares tokens, and perhaps the base. `richText` is one of `richTexts`. */
+  constructor({ comparesBase = false, name = String, rule, serverChecksBase = rule !== undefined, richText } = {}) {
+    Object.assign(this, { comparesBase, name, rule, serverChecksBase, richText });
   }
 
   accepts(permit) {
@@ -123,13 +134,13 @@ class Tab {
   /** What each entry of its history would show. */
   entries = [];
   sessionStorage = new Storage();
-  /** What the form had seen when she left each entry. */
-  #lastTexts = new Map();
+  /** What the form's textarea had seen when she left each entry. */
+  #fieldTexts = new Map();
 
   constructor(browser) { Object.assign(this, browser); }
 
   leave() {
-    if (this.page) this.#lastTexts.set(this.page.window.navigation.currentEntry.key, this.page.text);
+    if (this.page) this.#fieldTexts.set(this.page.window.navigation.currentEntry.key, this.page.fieldText);
     this.page?.window.dispatchEvent(new Event("pagehide"));
     this.page?.byline.stop();
     this.page = null;
@@ -144,14 +155,15 @@ class Tab {
 
   back(entry = this.entries.at(-1)) { return this.#show(entry, "back_forward"); }
 
-  /** The server sends the page again, with its last revision, and the browser puts her last words into it. */
+  /** The server sends the page again, with its last revision, and the browser restores its textarea. */
   backToNewPage({ key, text } = this.entries.at(-1)) {
     this.leave();
-    return this.#show({ key, text: this.#lastTexts.get(key) ?? text, shown: this.cms.text }, "back_forward");
+    return this.#show({ key, text: this.#fieldTexts.get(key) ?? text, shown: this.cms.text }, "back_forward");
   }
 
   submit() {
     const { window, byline } = this.page;
+    this.page.fillTextarea();
     const permit = byline.permit("budget");
     const form = {
       getAttribute: (name) => ({ method: "post" })[name], ownerDocument: { URL: address },
@@ -196,12 +208,24 @@ class Page {
 
   /** `text` is what the form has seen, and `loaded` the text whose revision the page names. */
   constructor({ cms, daemon }, window, text, loaded) {
-    Object.assign(this, { cms, window, text, loaded });
+    Object.assign(this, { cms, window, text, loaded, submittedText: text });
     this.byline = createByline({
       fetch: daemon.fetch, locks: null, page: window.document, serverChecksBase: cms.serverChecksBase,
     });
     this.store = this.byline.createStore();
     this.byline.start();
+    this.form = new ModelForm(window);
+    this.editor = receiverOf(Editor, "permit", this.byline.permit);
+    this.editor.watchFields(this.form, () => "budget", this.form.removal.signal);
+    if (cms.richText) this.form.startEditor(cms.richText);
+  }
+
+  /** What the textarea has seen. A rich-text editor fills it only at a submission, such as that of a preview. */
+  get fieldText() { return this.form.wasRich ? this.submittedText : this.text; }
+
+  fillTextarea() {
+    this.submittedText = this.text;
+    this.form.fillTextarea();
   }
 
   get status() { return this.byline.selectors.editingOf(this.store.getState(), "budget")?.status; }
@@ -223,6 +247,7 @@ class Page {
   }
 
   async saveByPermit({ reports = false } = {}) {
+    this.form.type();
     const permit = this.byline.permit("budget");
     const isStored = permit !== null && this.cms.store(this, permit);
     if (isStored && reports) this.byline.saved("budget", this.cms.name(this.text));
@@ -239,6 +264,7 @@ class Page {
 
   /** Returns whether the CMS has stored the text. */
   async save({ losesAnswer = false } = {}) {
+    this.form.type();
     let answer;
     let isStored = false;
     this.byline.save("budget", (permit) => {

@@ -2,6 +2,7 @@
 
 import { randomID } from "./async.js";
 import { recordedRevision } from "./form-base.js";
+import { FormFields } from "./form-fields.js";
 import { Records } from "./records.js";
 
 /** @import { Lock } from "../byline-redux.js" */
@@ -31,6 +32,7 @@ export function recordsOfBrowser(window, fetch) {
 export class BaseMemory {
   /** Whether the editor has typed or clicked in this page. */
   hasInput = false;
+  fields = new FormFields();
   #visit;
   #browser;
   #outages = 0;
@@ -93,11 +95,11 @@ export class BaseMemory {
 
   /** @type {(id: string) => Load | null} */
   #pageLoad(id) {
-    const { kind, at, entry, post, records } = this.#visit;
+    const { kind, at, post, records } = this.#visit;
     const isStarting = performance.now() < this.#connectedAt + startupTime;
     if (kind === "history") {
       const mayHaveText = isStarting || !this.hasInput;
-      return records.get(`page ${entry} ${id}`) ?? (mayHaveText ? { ...this.load(id), kind: "kept", tenure: null } : null);
+      return this.#restoredLoad(id) ?? (mayHaveText ? { ...this.load(id), kind: "kept", tenure: null } : null);
     }
     const posted = kind === "post" && records.get(`form ${id}`);
     // A server that is not told the base may answer with the saved text, and its new revision.
@@ -107,6 +109,16 @@ export class BaseMemory {
     const savedAt = this.markOf(id)?.at ?? 0;
     if (at < savedAt && savedAt <= Date.now()) load.mark = null;
     return kind === "request" && load.tenure ? { ...load, kind: "underLock" } : load;
+  }
+
+  /** @type {(id: string) => Load | null} */
+  #restoredLoad(id) {
+    const { entry, records } = this.#visit;
+    const load = records.get(`page ${entry} ${id}`);
+    const ownRevision = records.get(`fields ${entry} ${id}`) ?? undefined;
+    // This page must vouch for its own fields.
+    records.set(`fields ${entry} ${id}`, null);
+    return load && { ...load, ownRevision };
   }
 
   /**
@@ -135,13 +147,20 @@ export class BaseMemory {
 
   /** @type {(id: string, kept: Load) => void} */
   #keepForBack(id, kept) {
-    const { entry, isAtEntry, records } = this.#visit;
+    const { entry, records } = this.#visit;
     const first = this.#firstLoads.get(id);
-    if (!entry || !first) return;
-    const name = `page ${entry} ${id}`;
-    const load = first.moment === kept.moment ? { ...kept, mark: first.mark } : records.get(name);
-    // Back may restore the words that she had when she left the entry.
-    if (load) records.set(name, { ...load, ownRevision: isAtEntry ? kept.ownRevision : undefined });
+    if (!entry || first?.moment !== kept.moment) return;
+    records.set(`page ${entry} ${id}`, { ...kept, mark: first.mark, ownRevision: undefined });
+  }
+
+  /**
+   * Back restores the fields as they are when she leaves the entry, so only then can the page vouch for them.
+   * @param {string} id
+   * @param {string | undefined} revision the form's own last one, if the fields have all its words
+   */
+  keepFields(id, revision) {
+    const { entry, isAtEntry, records } = this.#visit;
+    if (entry && isAtEntry) records.set(`fields ${entry} ${id}`, revision ?? null);
   }
 
   /**
@@ -165,6 +184,7 @@ export class BaseMemory {
    */
   markSave(id, base, revision) {
     const mark = { id: randomID(), at: Date.now(), revision };
+    this.fields.inspect();
     base.observeMark(this.markOf(id));
     base.noteOwnMark(mark);
     this.#browser.set(`mark ${id}`, mark);

@@ -227,6 +227,19 @@ export class Editor {
     page.defaultView?.addEventListener("storage", () => this.reconcile(), { signal });
   }
 
+  /**
+   * @param {Element} host a <byline-lock>
+   * @param {() => string} article that it shows
+   * @param {AbortSignal} signal
+   */
+  watchFields(host, article, signal) {
+    const { memory } = this.#parts;
+    memory.fields.watch(host, (hasLastWords) => {
+      const open = this.find(article());
+      if (open) memory.keepFields(open.id, hasLastWords ? open.base.asKept.ownRevision : undefined);
+    }, signal);
+  }
+
   /** Reports that the editor types or clicks, which the daemon cannot see otherwise. */
   #reportActivity() {
     this.#parts.memory.hasInput = true;

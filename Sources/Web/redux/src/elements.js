@@ -39,6 +39,7 @@ const lockElementClass = (parts) => class extends HTMLElement {
     listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], () => this.#noteInput(), signal);
     this.#bar.watch(signal);
     this.#submissions.watch(signal);
+    parts.editor.watchFields(this, () => shownArticle(this), signal);
     languageWatchers.add(this.#render);
     this.#plan();
   }

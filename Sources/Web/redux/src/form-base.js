@@ -33,7 +33,8 @@ import { SaveRun } from "./save-run.js";
  * @property {string | null} [revision] of a kept text
  * @property {string | null} [recorded] the daemon's last revision, if it was known
  * @property {string} [firstRevision] the one that a kept text was first loaded with
- * @property {string} [ownRevision] the last one that the form itself has reported
+ * @property {string} [ownRevision] the last one that the form itself has reported; after Back, only if the
+ *   fields had its words
  * @property {boolean} [isAnswer] whether the server has shown a kept text again, after it was told its base
  * @property {boolean} [isOutdated] whether a kept text was known to break a rule
  */
@@ -262,7 +263,7 @@ export class FormBase {
     this.#newerSave = null;
     this.#comparison = "";
     this.#isCompared = revision === undefined;
-    // The words that Back restores are no older than the form's own last save, unless it has shown another text since.
+    // The form's own last save counts only until the form shows another text.
     this.#beganWithOwnSave = revision === this.#load.ownRevision;
     if (!this.#beganWithOwnSave) this.#load.ownRevision = undefined;
     if (revision === undefined) return;

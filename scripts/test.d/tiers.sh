@@ -91,8 +91,8 @@ is_in_tier() {
 # left_out_by TIER: describes the tests of the other tiers.
 left_out_by() {
     case $1 in
-        quick) echo 'the released homes, the demo, the canaries, and the tiers --lab and --all' ;;
-        default) echo 'the slow and long tests, most seeds and the released homes (all in --long), --lab and --all' ;;
+        quick) echo 'the earlier releases, the demo, the canaries, and the tiers --lab and --all' ;;
+        default) echo 'the slow and long tests, most seeds and the earlier releases (all in --long), --lab and --all' ;;
         long) echo "the tiers --lab ($(all_subjects | xargs)) and --all" ;;
         lab) echo 'the tier --long, and the suites that need --all' ;;
     esac

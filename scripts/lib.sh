@@ -131,17 +131,6 @@ build_tested() {
 # build_plain OPTION...: makes the plain build, which takes the least time: no Swift module is optimised.
 build_plain() { build_wrapped "$root/.build/plain" "$@"; }
 
-# built_simulate: builds the simulator, whose speed is that of every long run, and prints where it is.
-# Optimised across modules, at link time and for one thread, and apart from other release builds, so that
-# neither spoils the other's. `scripts/bench simulator` shows whether these options still gain anything.
-built_simulate() {
-    local options=("${release[@]}" --scratch-path "$root/.build/simulator" -Xswiftc -cross-module-optimization
-        -Xswiftc -enforce-exclusivity=unchecked -Xswiftc -Xfrontend -Xswiftc -assume-single-threaded
-        --static-swift-stdlib --experimental-lto-mode full -Xswiftc -use-ld=lld)
-    swiftpm build --quiet "${options[@]}" --product simulate >&2 || return
-    printf '%s/simulate\n' "$(swiftpm build "${options[@]}" --show-bin-path)"
-}
-
 # built_programs: builds the programs that ship, and prints their directory. This is an ordinary release
 # build with Swift's libraries linked in. It has its own scratch path because the tests need other options.
 built_programs() {

@@ -3,11 +3,10 @@
 import base64
 import http.client
 import json
-import os
 import socket
 import time
 
-from newsroom import ROOT, begin, found, inside, wait
+from newsroom import begin, found, inside, wait
 
 
 class Contestant:
@@ -129,53 +128,6 @@ class Redis(Contestant):
 
     def release(self, name):
         return b"DEL " + name + b"\r\nPUBLISH claims " + name + b"\r\n"
-
-
-class Nats(Contestant):
-    name = "NATS"
-    port = 4222
-    answer = b"+OK"
-
-    def start(self, hosts):
-        return self.serve("nats-server", "--addr", "0.0.0.0", "--port", str(self.port))
-
-    def connect(self, number, host="10.77.0.1"):
-        connection = super().connect(number, host)
-        connection.recv(4096)
-        connection.sendall(b'CONNECT {"verbose":true}\r\n')
-        return connection
-
-    def subscriber(self, number):
-        connection = self.connect(number)
-        connection.sendall(b"SUB claims 1\r\n")
-        return connection
-
-    def request(self, name):
-        return b"PUB claims %d\r\n%s\r\n" % (len(name), name)
-
-
-class WebSockets(Contestant):
-    """The design that Byline replaces: a server in node that tells every editor's browser."""
-
-    name = "node, ws"
-    port = 8080
-    answer = b"held"
-
-    def start(self, hosts):
-        program = os.path.join(ROOT, "scripts", "bench.d", "broadcast.js")
-        return self.serve("env", "NODE_PATH=/usr/share/nodejs", "node", program, str(self.port))
-
-    def connect(self, number, host="10.77.0.1"):
-        connection = super().connect(number, host)
-        key = base64.b64encode(os.urandom(16))
-        connection.sendall(b"GET / HTTP/1.1\r\nHost: h\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                           b"Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: " + key + b"\r\n\r\n")
-        connection.recv(4096)
-        return connection
-
-    def request(self, name):
-        # A text frame whose mask is zero (RFC 6455, section 5.2).
-        return bytes([0x81, 0x80 | len(name), 0, 0, 0, 0]) + name
 
 
 class Serf(Contestant):

@@ -1,4 +1,4 @@
-"""How soon a colleague learns of a claim, beside Redis and a WebSocket server in the same run."""
+"""How soon a colleague learns of a claim, beside Redis in the same run."""
 
 import argparse
 import importlib
@@ -47,7 +47,5 @@ def bench(chosen: argparse.Namespace) -> None:
     for hosts in sorted({2, chosen.hosts}):
         byline, processor = measure(contestants.Byline(), hosts, chosen.claims)
         redis, _ = measure(contestants.Redis(), hosts, chosen.claims)
-        node, _ = measure(contestants.WebSockets(), hosts, chosen.claims)
         print(f"{hosts} hosts: Byline {byline:.2f} ms; Redis {redis:.2f} ms, {byline / redis:.1f} times; "
-              f"Node.js WebSocket server {node:.2f} ms, {byline / node:.1f} times; "
               f"{processor:.2f} ms of processor time per claim and daemon", flush=True)

@@ -49,10 +49,6 @@ class Daemon:
         except (OSError, http.client.HTTPException):
             return -1
 
-    def files_mib(self):
-        home = os.path.dirname(self.socket)
-        return sum(entry.stat().st_size for entry in os.scandir(home) if entry.is_file()) / 2**20
-
 
 def lab(*arguments):
     return subprocess.run([LAB, *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout

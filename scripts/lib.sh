@@ -131,13 +131,35 @@ build_tested() {
 # build_plain OPTION...: makes the plain build, which takes the least time: no Swift module is optimised.
 build_plain() { build_wrapped "$root/.build/plain" "$@"; }
 
+# show_progress PRODUCT: reads a build's output, and reports its step every ten seconds. One step can take
+# minutes, so the report has the time. From the first error on, it passes on every line.
+show_progress() {
+    local part line='' step='' status next=$SECONDS
+    while true; do
+        status=0
+        IFS= read -r -t 10 part || status=$?
+        line+=$part
+        [[ $line != *error:* ]] || break
+        # A status above 128 is a timeout, after which the rest of the line is still to come.
+        ((status == 0 || status > 128)) || return 0
+        if ((status == 0)); then step=$line line=''; fi
+        if ((SECONDS >= next)); then
+            say "building $1: ${step:0:60} ($((SECONDS / 60)) min $((SECONDS % 60)) s)"
+            next=$((SECONDS + 10))
+        fi
+    done
+    { printf '%s\n' "$line" && awk 1; } >&2
+}
+
 # built_programs: builds the programs that ship, and prints their directory. This is an ordinary release
 # build with Swift's libraries linked in. It has its own scratch path because the tests need other options.
 built_programs() {
     local product options=("${release[@]}" --static-swift-stdlib --package-path "$root"
         --scratch-path "$root/.build/programs")
+    say 'building the programs: the first time, that takes half an hour or more on two cores'
     for product in bylined byline; do
-        swiftpm build --quiet "${options[@]}" --product "$product" >&2 || return
+        (set -o pipefail && swiftpm build "${options[@]}" --product "$product" 2>&1 | show_progress "$product") \
+            || return
     done
     swiftpm build "${options[@]}" --show-bin-path
 }

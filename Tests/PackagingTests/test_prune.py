@@ -8,7 +8,8 @@ class Prune(Scratch):
         for name, text in files.items():
             (self.scratch / name).parent.mkdir(exist_ok=True)
             (self.scratch / name).write_text(text)
-        result = run("/usr/bin/python3", "-B", ROOT / "scripts/surface.d/prune.py", self.scratch / "3")
+        command = ["/usr/bin/python3", "-B", ROOT / "scripts/surface.d/prune.py", self.scratch / "3"]
+        result = run(*command, PYTHONPATH=str(ROOT / "scripts"))
         self.assertEqual(result.returncode, 0, result)
         return [name for name in files if (self.scratch / name).exists()]
 

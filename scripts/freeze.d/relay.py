@@ -23,7 +23,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from lab import PORT
+from kit import PORT
 
 GROUP = "239.255.66.76"
 RELAY_PORT = 17947

@@ -5,22 +5,22 @@ Records the packets and frames of a five-host newsroom. Tests/Releases/README.md
 
 import json
 import shutil
-import signal
 import sys
 import tempfile
 from functools import partial
 from pathlib import Path
 
-from lab import Host, lab, pack, settle, wait_until
+from kit import Machine, eventually, newsroom
+from recording import editors, pack, settle, show
 
 RELAY = str(Path(__file__).resolve().with_name("relay.py"))
 
 
-def has_relay(host: Host) -> bool:
-    return "table ip relay" in host.run("nft", "list", "tables")
+def has_relay(host: Machine) -> bool:
+    return "table ip relay" in host.execute("nft", "list", "tables")
 
 
-def edit(hosts: list[Host]) -> None:
+def edit(hosts: list[Machine]) -> None:
     """Claims, takes, asks, answers, releases and emits."""
     first, second = hosts[:2]
     steps = [
@@ -37,21 +37,21 @@ def edit(hosts: list[Host]) -> None:
     ]
     for host, command in steps:
         # `ask` exits with 3 while somebody else holds the article.
-        host.run("sh", "-c", 'byline "$@" || [ "$1 $?" = "ask 3" ]', "-", *command)
+        host.execute("sh", "-c", 'byline "$@" || [ "$1 $?" = "ask 3" ]', "-", *command)
         settle(hosts)
 
 
-def change_members(hosts: list[Host]) -> None:
+def change_members(hosts: list[Machine]) -> None:
     """Admits and removes host 4, then admits host 5 under the rotated newsroom key."""
     first, second, observer, fourth, fifth = hosts
     fourth.join(first)
-    fourth.start()
+    fourth.start_daemon()
     settle([first, second, observer, fourth])
     fourth.byline("claim", "weather")
     settle([first, second, observer, fourth])
     first.byline("remove", fourth.editor, "--reason", "contract ended", "--yes")
     settle([first, second, observer])
-    fourth.stop(signal.SIGTERM)
+    fourth.stop_daemon()
 
     first.byline("promote", second.editor, "--yes")
     first.byline("rename", "Editor in chief")
@@ -59,41 +59,38 @@ def change_members(hosts: list[Host]) -> None:
     first.byline("uninvite", first.byline("invites")[0]["invite"])
     settle([first, second, observer])
     fifth.join(second)
-    fifth.start()
+    fifth.start_daemon()
     members = [first, second, observer, fifth]
     settle(members)
 
     # A daemon that was away catches up on entries and history.
-    second.stop(signal.SIGTERM)
+    second.stop_daemon()
     fifth.byline("claim", "traffic")
-    second.start()
+    second.start_daemon()
     settle(members)
 
 
 def main(policy: str, archive: str) -> None:
-    with lab(5) as hosts, tempfile.TemporaryDirectory() as directory:
+    with editors(5) as hosts, tempfile.TemporaryDirectory() as directory:
         scratch = Path(directory)
         log = scratch / "traffic.jsonl"
         homes = [str(host.home) for host in hosts]
         command = [sys.executable, "-B", RELAY, str(log)]
-        relays = [host.spawn(*command, str(host.number), *homes) for host in hosts]
+        relays = [host.spawn("relay", *command, str(host.host), *homes) for host in hosts]
         for host in hosts:
-            wait_until(f"the relay of {host.device} runs", partial(has_relay, host))
+            eventually(f"the relay of {host.device} runs", partial(has_relay, host))
 
         # The observer runs no command, so that a replay needs nothing but its home and the traffic.
         first, second, observer = hosts[:3]
-        first.found(policy)
-        first.start()
-        second.join(first)
-        second.start()
+        newsroom(first, second, policy=policy)
         observer.join(first)
         shutil.copytree(observer.home, scratch / "home")
-        observer.start()
+        observer.start_daemon()
         settle(hosts[:3])
         edit(hosts[:3])
         change_members(hosts)
 
-        (scratch / "shown.json").write_text(json.dumps(observer.show(), indent=1))
+        (scratch / "shown.json").write_text(json.dumps(show(observer), indent=1))
         for relay in relays:
             relay.kill()
             relay.wait()

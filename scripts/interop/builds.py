@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from .lab import ROOT, Failure
+from kit import ROOT, Failure
 
 PROGRAMS = ("byline", "bylined")
 CACHE = ROOT / ".build" / "commits"

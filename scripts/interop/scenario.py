@@ -1,11 +1,13 @@
 """The steps that a newsroom of two versions goes through, and the results that they must have."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import partial
-from typing import Any
+from pathlib import Path
+from typing import Any, NamedTuple
 
-from .lab import Failure, Host, Version, expect, lab, separated
+from kit import Failure, Machine, NotYet, eventually, lab, lab_hosts
 
 # The exit status of a refused claim and of a failed check.
 REFUSED = 3
@@ -17,9 +19,17 @@ INFORMED_SECONDS = 16
 CALM_SECONDS = 7
 
 
+class Version(NamedTuple):
+    name: str
+    programs: Path
+
+
 def play(policy: str, first: Version, second: Version) -> None:
     """Plays a newsroom that `first` founds."""
-    with lab({"Ada": first, "Grace": second, "Linus": first, "Edsger": second}) as hosts:
+    versions = {"Ada": first, "Grace": second, "Linus": first, "Edsger": second}
+    with lab_hosts({editor: version.programs for editor, version in versions.items()}) as hosts:
+        for host in hosts:
+            host.device = versions[host.editor].name
         ada, grace, linus, edsger = hosts
         newsroom = Newsroom(policy, founder=ada)
         newsroom.invite(ada, grace)
@@ -43,76 +53,75 @@ def play(policy: str, first: Version, second: Version) -> None:
 class Newsroom:
     """Each step acts on one host, and then waits until every member shows the result."""
 
-    def __init__(self, policy: str, founder: Host) -> None:
+    def __init__(self, policy: str, founder: Machine) -> None:
         self.policy = policy
         self.members = [founder]
-        founder.byline("init", "The Daily Example", "--name", founder.editor, "--policy", policy)
-        founder.start()
+        founder.found(policy)
+        founder.start_daemon()
 
-    def invite(self, admin: Host, newcomer: Host) -> None:
-        code = admin.byline("invite").split()[-1]
-        newcomer.byline("join", code, "--name", newcomer.editor, "--peer", admin.address)
-        newcomer.start()
+    def invite(self, admin: Machine, newcomer: Machine) -> None:
+        newcomer.join(admin)
+        newcomer.start_daemon()
         self.members.append(newcomer)
         self.expect_membership()
         report(f"{admin} invites {newcomer}")
 
-    def promote(self, admin: Host, member: Host) -> None:
-        admin.byline("promote", member.editor, "--yes")
+    def promote(self, admin: Machine, member: Machine) -> None:
+        admin.output("promote", member.editor, "--yes")
         self.expect_everywhere(
-            "the admins", lambda host: editors(host.json("members"), role="admin"),
+            "the admins", lambda host: editors(host.byline("members"), role="admin"),
             sorted([admin.editor, member.editor]))
         report(f"{admin} promotes {member}")
 
-    def claim(self, host: Host, article: str) -> None:
-        host.byline("claim", article, *(WAIT if self.policy == "quorum" else ()))
+    def claim(self, host: Machine, article: str) -> None:
+        host.output("claim", article, *(WAIT if self.policy == "quorum" else ()))
         self.expect_holder(article, host)
         report(f"{host} claims {article}")
 
-    def refuse(self, host: Host, article: str) -> None:
-        host.byline("claim", article, status=REFUSED)
+    def refuse(self, host: Machine, article: str) -> None:
+        host.output("claim", article, status=REFUSED)
         report(f"{host} is refused {article}")
 
-    def take(self, taker: Host, article: str, loser: Host) -> None:
+    def take(self, taker: Machine, article: str, loser: Machine) -> None:
         before = lock(loser, article)
-        taker.byline("take", article, "--yes", "--reason", "deadline")
+        taker.output("take", article, "--yes", "--reason", "deadline")
         self.expect_holder(article, taker)
         if (token := lock(taker, article)["token"]) <= before["token"]:
             raise Failure(f"the token of {article} did not rise: {before['token']}, then {token}")
-        loser.byline("check", article, status=REFUSED)
-        if "deadline" not in (notices := loser.byline("notices")):
+        loser.output("check", article, status=REFUSED)
+        if "deadline" not in (notices := loser.output("notices")):
             raise Failure(f"{loser} has no notice with the reason for the takeover: {notices!r}")
         report(f"{taker} takes {article} from {loser}")
 
-    def ask(self, asker: Host, article: str, holder: Host) -> None:
-        asker.byline("ask", article, "only a comma")
+    def ask(self, asker: Machine, article: str, holder: Machine) -> None:
+        asker.output("ask", article, "only a comma")
         self.expect_everywhere(
             f"the line for {article}",
             lambda host: [(one["who"]["editor"], one["asks"]) for one in lock(host, article)["line"]],
             [(asker.editor, True)])
-        holder.byline("answer", article, "--give")
+        holder.output("answer", article, "--give")
         self.expect_holder(article, asker)
         report(f"{asker} asks {holder} for {article}, and gets it")
 
-    def hand_over(self, current: Host, earlier: Host) -> None:
+    def hand_over(self, current: Machine, earlier: Machine) -> None:
         """Unsaved changes, saves and notes must not disturb a version that does not know them."""
         article = "unsaved-story"
-        current.byline("claim", article, "second-story")
-        current.byline("away", "lunch")
-        current.byline("saved", article, "--revision", "7")
-        current.byline("unsaved", article)
+        current.output("claim", article, "second-story")
+        current.output("away", "lunch")
+        current.output("saved", article, "--revision", "7")
+        current.output("unsaved", article)
         self.expect_holder(article, current)
         self.expect_everywhere(
             "the revision", lambda host: (lock(host, article)["lastRevision"] or {}).get("revision"), "7")
         self.take(earlier, article, loser=current)
-        if (state := current.json("undo")["lock"]["handover"]["state"]) != "unknown":
+        if (state := current.byline("undo")["lock"]["handover"]["state"]) != "unknown":
             raise Failure(f"{current} is told {state} of {earlier}, which reported nothing")
         self.expect_holder(article, current)
-        current.byline("release", article, "second-story", "--note", "done")
+        current.output("release", article, "second-story", "--note", "done")
         self.expect_free(article)
         report(f"{current} has unsaved changes, and takes {article} back from {earlier}")
 
-    def conflict(self, insider: Host, outsider: Host) -> None:
+    def conflict(self, insider: Machine, outsider: Machine) -> None:
         """A majority acknowledges the insider, while the outsider claims out of reach.
 
         The outsider claims one article at once, and one after her daemon has noticed the cut. Either
@@ -122,11 +131,11 @@ class Newsroom:
         rivals = (insider, outsider)
         time.sleep(INFORMED_SECONDS)
         with separated(outsider, [host for host in self.members if host != outsider]):
-            insider.byline("claim", early, late)
+            insider.output("claim", early, late)
             # With the higher tokens on the other side, the insider must renew in order to win.
-            outsider.byline("claim", early, "--above", str(lock(insider, late)["token"] + 100))
-            expect(f"{outsider} is cut off", lambda: outsider.json("status")["cutOff"], True)
-            outsider.byline("claim", late)
+            outsider.output("claim", early, "--above", str(lock(insider, late)["token"] + 100))
+            expect(f"{outsider} is cut off", lambda: outsider.byline("status")["cutOff"], True)
+            outsider.output("claim", late)
             expect(f"a majority acknowledges {insider}",
                    lambda: all(lock(insider, one)["established"] for one in (early, late)), True)
             tokens = {one: {host: lock(host, one)["token"] for host in rivals} for one in (early, late)}
@@ -139,7 +148,7 @@ class Newsroom:
 
     def is_calm(self) -> bool:
         def views() -> set[frozenset[str]]:
-            return {frozenset(one["claim"] for one in host.json("locks")) for host in self.members}
+            return {frozenset(one["claim"] for one in host.byline("locks")) for host in self.members}
 
         before = views()
         if len(before) > 1:
@@ -147,29 +156,29 @@ class Newsroom:
         time.sleep(CALM_SECONDS)
         return views() == before
 
-    def expect_one_winner(self, article: str, tokens: dict[Host, int]) -> Host:
+    def expect_one_winner(self, article: str, tokens: dict[Machine, int]) -> Machine:
         """Returns the winner of a settled conflict, given the two rivals' tokens during the cut."""
-        told = [host for host in self.members for notice in host.json("notices", "--keep")
+        told = [host for host in self.members for notice in host.byline("notices", "--keep")
                 if notice["event"] == "lost" and notice["article"] == article]
         if len(told) != 1 or told[0] not in tokens:
             raise Failure(f"one rival must be told once that she lost {article}, not {list(map(str, told))}")
         loser = told[0]
         (winner,) = tokens.keys() - {loser}
         self.expect_holder(article, winner)
-        loser.byline("check", article, status=REFUSED)
+        loser.output("check", article, status=REFUSED)
         if (token := lock(winner, article)["token"]) <= tokens[loser]:
             raise Failure(f"{winner} holds {article} with token {token}, but {loser} had {tokens[loser]}")
         return winner
 
-    def release(self, holder: Host, article: str) -> None:
-        holder.byline("release", article)
+    def release(self, holder: Machine, article: str) -> None:
+        holder.output("release", article)
         self.expect_free(article)
         report(f"{holder} releases {article}")
 
-    def remove(self, admin: Host, member: Host) -> None:
+    def remove(self, admin: Machine, member: Machine) -> None:
         article = f"story-of-{member.editor.lower()}"
         self.claim(member, article)
-        admin.byline("remove", member.editor, "--yes")
+        admin.output("remove", member.editor, "--yes")
         self.members.remove(member)
         self.expect_membership()
         self.expect_free(article)
@@ -181,37 +190,57 @@ class Newsroom:
 
     def expect_membership(self) -> None:
         names = sorted(member.editor for member in self.members)
-        self.expect_everywhere("who is here", lambda host: editors(host.json("who"), state="here"), names)
-        self.expect_everywhere("the member count", lambda host: host.json("status")["members"], len(names))
+        self.expect_everywhere("who is here", lambda host: editors(host.byline("who"), state="here"), names)
+        self.expect_everywhere("the member count", lambda host: host.byline("status")["members"], len(names))
         if self.policy == "quorum":
             self.expect_everywhere(
-                "the voters", lambda host: editors(host.json("members"), votes=True), names)
+                "the voters", lambda host: editors(host.byline("members"), votes=True), names)
 
-    def expect_holder(self, article: str, holder: Host) -> None:
-        def summary(host: Host) -> tuple[str, str, int, str]:
+    def expect_holder(self, article: str, holder: Machine) -> None:
+        def summary(host: Machine) -> tuple[str, str, int, str]:
             found = lock(host, article)
             return found["holder"]["editor"], found["state"], found["token"], found["claim"]
 
         expect(f"{holder} holds {article}", lambda: summary(holder)[:2], (holder.editor, "held"))
         self.expect_everywhere(f"the lock of {article}", summary, summary(holder))
-        holder.byline("check", article)
+        holder.output("check", article)
 
     def expect_free(self, article: str) -> None:
         self.expect_everywhere(
             f"{article} is locked",
-            lambda host: any(one["article"] == article for one in host.json("locks")), False)
+            lambda host: any(one["article"] == article for one in host.byline("locks")), False)
 
-    def expect_everywhere(self, what: str, probe: Callable[[Host], object], expected: object) -> None:
+    def expect_everywhere(self, what: str, probe: Callable[[Machine], object], expected: object) -> None:
         for host in self.members:
             expect(f"{what}, as {host} sees it", partial(probe, host), expected)
 
 
-def lock(host: Host, article: str) -> Any:
+def expect(what: str, probe: Callable[[], object], expected: object) -> None:
+    """Waits until `probe` returns the expected value."""
+
+    def is_as_expected() -> bool:
+        if (found := probe()) != expected:
+            raise NotYet(f"expected {expected!r}, found {found!r}")
+        return True
+
+    eventually(what, is_as_expected)
+
+
+@contextmanager
+def separated(host: Machine, others: list[Machine]) -> Iterator[None]:
+    """Drops all packets between the host and the others."""
+    for other in others:
+        lab("pair-block", host.host, other.host)
+    yield
+    lab("heal")
+
+
+def lock(host: Machine, article: str) -> Any:
     """Returns the article's lock as the host sees it."""
-    for found in host.json("locks"):
+    for found in host.byline("locks"):
         if found["article"] == article:
             return found
-    raise Failure(f"{host} shows no lock of {article}")
+    raise NotYet(f"{host} shows no lock of {article}")
 
 
 def editors(people: list[dict[str, Any]], **fields: object) -> list[str]:

@@ -6,12 +6,12 @@ add steps but never rename or remove one.
 
 import json
 import tempfile
-from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from editor import Editor, eventually
+from editor import Editor
 from facts import Facts
+from kit import end_children, eventually
 
 # Programs branch on the values of these fields.
 VOCABULARY = {"outcome", "refusal", "error", "event", "reason", "answer", "role", "policy"}
@@ -23,9 +23,12 @@ env >"$0.env" && cat >"$0.new" && mv "$0.new" "$0.json"
 
 
 def surface(programs: Path) -> Facts:
-    with tempfile.TemporaryDirectory() as folder, ExitStack() as stack:
-        ada, grace = (Editor(programs, Path(folder, name), stack) for name in ("ada", "grace"))
-        return Scenario(ada, grace).play()
+    with tempfile.TemporaryDirectory() as folder:
+        ada, grace = (Editor(name, programs, Path(folder, name)) for name in ("Ada", "Grace"))
+        try:
+            return Scenario(ada, grace).play()
+        finally:
+            end_children()
 
 
 class Scenario:
@@ -74,7 +77,7 @@ class Scenario:
 
     def play(self) -> Facts:
         self.found()
-        daemon = self.grace.start("--peer", self.join())
+        self.grace.start("--peer", self.join())
         self.event(self.ada, "memberHere")
         self.fence(self.claim())
         self.ask_and_take()
@@ -82,8 +85,7 @@ class Scenario:
         self.use_session()
         self.list_everything()
         self.read_hooks()
-        daemon.terminate()
-        self.facts.add(("bylined on SIGTERM", f"exit:{daemon.wait()}"))
+        self.facts.add(("bylined on SIGTERM", f"exit:{self.grace.stop_daemon()}"))
         self.event(self.ada, "memberGone")
         return self.facts
 
@@ -100,7 +102,7 @@ class Scenario:
 
     def join(self) -> str:
         """Lets Grace join, and returns the address of Ada's daemon."""
-        address = f"127.0.0.1:{self.ada.json('status')['port']}"
+        address = self.ada.address()
         code = self.command("invite", self.ada, "invite")["code"]
         takes_peer = "--peer" in self.grace.run("join", "--help").stdout
         options = ["--interface", "lo", "--peer", address] if takes_peer else []
@@ -110,7 +112,7 @@ class Scenario:
     def claim(self) -> str:
         """Ada claims the article `story`. Returns its token."""
         editors = (self.ada, self.grace)
-        eventually("the daemons to meet", lambda: all(each.json("status")["peers"] for each in editors))
+        eventually("the daemons meet", lambda: all(each.byline("status")["peers"] for each in editors))
         answer = self.command("claim", self.ada, "claim", "story", "--desk", "news", "--title", "Story")
         self.event(self.grace, "claimed")
         self.command("locks of others", self.grace, "locks")
@@ -124,7 +126,7 @@ class Scenario:
         return str(answer["lock"]["token"])
 
     def fence(self, token: str) -> None:
-        eventually("a verified lock", lambda: self.grace.json("locks")[0]["state"] == "held")
+        eventually("the lock is verified", lambda: self.grace.byline("locks")[0]["state"] == "held")
         self.command("check own", self.ada, "check", "story")
         self.command("check token", self.grace, "check", "story", "--token", token)
         self.command("check old token", self.grace, "check", "story", "--token", "1")
@@ -170,7 +172,7 @@ class Scenario:
         session = opened["session"]
         self.request("POST claim", "POST", "/v1/locks/photo/claim", {"session": session})
         self.request("POST activity", "POST", f"/v1/sessions/{session}/activity", {"state": "active"})
-        eventually("the claim", lambda: any(lock["article"] == "photo" for lock in self.grace.json("locks")))
+        eventually("it is held", lambda: "photo" in [one["article"] for one in self.grace.byline("locks")])
         self.grace.run("take", "photo", "--yes")
         lost = next(event for event in events if event["event"] == "lost")
         self.note("session lost", lost)
@@ -183,7 +185,7 @@ class Scenario:
             self.command(name, self.ada, name)
         self.command("devices", self.ada, "devices", "--add", "laptop")
         self.text("devices with an unknown name", self.ada, "devices", "--add", "nothing")
-        eventually("the journal", lambda: len(self.ada.json("history", "photo")["tenures"]) == 2)
+        eventually("both are stored", lambda: len(self.ada.byline("history", "photo")["tenures"]) == 2)
         self.command("history", self.ada, "history", "--evidence")
         header = self.text("history as CSV", self.ada, "history", "--csv").partition("\n")[0].split(",")
         self.facts.update(("history as CSV", f"{place}:{name.strip()}") for place, name in enumerate(header))
@@ -191,6 +193,6 @@ class Scenario:
     def read_hooks(self) -> None:
         for name in HOOKS:
             event = self.ada.home / "hooks" / f"{name}.json"
-            eventually(f"the hook {name}", event.exists)
+            eventually(f"the hook {name} runs", event.exists)
             self.note(f"hook {name}", json.loads(event.read_text()))
             self.note_variables(f"hook {name}", event.with_suffix(".env").read_text())

@@ -15,6 +15,7 @@ import behavior
 import commands
 import facts
 import javascript
+import kit
 import swift
 
 # Each part of a surface, and its file in the directory of a release.
@@ -95,7 +96,7 @@ def main() -> int:
             return 0 if check(options.directory, parts, options.tree, options.build) else 1
         freeze(options.directory, options.tree, options.build)
         return 0
-    except (facts.SurfaceError, OSError, subprocess.SubprocessError) as error:
+    except (facts.SurfaceError, kit.Failure, OSError, subprocess.SubprocessError) as error:
         print(f"{options.action}-surface: {error}", file=sys.stderr)
         return 1
 

@@ -2,11 +2,13 @@
 
 import json
 import shutil
+import subprocess
+import sys
 import urllib.parse
 
 from canary import Canary, free_port, needs, needs_node, sees_listener
-from harness import start
-from seats import BAR, CMS, write
+from harness import ROOT, start
+from seats import BAR, write
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
 POLICY = """<meta http-equiv="Content-Security-Policy" content="connect-src 'self'">"""
@@ -22,19 +24,16 @@ class ExampleCMS(Canary):
     def serve(self, machine, port):
         """Serves a copy of the example that uses this machine's daemon, and returns that daemon's address."""
         daemon = machine.byline("status")["board"]["url"].rstrip("/")
-        self.site = shutil.copytree(CMS, machine.scratch / "site")
-        shutil.copy(REDUX, self.site)
-        script = (self.site / "cms.js").read_text()
-        self.assertIn("signIn({", script)
-        (self.site / "cms.js").write_text(script.replace("signIn({", f'signIn({{ local: "{daemon}",'))
-        start([*machine.launcher(), "node", CMS / "server.mjs", str(port), self.site, self.scratch])
+        self.site = shutil.copytree(ROOT / "Sources/Web", machine.scratch / "web") / "example"
+        server = ["node", self.site / "server.mjs", self.scratch, f"{port}={daemon}"]
+        start([*machine.launcher(), *server], stdout=subprocess.DEVNULL)
         sees_listener(port)
         return daemon
 
     def open_cms(self, machine, port):
         self.serve(machine, port)
         code = urllib.parse.urlsplit(machine.byline("board")["url"]).fragment.removeprefix("code=")
-        page = self.browse(f"http://127.0.0.1:{port}/#{code}")
+        page = self.browse(f"http://127.0.0.1:{port}/#byline={code}")
         page.sees("#status", "live")
         return page
 
@@ -112,8 +111,13 @@ class ExampleCMS(Canary):
         page.click(f"{BAR} [data-verb=confirm]")
         page.sees(f"{BAR} p", "You are editing without a lock")
         page.click("#save")
-        page.sees("#message", "budget is saved")
+        page.sees("#message", "Saved.")
         self.assertEqual(json.loads((self.scratch / "budget.json").read_text())["text"], "The council voted.")
+        # Closing the form saves it too.
+        write(page, " Twice.")
+        page.click("#close")
+        page.sees_no("textarea")
+        self.assertIn("voted. Twice.", (self.scratch / "budget.json").read_text())
 
     def test_an_editor_allows_the_cms_and_connects_it_on_her_board(self):
         (ada,) = self.newsroom("Ada")
@@ -167,12 +171,14 @@ class ExampleCMS(Canary):
         """It gets no code for itself, none for an allowed address that might redirect to it, and no frame."""
         port = free_port()
         foreign = f"http://127.0.0.1:{port}"
-        start(["node", CMS / "server.mjs", str(port), self.scratch, self.scratch])
+        server = [sys.executable, "-m", "http.server", "-b", "127.0.0.1", "-d", self.scratch, str(port)]
+        start(server, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         sees_listener(port)
         for target, refusal in ((foreign, "You have not allowed"), (site, "This link cannot connect")):
             link = f"{daemon}/?connect#return={target}/"
             (self.scratch / "index.html").write_text(f'<a href="{link}">Go</a><iframe src="{link}"></iframe>')
-            with page.second_tab(foreign):
+            # The query keeps the browser from using its copy of the first page.
+            with page.second_tab(f"{foreign}/?{target}"):
                 page.sees("a")
                 page.until("all has loaded", lambda: page.run("() => document.readyState") == "complete")
                 targets = page.call("Target.getTargets")["targetInfos"]

@@ -15,6 +15,7 @@ from pathlib import Path
 
 DEMO = Path(__file__).resolve().parents[2] / "scripts/demo"
 PATIENCE_SECONDS = 300
+BOARD_LINK = r"http://\S+#code=\S+"
 
 
 def eventually(what, probe):
@@ -45,7 +46,7 @@ def editor_behind(link):
 class Demo:
     """A demo whose user has her own home, newsroom and settings in one directory."""
 
-    def __init__(self, test):
+    def __init__(self, test, has_node=True):
         home, logs = tempfile.TemporaryDirectory(), tempfile.TemporaryDirectory()
         test.addCleanup(home.cleanup)
         test.addCleanup(logs.cleanup)
@@ -53,9 +54,14 @@ class Demo:
         self.output = Path(logs.name, "output")
         places = ("HOME", "TMPDIR", "BYLINE_HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR")
         environment = os.environ | dict.fromkeys(places, str(self.directory))
-        environment |= {"BYLINE_NO_BOARD": "true", "PATIENCE": "3"}
-        with self.output.open("w") as output:
-            self.process = subprocess.Popen([DEMO, "--stay"], env=environment, stdout=output)
+        environment |= {"BYLINE_NO_BOARD": "true", "PATIENCE": "3", "NONINTERACTIVE": "1"}
+        if not has_node:
+            Path(logs.name, "node").symlink_to("/bin/false")
+            environment["PATH"] = f"{logs.name}:{environment['PATH']}"
+        with self.output.open("a") as output:
+            self.process = subprocess.Popen(
+                [DEMO, "--stay"], env=environment, stdin=subprocess.PIPE, stdout=output, bufsize=0)
+        test.addCleanup(self.process.stdin.close)
         test.addCleanup(self.process.wait, PATIENCE_SECONDS)
         test.addCleanup(self.process.terminate)
 
@@ -68,6 +74,11 @@ class Demo:
             return len(found) == 2 and dict(zip(("Ada", "Grace"), found, strict=True))
 
         return eventually(f"the demo prints {pattern}", probe)
+
+    def press_enter(self):
+        """Forgets what the demo has printed so far."""
+        self.output.write_text("")
+        self.process.stdin.write(b"\n")
 
     def byline(self, editor, *arguments):
         """Runs the printed command line, with other arguments in the place of `who`."""
@@ -102,9 +113,9 @@ class StayTests(unittest.TestCase):
         eventually("it ends", lambda: not any(demo.byline(name, "conflicts") for name in ("Ada", "Grace")))
 
     def test_two_demos_at_once_can_be_used_and_leave_nothing(self):
-        first, second = Demo(self), Demo(self)
+        first, second = Demo(self), Demo(self, has_node=False)
         for demo in (first, second):
-            for editor, link in demo.printed(r"http://\S+").items():
+            for editor, link in demo.printed(BOARD_LINK).items():
                 self.assertEqual(editor_behind(link), editor)
             members = demo.byline("Ada", "who")
             self.assertEqual(sorted(member["editor"] for member in members), ["Ada", "Grace", "Linus"])
@@ -112,7 +123,9 @@ class StayTests(unittest.TestCase):
         self.assert_conflict_merges(first, "Ada")
         self.assert_cleans_up(first, signal.SIGINT)
 
-        self.assertEqual(editor_behind(second.byline("Grace", "board", "--print")["url"]), "Grace")
+        self.assertIn("apt install nodejs node-redux", second.output.read_text())
+        second.press_enter()
+        self.assertEqual(editor_behind(second.printed(BOARD_LINK)["Grace"]), "Grace")
         self.assert_conflict_merges(second, "Grace")
         self.assert_cleans_up(second, signal.SIGHUP)
 

@@ -3,12 +3,14 @@
 Runs three editors with the programs of that directory until a signal arrives: `scripts/demo --stay`.
 """
 
+import contextlib
 import signal
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
+import example
 import processes
 import scene
 from editor import DemoError, Editor
@@ -16,8 +18,19 @@ from editor import DemoError, Editor
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
-def instructions(ada: Editor, grace: Editor, folder: Path) -> str:
+def app_instructions(sites: dict[Editor, str]) -> str:
+    links = "\n".join(f"  {editor.name:6} {example.link(editor, site)}" for editor, site in sites.items())
     return f"""
+Open the Redux app of Sources/Web/example in two windows, in a browser on this machine:
+
+{links}
+
+Open an article as Ada, and type. Then open it as Grace, and press Take over.
+"""
+
+
+def instructions(ada: Editor, grace: Editor, folder: Path, sites: dict[Editor, str]) -> str:
+    return f"""{app_instructions(sites) if sites else ""}
 Ada, Grace and Linus share the folder {folder}.
 Open two of their boards side by side, in a browser on this machine:
 
@@ -33,8 +46,18 @@ To run a command as Ada or Grace, in another terminal:
   {ada.command_line("who")}
   {grace.command_line("who")}
 
-A link works once, within five minutes. For a new one, replace `who` with `board --print`.
+A link works once, within five minutes. Press Enter for new links.
 Press Ctrl-C to stop the demo and delete its files."""
+
+
+def wait_for_enter() -> None:
+    """Never returns if there is no input, as in a background job."""
+    signal.signal(signal.SIGTTIN, signal.SIG_IGN)
+    with contextlib.suppress(OSError):
+        if sys.stdin and sys.stdin.buffer.readline():
+            return
+    while True:
+        signal.pause()
 
 
 def ignore_signals() -> None:
@@ -55,9 +78,10 @@ def run(programs: Path, scratch: Path) -> None:
     linus = Editor("Linus", "desk-2", programs, scratch)
     folder = scratch / "Articles"
     scene.set_up(ada, grace, linus, folder)
-    print(instructions(ada, grace, folder), flush=True)
-    while True:
-        signal.pause()
+    with example.serving([ada, grace], scratch / "cms") as sites:
+        while True:
+            print(instructions(ada, grace, folder, sites), flush=True)
+            wait_for_enter()
 
 
 def main(programs: Path) -> None:

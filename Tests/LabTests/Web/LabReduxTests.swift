@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// The example CMS in `cms`, with the real Redux, in browsers on separate hosts.
+    /// The example CMS, with the real Redux, in browsers on separate hosts.
     @Suite(.enabled(if: Browser.problem == nil, "needs a browser")) struct Redux {
         private static let port = 9_000
         private static let editing = "byline-lock[state=editing]"
@@ -53,7 +53,7 @@ extension LabSuite {
                 try lab[1].launch(["--allow-origin", "http://127.0.0.1:\(Self.port)"])
                 try lab[2].launch([])
                 try await lab.meet()
-                let server = try serve(on: lab[1])
+                let server = try serveReact(on: lab[1])
                 defer { server.send(SIGTERM) }
                 let ada = try await Browser(on: lab[1])
                 defer { ada.end() }
@@ -190,26 +190,35 @@ extension LabSuite {
                 try host.run("curl", "-sf", "-m", "2", "-o", "/dev/null", site).status == 0
             }
             let link = try host.succeed("board", "--print").lastWord
-            return "\(site)\(page)#\(link.components(separatedBy: "=")[1])"
+            return "\(site)\(page)#byline=\(link.components(separatedBy: "=")[1])"
         }
 
+        /// Starts the example CMS. All hosts share one store.
         private func serve(on host: Host) throws -> Child {
+            let store = host.lab[1].directory.path
+            return try start(
+                ["node", "Sources/Web/example/server.mjs", store, "\(Self.port)"], on: host)
+        }
+
+        private func serveReact(on host: Host) throws -> Child {
             let files = FileManager.default
             let site = host.directory.appendingPathComponent("site", isDirectory: true)
             let source = Command.root.appendingPathComponent("Tests/LabTests/cms")
             try files.copyItem(at: source, to: site)
-            for library in [Self.library] + Self.react where files.fileExists(atPath: library) {
+            for library in Self.react {
                 let file = URL(fileURLWithPath: library)
                 try files.copyItem(
                     at: file, to: site.appendingPathComponent(file.lastPathComponent))
             }
+            let options = ["-b", "127.0.0.1", "-d", site.path, "\(Self.port)"]
+            return try start(["/usr/bin/python3", "-m", "http.server"] + options, on: host)
+        }
+
+        private func start(_ server: [String], on host: Host) throws -> Child {
             let log = host.directory.appendingPathComponent("site.log")
             return try Command.start(
-                [
-                    "scripts/lab", "exec", "\(host.number)", "node",
-                    "Tests/LabTests/cms/server.mjs",
-                    "\(Self.port)", site.path, host.lab[1].directory.path,
-                ], lab: host.lab.name, output: log, errors: log)
+                ["scripts/lab", "exec", "\(host.number)"] + server,
+                lab: host.lab.name, output: log, errors: log)
         }
     }
 }

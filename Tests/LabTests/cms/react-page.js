@@ -4,7 +4,7 @@ import { createByline, redeem } from "http://127.0.0.1:7948/byline-redux.js";
 
 const { React: { createElement, useSyncExternalStore }, ReactDOM } = globalThis;
 const url = "http://127.0.0.1:7948";
-const byline = createByline({ url, token: await redeem(url, location.hash.slice(1)) });
+const byline = createByline({ url, token: await redeem(url, location.hash.split("=")[1]) });
 const store = byline.createStore();
 
 const useByline = (select) => useSyncExternalStore(store.subscribe, () => select(store.getState()));

@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 import signal
 import subprocess
 
@@ -24,6 +23,7 @@ from harness import ROOT, STORY, eventually, main, start, steadily
 from page import OPTIONS, Page, row
 
 CMS = ROOT / "Tests/LabTests/cms"
+SERVER = ROOT / "Sources/Web/example/server.mjs"
 BAR = "byline-lock >>>"
 SITE = "http://127.0.0.1:9000"
 LEAD = "Articles/lead.docx"
@@ -185,16 +185,15 @@ def serve_cms(ada, grace):
     for machine in (ada, grace):
         machine.stop_daemon()
         machine.start_daemon({"BYLINE_ALLOW_ORIGIN": SITE})
-    site = shutil.copytree(CMS, ada.scratch / "site")
-    shutil.copy("/usr/share/nodejs/redux/dist/redux.js", site)
+    store = ada.scratch / "store"
     for host in (str(grace.number), GUEST_HOST):
-        start([LAB, "exec", host, "node", CMS / "server.mjs", "9000", site, site, GATEWAY])
+        start([LAB, "exec", host, "env", f"GATEWAY={GATEWAY}", "node", SERVER, store, "9000"])
         probe = [LAB, "exec", host, "curl", "-sfo", os.devnull, SITE]
         eventually("the CMS is served", lambda probe=probe: subprocess.run(probe).returncode == 0)
     for machine in (ada, grace):
         eventually("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
     enable_seats(ada)
-    return site
+    return store
 
 
 def open_cms_as_guest(ada):
@@ -214,7 +213,7 @@ def write(page, text):
 
 
 def colliding(mia, grace):
-    linux = Page.on(grace, f"{SITE}/#{grace.byline('board')['url'].split('=')[1]}")
+    linux = Page.on(grace, f"{SITE}/#byline={grace.byline('board')['url'].split('=')[1]}")
     linux.sees("#status", "live")
     # With the same page, she stays on her own daemon.
     linux.new_tab(SITE)

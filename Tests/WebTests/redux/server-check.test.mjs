@@ -165,7 +165,8 @@ test("the rule compares sequences as numbers, and judges a malformed request by 
 });
 
 test("the example server has the manual's rule", () => {
-  assert.ok(readFileSync(new URL("../../LabTests/cms/server.mjs", import.meta.url), "utf8").includes(String(mayStore)));
+  const server = readFileSync(new URL("../../../Sources/Web/example/server.mjs", import.meta.url), "utf8");
+  assert.ok(server.includes(String(mayStore)));
 });
 
 test("setUpByline returns a running client with its store", () => withTabs({}, async ({ ada }) => {

@@ -1,0 +1,35 @@
+// A small CMS in plain Redux. Start reading here; server.mjs says how to run it.
+
+// With a bundler, import from "byline-redux" and "redux".
+import { createByline, signIn } from "../redux/byline-redux.js";
+import { request } from "./api.js";
+import { setUpEditor } from "./editor.js";
+import { flags, isFlagAction } from "./flags.js";
+import { setUpList } from "./list.js";
+import { followOrder, isOrderChange, order } from "./order.js";
+
+const { applyMiddleware, combineReducers, createStore } = /** @type {any} */ (globalThis).Redux;
+
+// `signIn` reads a link's single-use code from `#byline=CODE`. A browser loads no page for a new fragment.
+addEventListener("hashchange", () => location.hash.startsWith("#byline=") && location.reload());
+const { daemon, gateway } = await request("GET", "/settings");
+const credentials = await signIn({ local: daemon, gateway, serverChecksBase: true });
+
+const byline = createByline({
+  ...credentials,
+  serverChecksBase: true,
+  // Members can emit anything, so let in only this app's actions.
+  accept: (action) => isFlagAction(action) || isOrderChange(action),
+  // A colleague is about to get the article.
+  onYield: () => editor.save(),
+});
+const store = createStore(
+  combineReducers({ byline: byline.reducer, flags, order }),
+  applyMiddleware(byline.middleware),
+);
+
+const editor = setUpEditor(byline);
+setUpList(byline, store, editor.open);
+followOrder(byline, store);
+byline.defineElements();
+byline.start();

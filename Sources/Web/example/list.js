@@ -1,0 +1,70 @@
+// Renders the store: who is here, and the running order. <byline-holder> says who edits each article.
+
+import { flag, unflag } from "./flags.js";
+import { move } from "./order.js";
+
+/** @import { Byline, Member } from "../redux/byline-redux.js" */
+/** @import { Article, Store } from "./order.js" */
+
+/** @type {(selector: string, within?: ParentNode) => any} */
+const find = (selector, within = document) => within.querySelector(selector);
+
+/**
+ * A screen reader may repeat a status whenever it is set.
+ * @type {(selector: string, text?: string | null) => void}
+ */
+function show(selector, text) {
+  if (find(selector).textContent !== (text ?? "")) find(selector).textContent = text;
+}
+
+/** @param {Member} member */
+function personItem({ editor, self }) {
+  const item = document.createElement("li");
+  item.textContent = self ? `${editor} (you)` : editor;
+  item.classList.toggle("self", self);
+  return item;
+}
+
+/** @type {(byline: Byline, store: Store, open: (article: Article) => void) => void} */
+export function setUpList(byline, store, open) {
+  const list = find("#articles");
+
+  /** @param {Article} article */
+  function createRow(article) {
+    const row = find("template").content.firstElementChild.cloneNode(true);
+    row.id = article.id;
+    find(".edit", row).textContent = article.headline;
+    find(".edit", row).onclick = () => open(article);
+    find("byline-holder", row).setAttribute("article", article.id);
+    return row;
+  }
+
+  /** @type {(article: Article, place: number, articles: Article[]) => void} */
+  function renderRow(article, place, articles) {
+    const row = document.getElementById(article.id) ?? createRow(article);
+    const [flagButton, up, down] = [".flag", ".up", ".down"].map((part) => find(part, row));
+    const flaggedBy = store.getState().flags.present[article.id];
+    flagButton.textContent = flaggedBy ? `Flagged by ${flaggedBy}` : "Flag";
+    flagButton.classList.toggle("set", Boolean(flaggedBy));
+    flagButton.onclick = () => store.dispatch(flaggedBy ? unflag(article.id) : flag(article.id));
+    up.disabled = place === 0;
+    up.onclick = () => move(store, article.id, articles[place - 1].id);
+    down.disabled = place === articles.length - 1;
+    down.onclick = () => move(store, article.id, articles[place + 2]?.id ?? null);
+    if (list.children[place] !== row) list.insertBefore(row, list.children[place] ?? null);
+  }
+
+  store.subscribe(() => {
+    const state = store.getState();
+    const { status, cause } = state.byline.connection;
+    show("#status", status);
+    show("#cause", cause);
+    show("#problem", state.order.problem);
+    const people = status === "live" ? byline.selectors.whoIsHere(state) : [];
+    find("#people").replaceChildren(...people.map(personItem));
+    // A row that moves loses the focus.
+    const focused = find("#articles :focus");
+    state.order.articles.forEach(renderRow);
+    focused?.focus({ preventScroll: true });
+  });
+}

@@ -1,0 +1,2 @@
+// Lets the type checker read server.mjs without the package @types/node.
+declare module "node:*";

@@ -1,0 +1,123 @@
+"""The example CMS as `scripts/demo --stay` starts it, and its server alone."""
+
+import concurrent.futures
+import http.client
+import json
+import subprocess
+
+from canary import Canary, needs, needs_node
+from harness import PATIENCE_SECONDS, ROOT, start
+from seats import BAR, SERVER, write
+from test_demo import Demo
+
+REDUX = "/usr/share/nodejs/redux/dist/redux.js"
+
+
+class Windows:
+    """The windows of one browser, by editor."""
+
+    def __init__(self, page, links):
+        self.page, self.windows = page, {}
+        for editor, link in links.items():
+            page.new_tab(link, closes_last=False)
+            page.sees("#people .self", editor)
+            self.windows[editor] = page.target, page.session
+
+    def __getitem__(self, editor):
+        self.page.target, self.page.session = self.windows[editor]
+        self.page.call("Page.bringToFront")
+        return self.page
+
+
+@needs("/usr/bin/chromium", REDUX)
+@needs_node()
+class InTheDemo(Canary):
+    def test_two_editors_in_one_browser_share_locks_flags_and_the_running_order(self):
+        demo = Demo(self)
+        links = demo.printed(r"http://\S+#byline=\S+")
+        windows = Windows(self.browse("about:blank"), links)
+        windows["Ada"].sees("#people li", "Grace")
+        self.take_over(windows)
+
+        windows["Grace"].click("#mayor .flag")
+        windows["Ada"].sees("#mayor .flag", "Flagged by Grace")
+        windows["Ada"].click("#mayor .up")
+        windows["Grace"].sees("#mayor:first-child")
+        windows["Grace"].click("#ferry .down")
+        windows["Ada"].sees("#ferry:last-child")
+
+        # The browser has kept her sign-in, so the used link works again.
+        ada = windows["Ada"]
+        ada.new_tab(links["Ada"])
+        ada.sees("#people .self", "Ada")
+        ada.sees("#mayor:first-child .flag", "Flagged by Grace")
+        ada.sees("#ferry:last-child")
+        ada.check("example")
+
+    def take_over(self, windows):
+        windows["Ada"].click("#budget .edit")
+        write(windows["Ada"], " It was close")
+        grace = windows["Grace"]
+        grace.sees("#budget em", "Ada is editing, with unsaved changes")
+        grace.click("#budget .edit")
+        grace.sees(f"{BAR} .choices", "Ask", "Wait", "Take over")
+        grace.click(f"{BAR} [data-verb=take]")
+        grace.click(f"{BAR} [data-verb=takeNow]")
+        grace.sees("byline-lock[state=editing]")
+        # On a busy machine, Ada's save can miss the take-over's 5 seconds. Her text then stays in her window.
+        if "Ada saved it." in grace.texts(f"{BAR} p"):
+            grace.sees("textarea", "a single vote. It was close")
+        windows["Ada"].sees("byline-lock[state=lost] textarea", "a single vote. It was close")
+
+
+@needs(REDUX)
+@needs_node()
+class Server(Canary):
+    def serve(self):
+        server = start(["node", SERVER, self.scratch, "0", "0"], stdout=subprocess.PIPE, text=True)
+        self.sites = [server.stdout.readline().strip().removeprefix("http://") for _ in range(2)]
+        return server
+
+    def request(self, method, path, body=None, site=0, **headers):
+        connection = http.client.HTTPConnection(self.sites[site], timeout=PATIENCE_SECONDS)
+        try:
+            connection.request(method, path, json.dumps(body) if isinstance(body, dict) else body, headers)
+            response = connection.getresponse()
+            return response.status, response.read()
+        finally:
+            connection.close()
+
+    def test_concurrent_saves_and_moves_on_two_ports_use_one_store_that_outlasts_a_restart(self):
+        def save(number):
+            body = {"text": str(number), "revision": "0"}
+            return self.request("PUT", "/articles/budget", body, site=number % 2)[0]
+
+        def move(site, article, before):
+            return self.request("PATCH", "/order", {"article": article, "before": before}, site)[0]
+
+        server = self.serve()
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            statuses = list(pool.map(save, range(8)))
+            self.assertEqual(list(pool.map(move, (0, 1), ("mayor", "ferry"), ("budget", None))), [200, 200])
+        self.assertEqual(sorted(statuses), [200] + [409] * 7)
+        server.kill()
+        self.serve()
+        article = json.loads(self.request("GET", "/articles/budget")[1])
+        self.assertEqual(article["text"], str(statuses.index(200)))
+        order = json.loads(self.request("GET", "/order")[1])
+        self.assertEqual([one["id"] for one in order["articles"]], ["mayor", "budget", "weather", "ferry"])
+
+    def test_a_bad_request_gets_an_error_and_stores_nothing(self):
+        self.serve()
+        outside = ("/server.mjs", "/redux/", "/redux/../../../README.md", f"/{ROOT}/README.md", "/%", "//")
+        for path in (*outside, "/articles/", "/articles/order", "/articles/../budget"):
+            self.assertEqual(self.request("GET", path)[0], 404, path)
+        save = {"text": "Text", "revision": "0"}
+        for body in ("", "{", "null", "[]", save | {"text": 7}, save | {"sequence": {"toString": 0}}):
+            self.assertEqual(self.request("PUT", "/articles/budget", body)[0], 400, body)
+        for article, before in (("ferry", "ferry"), ("ferry", "none"), ("none", None), ([], None)):
+            self.assertEqual(self.request("PATCH", "/order", {"article": article, "before": before})[0], 400)
+        self.assertEqual(self.request("PUT", "/articles/budget", save | {"text": "x" * 2_000_000})[0], 413)
+        self.assertEqual(self.request("PUT", "/articles/budget", save, Host="other.example")[0], 403)
+        self.assertEqual(list(self.scratch.iterdir()), [])
+        self.assertEqual(self.request("PUT", "/articles/budget", save)[0], 200)

@@ -1,9 +1,11 @@
 """Runs Byline's real programs, on loopback or in scripts/lab, for the scripts and the Python tests."""
 
 import contextlib
+import http.client
 import json
 import os
 import shlex
+import socket
 import subprocess
 import sys
 import time
@@ -146,6 +148,18 @@ class Machine:
             return None
         self.daemon.terminate()
         return self.daemon.wait(command_seconds())
+
+    def socket_path(self) -> Path:
+        return self.home / "byline.sock"
+
+    def request(self, method: str, path: str, body: object = None) -> http.client.HTTPResponse:
+        """Sends a request to the daemon's socket. The connection ends with the response."""
+        connection = http.client.HTTPConnection("localhost")
+        with socket.socket(socket.AF_UNIX) as connection.sock:
+            connection.sock.settimeout(patience_seconds)
+            connection.sock.connect(str(self.socket_path()))
+            connection.request(method, path, None if body is None else json.dumps(body))
+            return connection.getresponse()
 
     def address(self) -> str:
         return f"10.77.0.{self.host}:{PORT}" if self.host else f"127.0.0.1:{self.byline('status')['port']}"

@@ -2,7 +2,7 @@
 
 To run one: BYLINE_BIN=$PWD/.build/release /usr/bin/python3 -B -m unittest discover -s Tests/Canaries -k vim
 
-Importing this module makes the lab's modules in Tests/LabTests/integrations importable.
+Importing this module makes scripts/kit.py and the lab's modules in Tests/LabTests/integrations importable.
 """
 
 import contextlib
@@ -21,21 +21,12 @@ import unittest
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "LabTests/integrations"))
 
 import harness
-from harness import eventually
+import kit
+from kit import eventually
 from page import Page
 
-harness.PATIENCE_SECONDS = 90
+harness.PATIENCE_SECONDS = kit.patience_seconds = 90
 PR_SET_CHILD_SUBREAPER = 36
-# These keep a daemon off the network, the usual ports and the desktop.
-SETTINGS = {
-    "BYLINE_INTERFACE": "lo",
-    "BYLINE_DISCOVERY": "off",
-    "BYLINE_PORT": "0",
-    "BYLINE_BOARD_PORT": "0",
-    "BYLINE_NO_NOTIFY": "true",
-    "DBUS_SYSTEM_BUS_ADDRESS": "unix:path=/nonexistent",
-    "DBUS_SESSION_BUS_ADDRESS": "unix:path=/nonexistent",
-}
 
 
 def needs(*paths):
@@ -65,23 +56,9 @@ def sees_listener(port):
     eventually(f"port {port} accepts connections", accepts)
 
 
-def only_with(environment):
-    """Returns the command that runs another with no other variables."""
-    return ["env", "-i", *(f"{name}={value}" for name, value in environment.items())]
-
-
-def meet(*machines):
-    def have_met():
-        statuses = [machine.byline("status") for machine in machines]
-        are_connected = all(one["peers"] == len(machines) - 1 and not one["cutOff"] for one in statuses)
-        return are_connected and len({one["stateDigest"] for one in statuses}) == 1
-
-    eventually("all are connected, and have the same state", have_met)
-
-
 def end_children():
-    while harness.children:
-        with contextlib.suppress(BrokenPipeError), harness.children.pop() as child:
+    while kit.children:
+        with contextlib.suppress(BrokenPipeError), kit.children.pop() as child:
             child.kill()
     while orphans := subprocess.run(["pgrep", "-P", str(os.getpid())], capture_output=True).stdout.split():
         for pid in map(int, orphans):
@@ -105,24 +82,15 @@ def ending_descendants():
 
 class LoopbackMachine(harness.Machine):
     def __init__(self, number, scratch, settings):
-        super().__init__(number, str(scratch / str(number) / "state"), scratch)
-        self.environment |= {"XDG_RUNTIME_DIR": str(self.scratch), "TMPDIR": str(self.scratch)}
-        self.environment |= SETTINGS | settings
-
-    def launcher(self):
-        return only_with(self.environment)
+        super().__init__(number, str(scratch / str(number) / "state"), scratch, is_in_lab=False)
+        self.environment |= settings
 
     def start(self, *arguments, **options):
         with open(self.scratch / "byline.log", "a") as log:
             return super().start(*arguments, **options | {"stdout": log, "stderr": log})
 
     def stop_daemon(self):
-        if self.daemon:
-            self.daemon.terminate()
-            assert self.daemon.wait(harness.PATIENCE_SECONDS) == 0
-
-    def address(self):
-        return f"127.0.0.1:{self.byline('status')['port']}"
+        assert super().stop_daemon() in (None, 0)
 
 
 class LoopbackPage(Page):
@@ -167,15 +135,10 @@ class Canary(unittest.TestCase):
 
     def newsroom(self, *editors, **settings):
         """Returns a machine for each editor, once their daemons have met."""
-        founder, *others = machines = [self.machine(**settings) for _ in editors]
-        founder.byline("init", "The Daily Example", "--name", editors[0])
-        founder.start_daemon()
-        for machine, editor in zip(others, editors[1:], strict=True):
-            if machine.environment["BYLINE_DISCOVERY"] == "off":
-                machine.environment["BYLINE_PEER"] = founder.address()
-            machine.byline("join", founder.byline("invite")["code"], "--name", editor)
-            machine.start_daemon()
-        meet(*machines)
+        machines = [self.machine(**settings) for _ in editors]
+        for machine, editor in zip(machines, editors, strict=True):
+            machine.editor = editor
+        kit.newsroom(*machines)
         return machines
 
     def browse(self, url, preferences=None):

@@ -1,8 +1,9 @@
 """Editors and a guest use Byline's pages in Chromium."""
 
-from canary import Canary, free_port, needs, only_with, sees_listener
+from canary import Canary, free_port, needs, sees_listener
 from guests import let_go, sign_in
 from harness import STORY, eventually
+from kit import only_with
 from page import row
 
 

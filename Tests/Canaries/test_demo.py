@@ -8,22 +8,19 @@ import shlex
 import signal
 import subprocess
 import tempfile
-import time
 import unittest
 import urllib.parse
 from pathlib import Path
 
-DEMO = Path(__file__).resolve().parents[2] / "scripts/demo"
+from canary import kit
+
+DEMO = kit.ROOT / "scripts/demo"
 PATIENCE_SECONDS = 300
 BOARD_LINK = r"http://\S+#code=\S+"
 
 
 def eventually(what, probe):
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not (value := probe()):
-        assert time.monotonic() < deadline, f"not within {PATIENCE_SECONDS} s: {what}"
-        time.sleep(0.2)
-    return value
+    return kit.eventually(what, probe, PATIENCE_SECONDS)
 
 
 def editor_behind(link):

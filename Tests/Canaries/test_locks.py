@@ -1,7 +1,8 @@
 """Daemons find each other, and agree on who holds an article."""
 
-from canary import Canary, meet
+from canary import Canary
 from harness import STORY, eventually
+from kit import meet
 
 
 class Locks(Canary):

@@ -1,19 +1,17 @@
 """Serves the example CMS of Sources/Web/example, on a port of its own for each editor."""
 
 import contextlib
-import http.client
 import json
 import os
 import shutil
-import socket
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
 import processes
-from editor import TIMEOUT_SECONDS, DemoError, Editor, wait_until
+from editor import Editor
+from kit import ROOT, Failure, eventually
 
-ROOT = Path(__file__).resolve().parents[2]
 OLDEST_NODE = 18
 TEXTS = {
     "budget": "The council passed next year's budget on Tuesday night, by a single vote.",
@@ -36,7 +34,7 @@ def serving(editors: list[Editor], directory: Path) -> Iterator[dict[Editor, str
     with contextlib.ExitStack() as stack:
         try:
             sites = start(editors, directory, stack)
-        except DemoError as error:
+        except Failure as error:
             sites = {}
             print(f"""
 The Redux app cannot start: {error}
@@ -49,11 +47,11 @@ Then start the demo again. The boards work without them.""")
 def start(editors: list[Editor], directory: Path, stack: contextlib.ExitStack) -> dict[Editor, str]:
     """Starts the server, which ends with the stack."""
     if not has_node():
-        raise DemoError("Node is missing or too old.")
+        raise Failure("Node is missing or too old.")
     directory.mkdir()
     for article, text in TEXTS.items():
         (directory / f"{article}.json").write_text(json.dumps({"text": text, "revision": 1}))
-    ports = [f"0={editor.query('status')['board']['url'].rstrip('/')}" for editor in editors]
+    ports = [f"0={editor.byline('status')['board']['url'].rstrip('/')}" for editor in editors]
     output, errors = directory / "addresses", directory / "server.log"
     with output.open("w") as stdout, errors.open("w") as stderr:
         server = subprocess.Popen(
@@ -64,12 +62,12 @@ def start(editors: list[Editor], directory: Path, stack: contextlib.ExitStack) -
         )
     stack.callback(server.wait)
     stack.callback(server.terminate)
-    wait_until(
+    eventually(
         "its server listens",
         lambda: server.poll() is not None or output.read_text().count("\n") == len(editors),
     )
     if server.returncode is not None:
-        raise DemoError(errors.read_text().strip())
+        raise Failure(errors.read_text().strip())
     sites = dict(zip(editors, output.read_text().split(), strict=True))
     for editor, site in sites.items():
         allow(editor, site)
@@ -78,18 +76,12 @@ def start(editors: list[Editor], directory: Path, stack: contextlib.ExitStack) -
 
 def allow(editor: Editor, site: str) -> None:
     """Does what *Allow a site* does on her board."""
-    with contextlib.closing(http.client.HTTPConnection("localhost")) as connection:
-        connection.sock = socket.socket(socket.AF_UNIX)
-        connection.sock.settimeout(TIMEOUT_SECONDS)
-        connection.sock.connect(str(editor.home / "byline.sock"))
-        body = json.dumps({"origin": site, "allowed": True})
-        connection.request("POST", "/v1/board/origins", body, {"Content-Type": "application/json"})
-        response = connection.getresponse()
+    with editor.request("POST", "/v1/board/origins", {"origin": site, "allowed": True}) as response:
         if response.status != 200:
-            raise DemoError(f"{editor.name}'s daemon does not allow {site}: {response.read().decode()}")
+            raise Failure(f"{editor.editor}'s daemon does not allow {site}: {response.read().decode()}")
 
 
 def link(editor: Editor, site: str) -> str:
     """A link that signs her in, with the single-use code of a link to her board."""
-    _, code = editor.query("board")["url"].split("#code=")
+    _, code = editor.byline("board")["url"].split("#code=")
     return f"{site}/#byline={code}"

@@ -25,9 +25,9 @@ def end_with_parent() -> None:
 def running_programs() -> set[int]:
     """Byline's programs among the children, and the shells that clean up after its watchers.
 
-    Any other child is a window, which may have unsaved text.
+    A program is named `env` while it starts. Any other child is a window, which may have unsaved text.
     """
-    command = ["pgrep", "--parent", str(os.getpid()), "--exact", "bylined?|sh"]
+    command = ["pgrep", "--parent", str(os.getpid()), "--exact", "bylined?|env|sh"]
     return {int(pid) for pid in subprocess.run(command, stdout=subprocess.PIPE).stdout.split()}
 
 

@@ -6,7 +6,8 @@ import shutil
 import time
 from pathlib import Path
 
-from editor import Editor, wait_until
+from editor import Editor
+from kit import eventually, meet, newsroom
 
 ARTICLES = {
     "budget.md": "# Budget passes\n\nThe council passed the budget by one vote.\n",
@@ -20,10 +21,7 @@ DISPUTED = "harbour.md"
 
 def set_up(ada: Editor, grace: Editor, linus: Editor, folder: Path) -> None:
     editors = (ada, grace, linus)
-    ada.create_newsroom("The Daily Example")
-    grace.join([ada])
-    linus.join([ada, grace])
-    settle(*editors)
+    newsroom(*editors)
 
     folder.mkdir()
     # A file that is newer than the last save would count as made from that save.
@@ -32,56 +30,47 @@ def set_up(ada: Editor, grace: Editor, linus: Editor, folder: Path) -> None:
         (folder / name).write_text(text)
         os.utime(folder / name, (an_hour_ago, an_hour_ago))
     ada.watch(folder, "--share")
-    make_conflict(ada, grace, folder)
+    make_conflict(ada, grace, linus, folder)
     linus.watch(folder, "--share")
 
-    ada.run("claim", str(folder / "budget.md"), "--desk", "politics", "--title", "Budget passes")
-    grace.run("claim", str(folder / "library.md"), "--desk", "culture", "--title", "Library opens on Sundays")
-    linus.run("claim", str(folder / "derby.md"), "--desk", "sport", "--title", "Derby ends in a draw")
-    settle(*editors)
-    grace.run("ask", str(folder / "budget.md"), "I have the mayor's quote", "--within", "1d")
-    settle(*editors)
+    ada.output("claim", folder / "budget.md", "--desk", "politics", "--title", "Budget passes")
+    grace.output("claim", folder / "library.md", "--desk", "culture", "--title", "Library opens on Sundays")
+    linus.output("claim", folder / "derby.md", "--desk", "sport", "--title", "Derby ends in a draw")
+    meet(*editors)
+    grace.output("ask", str(folder / "budget.md"), "I have the mayor's quote", "--within", "1d")
+    meet(*editors)
 
 
-def settle(*editors: Editor) -> None:
-    def is_settled() -> bool:
-        statuses = [editor.query("status") for editor in editors]
-        are_connected = all(status["connectivity"] == "connected" for status in statuses)
-        return are_connected and len({status["stateDigest"] for status in statuses}) == 1
-
-    wait_until("the daemons have the same state", is_settled)
-
-
-def make_conflict(ada: Editor, grace: Editor, folder: Path) -> None:
+def make_conflict(ada: Editor, grace: Editor, linus: Editor, folder: Path) -> None:
     """Grace edits a copy while Ada edits the original. Her text then arrives as Syncthing would bring it."""
-    copy = grace.directory / folder.name
+    copy = grace.folder / folder.name
     shutil.copytree(folder, copy)
     watcher = grace.watch(copy, "--copy")
     edit(grace, copy / DISPUTED, "four million", "five million")
     watcher.terminate()
     watcher.wait()
-    grace.run("folder", "remove", str(copy))
-    settle(ada, grace)
+    grace.output("folder", "remove", str(copy))
+    meet(ada, grace, linus)
     edit(ada, folder / DISPUTED, "in May", "in June")
-    settle(ada, grace)
+    meet(ada, grace, linus)
 
     grace.watch(folder, "--share")
     suffix = time.strftime(".sync-conflict-%Y%m%d-%H%M%S-GRACE22.md")
     (copy / DISPUTED).rename((folder / DISPUTED).with_suffix(suffix))
     shutil.rmtree(copy)
-    wait_until("both have found the conflict file", lambda: all(map(has_conflict_file, (ada, grace))))
+    eventually("both have found the conflict file", lambda: all(map(has_conflict_file, (ada, grace))))
 
 
 def has_conflict_file(editor: Editor) -> bool:
-    texts = [text for conflict in editor.query("conflicts") for text in conflict["texts"]]
+    texts = [text for conflict in editor.byline("conflicts") for text in conflict["texts"]]
     return any(text["place"] == "conflictFile" for text in texts)
 
 
 def edit(editor: Editor, file: Path, old: str, new: str) -> None:
     """Claims a file, replaces some words, and releases it."""
-    editor.run("claim", str(file))
-    wait_until(f"{editor.name} has kept the first text", lambda: editor.query("versions", str(file)))
+    editor.output("claim", str(file))
+    eventually(f"{editor.editor} has kept the first text", lambda: editor.byline("versions", str(file)))
     file.write_text(file.read_text().replace(old, new))
     revision = hashlib.sha256(file.read_bytes()).hexdigest()[:16]
-    wait_until(f"{editor.name}'s save is recorded", lambda: revision in editor.run("locks", "--json"))
-    editor.run("release", str(file))
+    eventually(f"{editor.editor}'s save is recorded", lambda: revision in editor.output("locks", "--json"))
+    editor.output("release", str(file))

@@ -4,6 +4,7 @@ Runs three editors with the programs of that directory until a signal arrives: `
 """
 
 import contextlib
+import os
 import signal
 import subprocess
 import sys
@@ -11,15 +12,16 @@ import tempfile
 from pathlib import Path
 
 import example
+import kit
 import processes
 import scene
-from editor import DemoError, Editor
+from editor import Editor
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
 def app_instructions(sites: dict[Editor, str]) -> str:
-    links = "\n".join(f"  {editor.name:6} {example.link(editor, site)}" for editor, site in sites.items())
+    links = "\n".join(f"  {editor.editor:6} {example.link(editor, site)}" for editor, site in sites.items())
     return f"""
 Open the Redux app of Sources/Web/example in two windows, in a browser on this machine:
 
@@ -34,8 +36,8 @@ def instructions(ada: Editor, grace: Editor, folder: Path, sites: dict[Editor, s
 Ada, Grace and Linus share the folder {folder}.
 Open two of their boards side by side, in a browser on this machine:
 
-  Ada    {ada.query("board")["url"]}
-  Grace  {grace.query("board")["url"]}
+  Ada    {ada.byline("board")["url"]}
+  Grace  {grace.byline("board")["url"]}
 
 Grace has asked for budget.md: answer her on Ada's board.
 Both have changed {scene.DISPUTED}: press Merge on either board.
@@ -85,13 +87,14 @@ def run(programs: Path, scratch: Path) -> None:
 
 
 def main(programs: Path) -> None:
+    kit.patience_seconds *= int(os.environ.get("PATIENCE") or 1)
     processes.adopt_orphans()
     for number in STOP_SIGNALS:
         signal.signal(number, stop)
     with tempfile.TemporaryDirectory(prefix="byline-demo-") as scratch:
         try:
             run(programs, Path(scratch))
-        except (DemoError, OSError, subprocess.TimeoutExpired) as error:
+        except (kit.Failure, OSError, subprocess.TimeoutExpired) as error:
             for log in sorted(Path(scratch).glob("*/*.log")):
                 print(f"---- {log}\n{log.read_text()[-2000:]}", file=sys.stderr)
             sys.exit(f"demo: {error}; fix the cause, or set PATIENCE=5 on a slow machine")

@@ -1,8 +1,6 @@
 """A machine on loopback as a script sees it: by its default paths, its events and its socket."""
 
-import http.client
 import json
-import socket
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -38,11 +36,5 @@ class Editor(kit.Machine):
 
         return kit.eventually(f"the event {name} arrives", first)
 
-    def request(self, method: str, path: str, body: object = None) -> http.client.HTTPResponse:
-        """Sends a request to the daemon's socket."""
-        connection = http.client.HTTPConnection("localhost")
-        connection.sock = socket.socket(socket.AF_UNIX)
-        connection.sock.settimeout(kit.patience_seconds)
-        connection.sock.connect(str(next(file for file in self.sockets.values() if file.exists())))
-        connection.request(method, path, None if body is None else json.dumps(body))
-        return connection.getresponse()
+    def socket_path(self) -> Path:
+        return next(file for file in self.sockets.values() if file.exists())

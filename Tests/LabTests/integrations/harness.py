@@ -14,22 +14,14 @@ import threading
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path.append(str(ROOT / "scripts"))
+
+import kit  # noqa: E402
+from kit import children, eventually, lab, start  # noqa: E402, F401
+
 PROGRAMS = os.environ["BYLINE_BIN"]
 STORY = "Articles/story.md"
-PATIENCE_SECONDS = 25
-children = []
-
-
-def eventually(what, probe, seconds=None):
-    """Returns the first true result of the probe."""
-    seconds = seconds or PATIENCE_SECONDS
-    end = time.monotonic() + seconds
-    while True:
-        is_last = time.monotonic() >= end
-        if result := probe():
-            return result
-        assert not is_last, f"not within {seconds} s: {what}"
-        time.sleep(0.05)
+PATIENCE_SECONDS = kit.patience_seconds = 25
 
 
 def steadily(what, probe, seconds):
@@ -39,53 +31,28 @@ def steadily(what, probe, seconds):
         time.sleep(0.1)
 
 
-def start(command, **options):
-    children.append(subprocess.Popen(command, **options))
-    return children[-1]
-
-
-class Machine:
-    def __init__(self, number, home, scratch):
-        self.number, self.home = number, pathlib.Path(home)
+class Machine(kit.Machine):
+    def __init__(self, number, home, scratch, is_in_lab=True):
+        host = number if is_in_lab else None
+        super().__init__(f"Editor {number}", pathlib.Path(PROGRAMS), pathlib.Path(home), host)
+        self.number = number
         self.scratch = scratch / str(number)
         self.folder = self.scratch / "Articles"
         self.folder.mkdir(parents=True)
         (self.folder / ".byline").write_text("Articles\n")
         self.story = self.folder / "story.md"
         self.story.write_text("First draft.\n")
-        self.environment = {
+        self.environment = ({} if is_in_lab else self.environment) | {
             "BYLINE_HOME": home, "HOME": str(self.scratch), "LANG": "C.UTF-8", "SHELL": "/bin/sh",
             "PATH": f"{PROGRAMS}:{ROOT}/.build/editors/bin:/usr/bin:/bin",
         }
-        self.daemon = None
 
-    def launcher(self):
-        """Returns the command that runs another on this machine."""
-        return [f"{ROOT}/scripts/lab", "exec", str(self.number)]
-
-    def start_daemon(self, environment=()):
-        variables = [f"{name}={value}" for name, value in dict(environment).items()]
-        with open(self.home.parent / "bylined.log", "a") as log:
-            command = [*self.launcher(), "env", *variables, "bylined"]
-            self.daemon = start(command, stdout=log, stderr=log)
-        eventually("the daemon answers", lambda: self.run("status").returncode == 0)
-
-    def stop_daemon(self):
-        self.daemon.terminate()
-        self.daemon.wait()
-
-    def run(self, *arguments, **options):
-        return subprocess.run(
-            ["byline", *map(str, arguments)], env=self.environment, cwd=self.folder, text=True,
-            capture_output=True, timeout=60, **options)
-
-    def byline(self, *arguments):
-        result = self.run(*arguments, "--json")
-        assert result.returncode == 0, result
-        return json.loads(result.stdout)
+    def command(self, *arguments):
+        """The command line runs outside the lab, and reaches its daemon by the socket."""
+        return ["byline", *map(str, arguments)]
 
     def start(self, *arguments, **options):
-        return start(["byline", *map(str, arguments)], env=self.environment, cwd=self.folder, **options)
+        return start(self.command(*arguments), env=self.environment, cwd=self.folder, **options)
 
     def lock(self, article=STORY):
         return next((lock for lock in self.byline("locks") if lock["article"] == article), None)
@@ -212,10 +179,6 @@ class Peer:
         assert self.request("no/such/method")["error"]["code"] == -32601
 
 
-def lab(*words):
-    subprocess.run([ROOT / "scripts/lab", *map(str, words)], check=True)
-
-
 def connect(machines):
     for machine in machines:
         machine.start_daemon()
@@ -237,7 +200,4 @@ def main(scenarios, is_founded=True):
                 connect(machines)
             scenarios[name](*machines)
         finally:
-            for child in reversed(children):
-                with contextlib.suppress(ProcessLookupError):
-                    child.kill()
-                child.wait()
+            kit.end_children()

@@ -6,8 +6,8 @@ import sqlite3
 import tarfile
 import time
 
-from canary import Canary, end_children, meet
-from harness import ROOT
+from canary import Canary, end_children
+from kit import ROOT, meet
 
 
 def one_release_of_each_format():
@@ -44,11 +44,13 @@ def fields(rows, *names):
 
 
 def stored(output_of):
+    # An entry without an id is an alert about a file, and the folders are not restored.
+    notices = [one for one in output_of("notices --keep") if "notice" in one]
     return {
         "members": fields(output_of("members"), "member", "editor", "device", "role"),
         "locks": fields(output_of("locks"), "article", "claim", "token", "since"),
         "history": fields(output_of("history")["tenures"], "article", "token", "since"),
-        "notices": fields(output_of("notices --keep"), "notice", "event", "article", "at"),
+        "notices": fields(notices, "notice", "event", "article", "at"),
     }
 
 

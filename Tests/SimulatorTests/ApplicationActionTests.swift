@@ -169,8 +169,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(.slow)
-    func `a member that missed more actions than are retained receives the newest`() throws {
+    @Test func `a member that missed more actions than are retained receives the newest`() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         emit(0..<10, cluster, by: 0)
@@ -197,6 +196,68 @@ import Testing
         cluster.settle()
     }
 
+    /// Returns the numbers of the actions that a new page gets.
+    private func window(_ cluster: Cluster, _ index: Int) -> [Int] {
+        cluster[index].state.log.deliveredActions.map {
+            Int($0.payload[0]) << 8 | Int($0.payload[1])
+        }
+    }
+
+    @Test(arguments: [(16, [0, 1]), (64, [])] as [(Int64, [Int])])
+    func `a restart gives everybody the last day's actions, and no older ones`(
+        hours: Int64, expected: [Int]
+    ) {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(2))
+        cluster.stop(2)
+        for index in [0, 1] {
+            emit([index], cluster, by: index)
+            cluster.run(.seconds(2))
+        }
+        [0, 1].forEach(cluster.stop)
+        cluster.run(.seconds(1))
+        cluster.leap(.seconds(hours * 3_600))
+        for index in [0, 2, 1] {
+            cluster.start(index)
+            cluster.run(.seconds(5))
+            #expect(window(cluster, index) == expected)
+        }
+        #expect(cluster[2].actions.count == expected.count, "also on an open stream")
+        cluster.settle()
+    }
+
+    @Test(arguments: [-2, 2] as [Int64])
+    func `an action lasts a day although its author's clock is wrong`(days: Int64) {
+        let cluster = Cluster(2)
+        cluster.setWallClock(of: 0, by: .days(days))
+        cluster.run(.seconds(5))
+        emit([7], cluster, by: 0)
+        cluster.run(.seconds(2))
+        #expect(told(cluster, 1, by: 0) == [7])
+        for (hours, expected) in [(0, [7]), (23, [7]), (2, [])] as [(Int64, [Int])] {
+            cluster.stop(1)
+            cluster.run(.seconds(1))
+            cluster.leap(.seconds(hours * 3_600))
+            cluster.start(1)
+            cluster.run(.seconds(5))
+            #expect(window(cluster, 1) == expected)
+        }
+    }
+
+    @Test func `a start does not renew the action of an absent author whose clock is ahead`() {
+        let cluster = Cluster(2)
+        cluster.setWallClock(of: 0, by: .days(3))
+        cluster.run(.seconds(5))
+        emit([7], cluster, by: 0)
+        cluster.run(.seconds(2))
+        [0, 1].forEach(cluster.stop)
+        cluster.run(.seconds(1))
+        cluster.leap(.seconds(25 * 3_600))
+        cluster.start(1)
+        cluster.run(.seconds(5))
+        #expect(window(cluster, 1) == [])
+    }
+
     @Test func `an author deletes its actions after a day`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
@@ -221,8 +282,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(.slow)
-    func `after all retained actions expire, a newcomer receives only new ones`() throws {
+    @Test func `after all retained actions expire, a newcomer receives only new ones`() throws {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         let count = NewsroomLimits.actionWindow + 50

@@ -136,6 +136,7 @@ public enum Run {
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
             EffectOrder(), Revivals(), Winners(), MissedWrites(), ClaimState(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
+            SameActions(), ColleaguesWork(),
         ]
     }
 }

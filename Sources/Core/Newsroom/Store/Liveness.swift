@@ -48,9 +48,8 @@ extension NewsroomState {
         case .nothing(let isNews): return isNews
         case .alive(let heard, let echoed, let newRun, let isRecent):
             if let newRun { proveAlive(other, beacon.instance, at: newRun, &out) }
-            guard peers.accept(beacon, from: endpoint, on: source, ago: ago, &out) else {
-                return false
-            }
+            guard peers.accept(beacon, from: endpoint, on: source, ago: ago, isRecent: isRecent)
+            else { return false }
             if beacon.isGoodbye {
                 followPeerDown(peers.markDown(of: other, saysGoodbye: true), &out)
             } else {

@@ -27,7 +27,10 @@ extension NewsroomState {
         let clockStep = timed.time.clockStep(since: now)
         node.now = timed.time
         if membershipState != .stopping {
-            if let clockStep { locking.followClockStep(clockStep, &out) }
+            if let clockStep {
+                locking.followClockStep(clockStep, &out)
+                log.correctActionAges(wasClockSet: true, &out)
+            }
             if slept > NewsroomLimits.goneAfter {
                 resume(after: slept, &out)
                 locking.expireWaits(&out)
@@ -120,6 +123,7 @@ extension NewsroomState {
         peers.dialDue(&out)
         // Expire first, so that expired actions are not rewritten above the tombstone floor.
         log.expireActions(&out)
+        log.correctActionAges(&out)
         locking.collectTombstones(&out)
         removeStrandedSeats(&out)
         let needsRotation = locking.claims.log.peers.membership.facts.needsRotation

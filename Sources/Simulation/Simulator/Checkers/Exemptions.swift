@@ -9,9 +9,9 @@ extension Simulation {
         let hasEither = hasCopy || hasLiar
         return switch invariant {
         case .certificates, .voters: hasEither && options.policy == .quorum
-        case .winners: hasEither && options.policy == .advisory
+        case .winners, .colleaguesWork: hasEither && options.policy == .advisory
         case .tokens: hasCopy && options.policy == .advisory
-        case .honesty, .notices, .unverified, .orphans, .lines, .history: hasEither
+        case .honesty, .notices, .unverified, .orphans, .lines, .history, .sameActions: hasEither
         case .liveness, .strangers, .revivals, .reportedSaves: hasCopy
         case .savePermission, .unsavedLocks, .actions, .sessions, .revisions, .refused: hasLiar
         case .sameState, .oneHolder, .clocks, .caps, .lastRevision, .removals, .missedWrites,

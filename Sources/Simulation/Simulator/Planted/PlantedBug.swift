@@ -21,6 +21,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case removalKeepsNothing
     // Notifications.
     case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice, answerBeforeSending
+    case actionsAgeFromDelivery, colleaguesSaveUnreported
     // Limits on a single member.
     case clockUnbounded
     // Failure detection.
@@ -51,12 +52,17 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     /// Whether the bug appears only when programs open and close sessions.
     var needsSessions: Bool { self == .oneSessionEndsClaim }
     /// Whether the bug appears only when editors report changes.
-    var needsWriters: Bool { self == .unsavedOrphanClaimed || self == .failureTakenForSave }
+    var needsWriters: Bool {
+        [.unsavedOrphanClaimed, .failureTakenForSave, .colleaguesSaveUnreported].contains(self)
+    }
     /// Whether the bug appears only when agents work beside the editors.
     var needsAgents: Bool { self == .exclusiveClaimShared || self == .agentAskTakenForPerson }
     /// Whether the search uses the working-week scenario.
     public var needsWorkingWeek: Bool {
-        [.hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored].contains(self)
+        [
+            .hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored,
+            .actionsAgeFromDelivery,
+        ].contains(self)
     }
     /// The faults injected during the search.
     public var faults: FaultKinds { row.faults }
@@ -66,232 +72,148 @@ extension PlantedBug {
     struct Row {
         let summary: String
         let invariant: Invariant
-        var policy = LockPolicy.advisory
+        let policy: LockPolicy
         let faults: FaultKinds
+
+        init(
+            _ summary: String, _ invariant: Invariant, policy: LockPolicy = .advisory,
+            faults: FaultKinds
+        ) {
+            self.summary = summary
+            self.invariant = invariant
+            self.policy = policy
+            self.faults = faults
+        }
     }
 
     var row: Row {
         switch self {
-        case .highestStampWins, .establishedEvictedByLowerStamp, .withdrawalForgotten,
-            .restampForgotten, .tokenAloneCompared, .ackTwiceInATerm,
-            .quorumPendingCounts, .quorumUnnamedTenure, .quorumOpenPromiseIgnored:
-            lockRow
-        case .instanceNotCompared, .tombstoneFloorIgnored, .lamportNotMerged, .digestOffByOne,
-            .relaysRunOpened, .relaysOmissionBelieved, .relayedEntriesDropped, .unverifiedEntries:
-            replicationRow
-        case .offerIgnored:
-            Row(
-                summary: "anyone can claim an offered article", invariant: .lines,
-                faults: .network)
-        case .clockUnbounded:
-            Row(
-                summary: "a clock starts years ahead", invariant: .caps,
-                faults: .byzantine)
-        case .rosterChangedBeforeItsDisk:
-            Row(
-                summary: "a roster change takes effect before it is on disk",
-                invariant: .refused, faults: .disk)
-        case .removalKeepsNothing:
-            Row(
-                summary: "a removal voids everything that its target has signed",
-                invariant: .removals, policy: .quorum, faults: .none)
-        case .twinReportIgnored:
-            Row(
-                summary: "reports of a key that runs on two machines are ignored",
-                invariant: .clones, faults: .identity)
-        case .oneSessionEndsClaim:
-            Row(
-                summary: "an article is released when only one of its sessions has ended",
-                invariant: .sessions, faults: .none)
-        case .hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored: weekRow
-        case .unsavedOrphanClaimed:
-            Row(
-                summary: "an ordinary claim takes an orphan with unsaved changes",
-                invariant: .unsavedLocks, faults: .process)
-        case .failureTakenForSave:
-            Row(
-                summary: "a failed save counts as a save", invariant: .reportedSaves,
-                faults: .none)
-        case .exclusiveClaimShared, .agentAskTakenForPerson: agentRow
-        case .standingIgnored:
-            Row(
-                summary: "a holder with the better standing withdraws", invariant: .winners,
-                faults: .network)
-        case .missedWriteIgnored:
-            Row(
-                summary: "a holder who cannot catch up may save", invariant: .missedWrites,
-                faults: .network)
-        case .revisionNotCompared:
-            Row(summary: "an old copy may be saved", invariant: .revisions, faults: .none)
-        case .answerBeforeSending:
-            Row(summary: "a claim is answered first", invariant: .effectOrder, faults: .none)
-        default: otherRow
-        }
-    }
-
-    private var agentRow: Row {
-        let summary =
-            self == .exclusiveClaimShared
-            ? "another program joins an exclusive session's claim"
-            : "an agent's ask takes an idle person's lock"
-        return Row(summary: summary, invariant: .agents, faults: .none)
-    }
-
-    private var weekRow: Row {
-        switch self {
-        case .hearingTakenForBeingHeard:
-            Row(
-                summary: "a node that hears its peers counts as connected",
-                invariant: .savePermission, faults: .none)
-        case .knownNetworksIgnored:
-            Row(
-                summary: "the first editor in the office is cut off", invariant: .usefulness,
-                faults: .none)
-        default:
-            Row(
-                summary: "colleagues' claims and revisions are not persisted",
-                invariant: .lastRevision, faults: .none)
-        }
-    }
-
-    private var lockRow: Row {
-        switch self {
         case .highestStampWins:
-            Row(
-                summary: "within a term the highest stamp decides", invariant: .oracle,
-                faults: .network)
+            Row("within a term the highest stamp decides", .oracle, faults: .network)
         case .establishedEvictedByLowerStamp:
             Row(
-                summary: "within a term the lowest stamp beats an established claim",
-                invariant: .oracle, faults: [.network, .process])
-        case .withdrawalForgotten:
-            Row(
-                summary: "the loser does not withdraw", invariant: .notices, faults: .network)
+                "within a term the lowest stamp beats an established claim", .oracle,
+                faults: [.network, .process])
+        case .withdrawalForgotten: Row("the loser does not withdraw", .notices, faults: .network)
         case .restampForgotten:
             Row(
-                summary: "the winner does not claim again above its rivals' tokens",
-                invariant: .tokens,
+                "the winner does not claim again above its rivals' tokens", .tokens,
                 faults: .network)
         case .tokenAloneCompared:
-            Row(
-                summary: "a save under another claim's equal token is permitted",
-                invariant: .tokens, faults: .network)
+            Row("a save under another claim's equal token is permitted", .tokens, faults: .network)
+        case .standingIgnored:
+            Row("a holder with the better standing withdraws", .winners, faults: .network)
         case .ackTwiceInATerm:
-            Row(
-                summary: "a second claim of a term is also acknowledged", invariant: .honesty,
-                faults: .network)
+            Row("a second claim of a term is also acknowledged", .honesty, faults: .network)
         case .quorumPendingCounts:
-            Row(
-                summary: "a pending claim decides", invariant: .oracle, policy: .quorum,
-                faults: .network)
+            Row("a pending claim decides", .oracle, policy: .quorum, faults: .network)
         case .quorumUnnamedTenure:
             Row(
-                summary: "voters ignore a certified held claim that is not named",
-                invariant: .certificates, policy: .quorum, faults: [.network, .process])
-        default:
+                "voters ignore a certified held claim that is not named", .certificates,
+                policy: .quorum, faults: [.network, .process])
+        case .quorumOpenPromiseIgnored:
             Row(
-                summary: "voters ignore an earlier open promise",
-                invariant: .certificates, policy: .quorum, faults: [.network, .process])
-        }
-    }
-
-    private var replicationRow: Row {
-        switch self {
+                "voters ignore an earlier open promise", .certificates, policy: .quorum,
+                faults: [.network, .process])
         case .instanceNotCompared:
             Row(
-                summary: "entries of an older instance are accepted as current",
-                invariant: .liveness, faults: [.network, .process])
+                "entries of an older instance are accepted as current", .liveness,
+                faults: [.network, .process])
         case .tombstoneFloorIgnored:
-            Row(
-                summary: "peers keep a collected tombstone", invariant: .liveness,
-                faults: .process)
-        case .lamportNotMerged:
-            Row(
-                summary: "clocks ignore received stamps", invariant: .clocks,
-                faults: .network)
+            Row("peers keep a collected tombstone", .liveness, faults: .process)
+        case .lamportNotMerged: Row("clocks ignore received stamps", .clocks, faults: .network)
         case .digestOffByOne:
-            Row(
-                summary: "anti-entropy omits the first missing entry",
-                invariant: .liveness, faults: .network)
+            Row("anti-entropy omits the first missing entry", .liveness, faults: .network)
         case .relaysRunOpened:
             Row(
-                summary: "a relay's unsigned delta starts another member's instance",
-                invariant: .liveness, faults: [.network, .process, .byzantine])
+                "a relay's unsigned delta starts another member's instance", .liveness,
+                faults: [.network, .process, .byzantine])
         case .relaysOmissionBelieved:
             Row(
-                summary: "entries that a relay omits count as deleted", invariant: .liveness,
-                faults: [.network, .disk])
-        case .relayedEntriesDropped:
-            Row(
-                summary: "relayed entries are dropped", invariant: .liveness,
-                faults: .network)
-        default:
-            Row(
-                summary: "signatures of statements are not verified", invariant: .strangers,
-                faults: .byzantine)
-        }
-    }
-
-    private var otherRow: Row {
-        switch self {
-        case .promiseNotDurable:
-            Row(
-                summary: "a promise is not persisted", invariant: .honesty,
-                faults: .process)
+                "entries that a relay omits count as deleted", .liveness, faults: [.network, .disk])
+        case .relayedEntriesDropped: Row("relayed entries are dropped", .liveness, faults: .network)
+        case .unverifiedEntries:
+            Row("signatures of statements are not verified", .strangers, faults: .byzantine)
+        case .promiseNotDurable: Row("a promise is not persisted", .honesty, faults: .process)
         case .promiseRecordedAfterItsAck:
-            Row(
-                summary: "an ack is sent before its promise is on disk", invariant: .honesty,
-                faults: .disk)
+            Row("an ack is sent before its promise is on disk", .honesty, faults: .disk)
+        case .ceilingNotReserved:
+            Row("the clock's ceiling is never written", .honesty, faults: .process)
         case .quorumWordBeforeItsDisk:
             Row(
-                summary: "a member sends the end of its claim before it is on disk",
-                invariant: .certificates, policy: .quorum, faults: [.process, .disk])
+                "a member sends the end of its claim before it is on disk", .certificates,
+                policy: .quorum, faults: [.process, .disk])
         case .doneAnsweredAsRefused:
             Row(
-                summary: "a claim takes effect, and is reported as failed",
-                invariant: .refused, faults: [.process, .disk])
-        case .ceilingNotReserved:
+                "a claim takes effect, and is reported as failed", .refused,
+                faults: [.process, .disk])
+        case .rosterChangedBeforeItsDisk:
+            Row("a roster change takes effect before it is on disk", .refused, faults: .disk)
+        case .removalKeepsNothing:
             Row(
-                summary: "the clock's ceiling is never written", invariant: .honesty,
-                faults: .process)
-        case .noticeSentTwice:
-            Row(summary: "a loss is reported twice", invariant: .notices, faults: .network)
-        case .noticeNotSent:
-            Row(summary: "a loss is not reported", invariant: .notices, faults: .network)
+                "a removal voids everything that its target has signed", .removals, policy: .quorum,
+                faults: .none)
+        case .noticeSentTwice: Row("a loss is reported twice", .notices, faults: .network)
+        case .noticeNotSent: Row("a loss is not reported", .notices, faults: .network)
         case .actionOutOfOrder:
+            Row("batched actions are delivered newest first", .actions, faults: .network)
+        case .actionTwice: Row("an action is delivered twice", .actions, faults: .none)
+        case .answerBeforeSending: Row("a claim is answered first", .effectOrder, faults: .none)
+        case .colleaguesSaveUnreported:
             Row(
-                summary: "batched actions are delivered newest first", invariant: .actions,
+                "only a release tells a holder of a colleague's save", .colleaguesWork,
                 faults: .network)
-        case .actionTwice:
-            Row(summary: "an action is delivered twice", invariant: .actions, faults: .none)
-        case .firewallTakenForCrash:
-            Row(
-                summary: "a refused dial counts as a crash although no probe can be sent",
-                invariant: .savePermission, faults: .network)
-        case .hotspotTakenForOffice:
-            Row(
-                summary: "every network with a colleague is known at once",
-                invariant: .savePermission, faults: .network)
+        case .actionsAgeFromDelivery:
+            Row("a start makes colleagues' actions young again", .sameActions, faults: .none)
+        case .clockUnbounded: Row("a clock starts years ahead", .caps, faults: .byzantine)
         case .beaconReplayAccepted:
-            Row(
-                summary: "a replayed beacon counts as a sign of life", invariant: .beacons,
-                faults: .network)
+            Row("a replayed beacon counts as a sign of life", .beacons, faults: .network)
         case .unprovenInstanceHeard:
             Row(
-                summary: "a beacon of an unproven instance counts as a sign of life",
-                invariant: .beacons, faults: [.network, .process])
+                "a beacon of an unproven instance counts as a sign of life", .beacons,
+                faults: [.network, .process])
         case .orphanJudgedFromOwnHearingOnly:
-            Row(
-                summary: "relayed beacons are ignored", invariant: .orphans,
-                faults: .network)
+            Row("relayed beacons are ignored", .orphans, faults: .network)
         case .suspendUnnoticed:
+            Row("the monotonic clock stops during a suspend", .unverified, faults: .process)
+        case .cutOffShownAsHeld:
+            Row("a node that hears nobody shows locks as held", .savePermission, faults: .network)
+        case .twinReportIgnored:
             Row(
-                summary: "the monotonic clock stops during a suspend",
-                invariant: .unverified, faults: .process)
-        default:
+                "reports of a key that runs on two machines are ignored", .clones, faults: .identity
+            )
+        case .hearingTakenForBeingHeard:
+            Row("a node that hears its peers counts as connected", .savePermission, faults: .none)
+        case .knownNetworksIgnored:
+            Row("the first editor in the office is cut off", .usefulness, faults: .none)
+        case .revisionsNotStored:
+            Row("colleagues' claims and revisions are not persisted", .lastRevision, faults: .none)
+        case .firewallTakenForCrash:
             Row(
-                summary: "a node that hears nobody shows locks as held", invariant: .savePermission,
+                "a refused dial counts as a crash although no probe can be sent", .savePermission,
                 faults: .network)
+        case .hotspotTakenForOffice:
+            Row(
+                "every network with a colleague is known at once", .savePermission, faults: .network
+            )
+        case .missedWriteIgnored:
+            Row("a holder who cannot catch up may save", .missedWrites, faults: .network)
+        case .revisionNotCompared: Row("an old copy may be saved", .revisions, faults: .none)
+        case .unsavedOrphanClaimed:
+            Row(
+                "an ordinary claim takes an orphan with unsaved changes", .unsavedLocks,
+                faults: .process)
+        case .failureTakenForSave:
+            Row("a failed save counts as a save", .reportedSaves, faults: .none)
+        case .offerIgnored: Row("anyone can claim an offered article", .lines, faults: .network)
+        case .oneSessionEndsClaim:
+            Row(
+                "an article is released when only one of its sessions has ended", .sessions,
+                faults: .none)
+        case .exclusiveClaimShared:
+            Row("another program joins an exclusive session's claim", .agents, faults: .none)
+        case .agentAskTakenForPerson:
+            Row("an agent's ask takes an idle person's lock", .agents, faults: .none)
         }
     }
 }

@@ -83,4 +83,15 @@ extension Simulation {
         default: return false
         }
     }
+
+    /// Returns the actions that a node gives a new page. A planted bug adds the colleagues' actions
+    /// that it has stored, as if its start had made them young.
+    func actionsForNewPage(on state: NewsroomState) -> [ApplicationAction] {
+        guard bug == .actionsAgeFromDelivery else { return state.log.deliveredActions }
+        return state.log.deliveredActions
+            + state.log.replica.orderedEntries.compactMap { entry in
+                guard case .action(let action) = entry.payload.body else { return nil }
+                return entry.member == state.member ? nil : action
+            }
+    }
 }

@@ -108,6 +108,9 @@ final class OfficeEditor {
             }
             guard happens(oneIn: 12) else { return nil }
             simulation.ask(.release(article, revision: store.save(under: lock.claim)), host)
+            if let type = try? Text("story/filed", limit: NewsroomLimits.actionTypeBytes) {
+                simulation.ask(.emit(type, []), host)
+            }
             work = nil
             return nil
         case .staleCopy(_, let last):

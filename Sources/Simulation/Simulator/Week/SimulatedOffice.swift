@@ -34,7 +34,11 @@ final class SimulatedOffice {
             pass(days: 1)
             workDay()
         }
-        pass(days: 1)
+        passNight()
+        gather(includingHolidays: true)
+        simulation.observe(.settled)
+        close()
+        pass(days: 2)
         finish()
         HistoryCheck(simulation: simulation).run()
     }
@@ -91,13 +95,20 @@ final class SimulatedOffice {
     /// Lets all clocks jump. For the machine that is always on, each jump stays within the horizon.
     func pass(days: Int) {
         for rest in stride(from: days, to: 0, by: -6) {
-            let jump = Int64((Double(min(rest, 6)) * 86_400 - Self.day) * 1_000)
-            if let alwaysOn { simulation.sleep(alwaysOn) }
-            for host in simulation.hosts {
-                host.clock.leap += jump
-                host.clock.wallOffset += jump
-            }
-            guard let alwaysOn else { continue }
+            pass(seconds: Double(min(rest, 6)) * 86_400 - Self.day)
+        }
+    }
+
+    /// Lets all clocks jump to the next morning, when the evening's actions have not expired yet.
+    func passNight() { pass(seconds: 16 * 3_600) }
+
+    private func pass(seconds: Double) {
+        if let alwaysOn { simulation.sleep(alwaysOn) }
+        for host in simulation.hosts {
+            host.clock.leap += Int64(seconds * 1_000)
+            host.clock.wallOffset += Int64(seconds * 1_000)
+        }
+        if let alwaysOn {
             simulation.wake(alwaysOn)
             simulation.run(.milliseconds(300))
         }

@@ -32,7 +32,7 @@ final class WorkingYear {
             loseFreelancer, recover, dismissAdmin,
         ][...]
         for pause in Self.pauses.shuffled(using: &random) {
-            office.pass(days: 1)
+            office.passNight()
             office.gather(includingHolidays: false)
             if isQuorate { agenda.popFirst()?() }
             simulation.observe(.settled)
@@ -69,7 +69,6 @@ final class WorkingYear {
 
     /// Whether all admins are present, and a majority would be left after a removal.
     private var isQuorate: Bool {
-        // order-free: a count
         admins.count == roster.members.values.count { $0.role == .admin }
             && (simulation.newsroomHosts.count - 1) * 2 > roster.members.count
     }

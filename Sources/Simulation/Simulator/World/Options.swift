@@ -110,6 +110,10 @@ public enum Invariant: String, Sendable, CaseIterable {
     case winners = "I17"
     /// A holder who cannot fetch a write that she has missed permits no save.
     case missedWrites = "I18"
+    /// Connected nodes give a new page the same application actions: those of the last day.
+    case sameActions = "I19"
+    /// A holder is told of a colleague's work on her article, and only of such work.
+    case colleaguesWork = "colleague's work"
     /// Each part of the claim layer keeps the invariant that its type states.
     case claimState = "claim state"
     /// "Saved" is reported only for a save that happened.

@@ -18,6 +18,10 @@ public struct ActionWindow: Hashable, Sendable {
     private var delivered: [MemberID: RecentActions] = [:]
     /// The stamp of the last delivered action, by author.
     private var cursors: [MemberID: LamportStamp] = [:]
+    /// The stamp of the last action that open streams have got, by author.
+    private var streamed: [MemberID: LamportStamp] = [:]
+    /// The colleagues whose actions were dated before their clocks had been measured.
+    var unmeasured: Set<MemberID> = []
     /// The received actions that have not been delivered yet, by author.
     private var inboxes: [MemberID: ActionInbox] = [:]
 
@@ -26,13 +30,12 @@ public struct ActionWindow: Hashable, Sendable {
     mutating func restore(_ boot: Boot, at now: Time) -> LamportStamp? {
         let newest = boot.ownActions.sorted { $0.id < $1.id }.suffix(NewsroomLimits.actionWindow)
         // Only the wall clock spans a restart. Both readings are from this machine.
-        func age(_ action: ApplicationAction) -> Span {
-            let age = now.wall.millisecondsSinceEpoch &- action.emitted.millisecondsSinceEpoch
-            return .milliseconds(max(0, age))
+        let clock = AuthorClock(now: now)
+        let old = newest.prefix {
+            now.monotonic - clock.emission(of: $0) > NewsroomLimits.actionAge
         }
-        let old = newest.prefix { age($0) > NewsroomLimits.actionAge }
         for action in newest.dropFirst(old.count) {
-            _ = append(action, at: now.monotonic - age(action))
+            _ = append(action, at: clock.emission(of: action))
         }
         return old.last?.id.lamport
     }
@@ -56,7 +59,7 @@ public struct ActionWindow: Hashable, Sendable {
     /// Removes and returns a batch of this member's expired actions.
     mutating func expire(at moment: Moment) -> [OwnAction] {
         let oldest = own.all.prefix(NewsroomLimits.actionsExpiredAtOnce)
-        return takeFirst(oldest.prefix { own.isOld($0, at: moment) }.count)
+        return takeFirst(oldest.prefix { $0.isOld(at: moment) }.count)
     }
 
     private mutating func takeFirst(_ count: Int) -> [OwnAction] {
@@ -78,11 +81,11 @@ public struct ActionWindow: Hashable, Sendable {
     mutating func enqueue(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
             (inboxes[author], delivered[author]) = (nil, nil)
+            unmeasured.remove(author)
             return false
         }
         let cursor = cursors[author] ?? .zero
         var arrived: [ActionInbox.Arrival] = []
-        // order-free: the inbox keeps its own order
         for key in changed {
             guard case .action(let slot) = key, let entry = log.entries[key],
                 case .action(let action) = entry.payload.body, action.id.lamport > cursor
@@ -96,9 +99,11 @@ public struct ActionWindow: Hashable, Sendable {
         return inboxes[author]?.arrivals.first.map { $0.version <= log.contiguous } ?? false
     }
 
-    /// Removes and returns an author's actions that have no gap below them, in the author's order.
+    /// Delivers an author's actions that have no gap below them. Returns those for open streams, in
+    /// the author's order. If she is here, that includes expired ones, because her clock may have
+    /// been set since she emitted them.
     mutating func takeReady(
-        of author: MemberID, in log: Log, at moment: Moment
+        of author: MemberID, in log: Log, by clock: AuthorClock, isHere: Bool
     ) -> [ApplicationAction] {
         var ready: [ApplicationAction] = []
         for arrival in inboxes[author]?.take(upTo: log.contiguous) ?? [] {
@@ -109,16 +114,28 @@ public struct ActionWindow: Hashable, Sendable {
                 action.id.lamport > cursors[author] ?? .zero
             else { continue }
             cursors[author] = action.id.lamport
-            delivered[author, default: RecentActions()].append(action, at: moment)
-            ready.append(action)
+            let since = clock.emission(of: action)
+            delivered[author, default: RecentActions()].append(action, at: since)
+            let isOld = clock.now.monotonic - since > NewsroomLimits.actionAge
+            if isHere || !isOld { ready.append(action) }
         }
         delivered[author]?.trim()
+        if let last = ready.last { streamed[author] = last.id.lamport }
         return ready
+    }
+
+    /// Dates an author's delivered actions again. Returns those that had wrongly seemed too old for
+    /// open streams, unless a later one has overtaken them.
+    mutating func date(_ author: MemberID, by clock: AuthorClock) -> [ApplicationAction] {
+        delivered[author]?.date(by: clock)
+        let last = streamed[author] ?? .zero
+        let missed = delivered(of: author, at: clock.now.monotonic).filter { $0.id.lamport > last }
+        streamed[author] = missed.last?.id.lamport ?? last
+        return missed
     }
 
     /// Returns an author's delivered actions that have not expired.
     func delivered(of author: MemberID, at moment: Moment) -> [ApplicationAction] {
-        guard let recent = delivered[author] else { return [] }
-        return recent.all.drop { recent.isOld($0, at: moment) }.map(\.action)
+        delivered[author]?.all.filter { !$0.isOld(at: moment) }.map(\.action) ?? []
     }
 }

@@ -60,10 +60,29 @@ extension LogLayer {
         guard !out.authors.isEmpty else { return }
         for author in out.authors.sorted() {
             guard let log = replica.namespaces[author]?.current else { continue }
-            for action in actionWindow.takeReady(of: author, in: log, at: moment) {
+            let (clock, isHere) = (clock(of: author), peers.detector.isHere(author))
+            for action in actionWindow.takeReady(of: author, in: log, by: clock, isHere: isHere) {
                 out.add(.notify(.action(action)))
             }
+            if clock.lead == nil, author != member { actionWindow.unmeasured.insert(author) }
         }
+    }
+
+    /// Corrects the age of actions once their author's clock has been measured, or when this
+    /// machine's clock has been set before that.
+    package mutating func correctActionAges(wasClockSet: Bool = false, _ out: inout Outbox) {
+        for author in actionWindow.unmeasured.sorted() {
+            let clock = clock(of: author)
+            guard clock.lead != nil || wasClockSet else { continue }
+            if clock.lead != nil { actionWindow.unmeasured.remove(author) }
+            for action in actionWindow.date(author, by: clock) { out.add(.notify(.action(action))) }
+        }
+    }
+
+    private func clock(of author: MemberID) -> AuthorClock {
+        let lastHeard = peers.detector.peers[author]?.heardWall
+        return AuthorClock(
+            now: now, lead: peers.measuredClockLead(of: author), lastHeard: lastHeard)
     }
 
     /// The delivered actions in all members' windows, in stamp order. A new subscriber starts with

@@ -4,8 +4,10 @@ internal import Replication
 struct RecentActions: Hashable, Sendable {
     struct Recent: Hashable, Sendable {
         let action: ApplicationAction
-        /// The time from which the action's age counts.
-        let since: Moment
+        /// When the action was emitted.
+        var since: Moment
+
+        func isOld(at moment: Moment) -> Bool { moment - since > NewsroomLimits.actionAge }
     }
 
     private(set) var all: [Recent] = []
@@ -30,8 +32,8 @@ struct RecentActions: Hashable, Sendable {
     /// Drops the oldest actions until the window is within its byte limit.
     mutating func trim() { removeFirst(excess) }
 
-    func isOld(_ recent: Recent, at moment: Moment) -> Bool {
-        moment - recent.since > NewsroomLimits.actionAge
+    mutating func date(by clock: AuthorClock) {
+        for index in all.indices { all[index].since = clock.emission(of: all[index].action) }
     }
 
     mutating func removeFirst(_ count: Int) {

@@ -50,11 +50,15 @@ extension PeerLayer {
 
     /// Stores a beacon as its member's newest. Returns false if it is not.
     package mutating func accept(
-        _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, ago: Span,
-        _ out: inout Outbox
+        _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, ago: Span, isRecent: Bool
     ) -> Bool {
         let host = beacon.twin == nil ? nil : endpoint?.reportedHost
-        let lead = beacon.clockLead(over: now.wall, ago: ago)
+        // A beacon that has waited in a socket during a sleep would show that sleep as a skew.
+        let mayHaveWaited =
+            !isRecent && moment - detector.listeningSince < NewsroomLimits.beaconPeriod
+        let lead =
+            mayHaveWaited
+            ? measuredClockLead(of: beacon.member) : beacon.clockLead(over: now.wall, ago: ago)
         guard detector.take(beacon, lead: lead, host: host, over: source, at: moment) else {
             node.drop(.staleBeacon)
             return false

@@ -57,6 +57,9 @@ test("a change long after the last holder's save is not attributed to her", () =
 test("a colleague's row says what she is doing", () => {
   assert.equal(graces({}).state, "Grace, since 14:03");
   assert.equal(graces({ activity: "active", changes: { state: "unsaved" } }).state, "Grace, writing now");
+  for (const state of ["unchanged", "possiblyUnsaved"]) {
+    assert.equal(graces({ activity: "active", changes: { state } }).state, "Grace has it open");
+  }
   assert.equal(graces({ activity: "idle", lastActive: local("14:30") }).state, "Grace, idle since 14:30");
   assert.equal(graces({ away: { note: "lunch" } }).state, "Grace, away: “lunch”");
   assert.equal(graces({ state: "orphaned", changes: { state: "unsaved" } }).state, "Grace, left; unsaved changes");

@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test func `help lists the commands in the groups of the Commands page`() throws {
-        let help = try output(of: "byline", "help").components(separatedBy: "\n")
+        let help = try output(of: "byline", "help", "--all").components(separatedBy: "\n")
         let listed = groups(
             in: help, heading: /([A-Z-]+) SUBCOMMANDS:/, pattern: /\s{2}([a-z]+)[\s,]/)
         let documented = groups(

@@ -105,7 +105,9 @@ struct Byline: AsyncParsableCommand {
     /// Parses the arguments and runs the selected command.
     static func parseAndRun() async {
         do {
+            if let help = TopLevelHelp.text(for: .current) { return try Output.write(help + "\n") }
             var command = try await parse(TypedArguments.current)
+            await (command as? any ArticleCommand)?.hints.print()
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
             } else {

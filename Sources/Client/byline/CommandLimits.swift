@@ -17,6 +17,10 @@ enum CommandLimits {
     static let promptCells = 40
     /// The most that is read from standard input: a saved email with a code and its attachments.
     static let inputBytes = 16 << 20
+    /// The similar articles that a hint names.
+    static let similarArticles = 3
+    /// How long a hint waits for the daemon's locks.
+    static let hintAnswer = Duration.seconds(5)
     /// The articles of one member that `who` lists on a terminal.
     static let listedArticles = 8
     /// The minimum interval between redraws of `byline watch`.

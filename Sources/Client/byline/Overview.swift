@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import DocumentIO
 internal import EditorActions
+internal import PrivateFiles
 
 /// The output of `byline` without a command: setup instructions, or who is here, the editor's
 /// locks, and pending requests and notices.
@@ -104,10 +105,12 @@ struct Overview {
     private func articles(_ locks: [Lock], _ notices: [Event], _ status: Status) -> [String] {
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         let held = mine.isEmpty ? "no articles" : Phrases.list(mine.map(\.article))
+        Output.keepWhole(mine.map(\.article))
         var lines = ["You hold \(held)."]
         for lock in mine {
             if lock.state == .unverified && status.connectivity == .alone {
-                lines.append("\(lock.article) is unverified: see `byline check \(lock.article)`.")
+                let check = "byline check " + lock.article.quotedForShell
+                lines.append("\(lock.article) is unverified: see `\(check)`.")
             }
             for waiter in lock.line {
                 let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")

@@ -2,6 +2,10 @@
 package enum FolderLimits {
     /// The directories in which `byline folder add` looks for a folder inside the new one.
     package static let searchedDirectories = 2_000
+    /// The files and directories among which a command looks for the file that was meant.
+    static let searchedEntries = 30_000
+    /// How long that search may take on a file server. A hint is not worth a wait.
+    static let hintSearch = Duration.milliseconds(200)
     /// The maximum number of folders on one machine, which is as many as a member may announce.
     package static let folders = 16
     /// The maximum bytes in a folder's name. Most of an article's id is left for the path.

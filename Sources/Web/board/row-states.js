@@ -132,6 +132,9 @@ function colleagueState(lock, board) {
   }
   if (lock.activity === "idle" && lock.lastActive)
     return t("{name}, idle since {time}", { name, time: words.time(lock.lastActive) });
-  if (isWorkingOn(lock, board)) return t("{name}, writing now", { name });
+  if (isWorkingOn(lock, board)) {
+    const hasTyped = ["unsaved", "saved"].includes(lock.changes?.state ?? "");
+    return hasTyped ? t("{name}, writing now", { name }) : t("{name} has it open", { name });
+  }
   return t("{name}, since {time}", { name, time: words.time(lock.since) });
 }

@@ -43,6 +43,23 @@ import Testing
         try await office.ada.byline("give sports EVE", saying: "host-4")
     }
 
+    @Test func `accents count only if a name matches as it was typed`() async throws {
+        let office = try await TestOffice(
+            "Ada", "Zoë Müller-Brandt", "Łukasz", "Maria Rossi", "María García")
+        for (typed, name) in [
+            ("Zoe", "Zoë Müller-Brandt"), ("Müller", "Zoë Müller-Brandt"), ("Lukasz", "Łukasz"),
+            ("Maria", "Maria Rossi"), ("garcia", "María García"),
+        ] {
+            let found = try await office.ada.json("who " + typed, as: [Presence].self)
+            #expect(found.map(\.editor) == [name])
+        }
+        try await office.ada.hold("lead")
+        let given = try await office.ada.command("give", "lead", "Maria")
+        #expect(given.output.contains("Maria Rossi") && given.errors.contains("María García"))
+        try await office.ada.byline("remove Lukasz --yes", exits: 1, saying: "did you mean")
+        try await office.ada.byline("rename '\u{202E}A\u{2067}d\u{2069}e\u{202C}'", saying: "Ade")
+    }
+
     @Test(arguments: [
         ("claim Front Page", 0, "byline claim 'Front Page'"),
         ("invite --expires 7", 0, "--expires 7d"), ("away off", 0, "byline away --clear"),

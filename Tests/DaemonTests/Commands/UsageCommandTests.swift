@@ -32,6 +32,18 @@ import Testing
         }
     }
 
+    @Test func `the first help fits one screen, and names every command`() async throws {
+        let short = try await Command.run(["--help"], home: "/nowhere").output
+        let lines = short.split(separator: "\n", omittingEmptySubsequences: false)
+        #expect(lines.count <= 45 && lines.allSatisfy { $0.count <= 80 }, "\(short)")
+        let full = try await Command.run(["help", "--all"], home: "/nowhere").output
+        let listed = try #require(full.split(separator: "SUBCOMMANDS:", maxSplits: 1).last)
+        let names = listed.matches(of: /\n\s{2}([a-z]+)\s{3}/).map(\.1)
+        let words = Set(short.split { !$0.isLetter })
+        #expect(names.count > 50 && names.filter { !words.contains($0) } == [])
+        #expect(full.contains("EXIT STATUS"))
+    }
+
     @Test(
         arguments: [
             ("1.5h", 5_400), ("90m", 5_400), ("1h30m", 5_400), ("5400s", 5_400), ("1w", 604_800),
@@ -70,6 +82,7 @@ import Testing
             let result = try await Command.run(arguments, home: home)
             #expect(result.status == 5)
             #expect(result.output.isEmpty)
+            #expect(result.errors.hasPrefix("byline: join a newsroom with `byline join"))
             #expect(result.errors.contains("no daemon answers at \(home)/byline.sock"))
             #expect(result.errors.contains("bylined --home \(home)"))
         }

@@ -119,6 +119,8 @@ public struct FolderReport: Codable, Hashable, Sendable {
     public var conflicts: [Conflict]?
     /// How much of it is protected; nil before 0.11.0.
     public var state: FolderState?
+    /// True if it is unavailable because its `.byline` has no valid name.
+    public var unnamed: Bool?
 
     /// Creates the report of an empty folder.
     public init(name: String, path: String, mode: FolderMode) {
@@ -148,8 +150,13 @@ public struct FolderList: Codable, Hashable, Sendable {
     public let folders: [FolderReport]
     /// The latest events about files, the oldest first.
     public let alerts: [Event]
-    /// Those whose cause has not ended; nil from daemons before 0.10.0.
+    /// Those whose cause has not ended; nil from daemons before 0.10.0. One that only reports what
+    /// happened, such as a hand-over note, ends when it is marked as seen.
     public var openAlerts: [Event]?
+    /// The open alerts that have not been marked as seen; nil for a guest, and before 0.16.0.
+    public var unseenAlerts: [Event]?
+    /// The number of the newest alert, for ``SeenRequest/alertsThrough``.
+    public var lastAlert: Int?
     /// The names of the colleagues' folders that the editor does not use; nil before 0.11.0.
     public var declined: [String]?
     /// The file extensions that the board opens; nil for a guest, and before 0.11.0.
@@ -172,6 +179,10 @@ public struct FileAlert: Codable, Hashable, Sendable {
         .fileUnreported,
     ]
 
+    /// The ``writer`` on this machine, and an unknown one on another machine.
+    package static let localWriter = "here"
+    package static let unknownWriter = "elsewhere"
+
     /// The event, one of ``names``.
     public let event: EventName
     /// The file's article.
@@ -185,6 +196,9 @@ public struct FileAlert: Codable, Hashable, Sendable {
     public var conflict: Bool?
     /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
     public var editorText: String?
+    /// Who has overwritten the file: a member's id, `here` for this machine, or `elsewhere` if that
+    /// is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody.
+    public var writer: String?
     /// For a guest, whose language only the gateway knows: ``editorText`` by language.
     package var translations: [String: String]?
 

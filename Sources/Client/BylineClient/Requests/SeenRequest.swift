@@ -2,6 +2,8 @@
 public struct SeenRequest: Codable, Hashable, Sendable {
     /// The ids of the notices that the editor has seen.
     public let notices: [String]
+    /// Also marks the alerts about files as seen, up to this ``FolderList/lastAlert``.
+    public var alertsThrough: Int?
 
     /// Creates a request.
     public init(notices: [String]) { self.notices = notices }

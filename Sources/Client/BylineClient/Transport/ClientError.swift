@@ -23,7 +23,7 @@ public enum ClientError: Error, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .noDaemon(let socket):
-            return "no daemon answers at \(socket); start it with `bylined`"
+            return "start the daemon with `bylined`; no daemon answers at \(socket)"
         case .notPermitted(let socket):
             return "the daemon at \(socket) belongs to another user; run the command as that user"
         case .foreign(let socket, let user):

@@ -6,17 +6,17 @@ struct ClaimCommand: AsyncParsableCommand {
         commandName: "claim",
         abstract: "Lock an article so that you can edit it.",
         discussion: """
-            You can claim an article that is free or whose holder is gone. If someone else holds \
-            it, or the holder is gone with unsaved changes, the command names the holder and exits \
-            with status 3; see `byline take`. Claiming an article that you already hold keeps its \
-            token, changes its note, title or desk if you give one, and verifies the lock if you \
-            are alone in the office.
+            You can claim an article that is free or orphaned, which means that its holder has \
+            been gone for 15 s. If someone else holds it, or the orphan has unsaved changes, the \
+            command names the holder and exits with status 3; see `byline take`. Claiming an \
+            article that you already hold keeps its token, changes its note, title or desk if you \
+            give one, and verifies the lock if you are alone in the office.
 
             If you name several articles, you get all or none. The command lists those that are \
             unavailable.
 
             With --wait, you join the line for the article and see your position. When the article \
-            is released or its holder is gone, it passes to the member who has waited longest. You \
+            is released or orphaned, it passes to the member who has waited longest. You \
             leave the line when you press Ctrl-C, run `byline unwait`, or reach the time limit \
             (exit status 3). The time limit also runs while this machine is asleep.
 
@@ -96,7 +96,9 @@ struct ClaimCommand: AsyncParsableCommand {
     }
 
     private func warnOfDirectories() async throws {
-        for directory in ([argument.article] + more).compactMap(FolderDirectory.init) {
+        let home = try daemon.home.location()
+        for word in [argument.article] + more {
+            guard let directory = FolderDirectory(word, in: home) else { continue }
             let locks = try await daemon.home.ask { try await $0.locks() }
             Output.error("byline: warning: \(directory.claimWarning(among: locks))")
         }

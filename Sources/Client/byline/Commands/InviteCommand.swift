@@ -77,6 +77,9 @@ struct InviteCommand: AsyncParsableCommand {
         try Output.write(
             (["This code lets \(who) join until \(invitation.expires.dayAndMinute):"] + qrLines
                 + [invitation.code]).map { $0 + "\n" }.joined(), orElse: remedy)
+        Output.error(
+            "Your colleague runs `byline join` and pastes the code, or chooses Byline in the "
+                + "application menu.")
     }
 }
 

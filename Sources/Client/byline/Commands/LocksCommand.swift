@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import DocumentIO
 internal import Glibc
 
 struct LocksCommand: AsyncParsableCommand {
@@ -7,11 +8,11 @@ struct LocksCommand: AsyncParsableCommand {
         commandName: "locks",
         abstract: "List the held articles and their holders.",
         discussion: """
-            An article that is not listed is free. `orphaned` means that the holder is gone: \
-            anyone may claim the article, unless it has unsaved changes. `idle` means that the \
-            holder has been inactive for two minutes. `unverified` means that your daemon cannot \
-            confirm that you still hold the article. `pending` (policy quorum) means that nobody \
-            holds it yet: a majority must first acknowledge the claim.
+            An article that is not listed is free. `orphaned` means that the holder has been gone \
+            for 15 s: anyone may claim the article, unless it has unsaved changes. `idle` means \
+            that the holder has been inactive for two minutes. `unverified` means that your daemon \
+            cannot confirm that you still hold the article. `pending` (policy quorum) means that \
+            nobody holds it yet: a majority must first acknowledge the claim.
 
             SINCE shows when the lock began. For your own articles, SEEN BY shows how many \
             machines have acknowledged your claim, including this one.
@@ -47,15 +48,25 @@ struct LocksCommand: AsyncParsableCommand {
 
     func run() async throws {
         let desk = try desk.normalized
-        let locks = try await daemon.home.ask { try await filtered($0.locks(desk: desk), $0) }
+        let isInPath = try pathFilter()
+        let atPath = try await daemon.home.ask { try await $0.locks(desk: desk) }
+            .filter { isInPath($0.article) }
+        let locks = try await ofChosenEditor(atPath)
         let removal = locks.contains(where: \.holder.isSelf) ? nil : await daemon.removalMessage()
-        if daemon.json { return try Output.json(locks) }
+        let unmatched = atPath.isEmpty ? [path].compactMap(\.self) : []
+        let hints = ArticleHints(typed: unmatched, home: daemon.home, use: .lists)
+        if daemon.json {
+            await hints.print()
+            return try Output.json(locks)
+        }
         if let removal { return try Output.lines([removal]) }
-        let isFiltered = path != nil || mine || editor != nil
-        let outside = desk == nil && !isFiltered ? await openOutside() : []
+        let isOfAnybody = desk == nil && !mine && editor == nil
+        let outside = isOfAnybody ? await openOutside(where: isInPath) : []
         guard !locks.isEmpty else {
-            let subject = isFiltered ? "No such article" : "No article"
-            return try Output.lines(["\(subject)\(Phrases.ofDesk(desk)) is held."] + outside)
+            let subject = path != nil || mine || editor != nil ? "No such article" : "No article"
+            let similar = await hints.texts().map { $0 + "." }
+            return try Output.lines(
+                ["\(subject)\(Phrases.ofDesk(desk)) is held."] + similar + outside)
         }
         let now = Clock.now()
         let rows = locks.map { LockRow(lock: $0, now: now) }.map {
@@ -66,25 +77,33 @@ struct LocksCommand: AsyncParsableCommand {
     }
 
     /// Returns a line for each document on this machine's shares that is open without a lock.
-    private func openOutside() async -> [String] {
-        guard let home = try? daemon.home.location(), access(home.folderSettings, F_OK) == 0 else {
-            return []
-        }
-        let list = try? await DaemonClient(socketPath: home.socket).folders()
-        return list?.folders.flatMap(\.openOutside).map(\.sentence) ?? []
+    private func openOutside(where isInPath: (String) -> Bool) async -> [String] {
+        guard let home = try? daemon.home.location(), access(home.folderSettings, F_OK) == 0,
+            let list = try? await DaemonClient(socketPath: home.socket).folders()
+        else { return [] }
+        let typed = path.flatMap { TypedArticle($0, in: home) }
+        return list.folders.flatMap(\.openOutside).filter { file in
+            ([file.article] + (file.alternatives ?? [])).contains {
+                isInPath($0) || typed?.resembles($0) == true
+            }
+        }.map(\.sentence)
     }
 
-    private func filtered(_ all: [Lock], _ client: DaemonClient) async throws -> [Lock] {
-        var locks = all
-        if mine || editor != nil {
-            var members = try await client.presence(desk: nil, editor: editor)
-            if mine { members = members.filter { $0.isSelf || $0.isOwn } }
-            locks = locks.filter { lock in members.contains { $0.member == lock.holder.member } }
+    private func ofChosenEditor(_ locks: [Lock]) async throws -> [Lock] {
+        guard mine || editor != nil else { return locks }
+        var members = try await daemon.home.ask { try await $0.presence(desk: nil, editor: editor) }
+        if mine { members = members.filter { $0.isSelf || $0.isOwn } }
+        return locks.filter { lock in members.contains { $0.member == lock.holder.member } }
+    }
+
+    /// Returns the test for the ids that the argument selects.
+    private func pathFilter() throws -> (String) -> Bool {
+        guard let path else { return { _ in true } }
+        if let directory = FolderDirectory(path, in: try daemon.home.location()) {
+            return directory.contains
         }
-        guard let path else { return locks }
-        if let directory = FolderDirectory(path) { return locks.filter(directory.contains) }
         // Whole path components, at any depth: `sports/` finds `Articles/sports/final.md`.
         let parts = try daemon.home.articleID(of: path).split(separator: "/")
-        return locks.filter { $0.article.split(separator: "/").firstRange(of: parts) != nil }
+        return { $0.split(separator: "/").firstRange(of: parts) != nil }
     }
 }

@@ -11,7 +11,8 @@ struct NoticesCommand: AsyncParsableCommand {
             across restarts, until you mark it as seen: run this command, press Enter in `byline \
             watch`, or press Seen on the board. Scripts should pass --keep.
 
-            Alerts about your files, such as an overwritten save, are listed while they apply.
+            Alerts about your files, such as an overwritten save, are listed until you have seen \
+            them too. One that still applies, such as an open conflict, then stays in `byline`.
 
             EXAMPLES
               byline notices
@@ -30,7 +31,10 @@ struct NoticesCommand: AsyncParsableCommand {
     func run() async throws {
         try await daemon.home.ask { client in
             if dismissMove { try await client.dismissMove() }
-            let notices = try await client.notices() + client.openAlerts()
+            let folders = try? await client.folders()
+            let alerts = (folders?.unseenAlerts ?? []).latestOfEach
+            let notices = try await client.notices() + alerts
+            Output.keepWhole(notices.compactMap(\.article))
             let remedy = "no notice was marked as seen"
             if daemon.json {
                 try Output.json(notices, orElse: remedy)
@@ -47,7 +51,8 @@ struct NoticesCommand: AsyncParsableCommand {
                 try Output.table(["WHEN", "WHAT HAPPENED"], rows, orElse: remedy)
             }
             let ids = notices.compactMap(\.notice)
-            if !keep, !ids.isEmpty { try await client.see(ids) }
+            guard !keep, !notices.isEmpty else { return }
+            try await client.see(ids, alertsThrough: folders?.lastAlert)
         }
     }
 }

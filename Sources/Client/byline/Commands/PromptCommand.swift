@@ -31,8 +31,10 @@ struct PromptCommand: ParsableCommand {
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         guard let first = mine.first else { return }
         let questions = mine.flatMap(\.line).count(where: \.asks)
+        let name = first.article.shortPath(among: locks.map(\.article))
+        let limit = CommandLimits.promptCells
         let words = [
-            first.article.fileName.cut(toCells: CommandLimits.promptCells),
+            name.contains("/") ? name.pathEnd(inCells: limit) : name.cut(toCells: limit),
             mine.count > 1 ? "+\(mine.count - 1)" : nil,
             questions > 0 ? "?\(questions)" : nil,
         ]

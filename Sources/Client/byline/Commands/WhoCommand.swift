@@ -58,7 +58,9 @@ struct WhoCommand: AsyncParsableCommand {
             let hasNamesake = members.count { $0.editor == member.editor } > 1
             let state = member.state.rawValue
             let activity = Phrases.activity(member.activity, since: member.lastActive, now: now)
-            let viewed = "viewing " + Phrases.articles(member.viewing.map(\.fileName))
+            let viewed =
+                "viewing "
+                + Phrases.articles(member.viewing.map { $0.shortPath(among: member.viewing) })
             return [
                 Cell(name + Phrases.away(member.away), .strong, fit: .name).shortened(
                     to: [name], remarks: [Phrases.remark(member.away)]),
@@ -128,7 +130,7 @@ struct WhoCommand: AsyncParsableCommand {
         let cell = Cell(Phrases.articles(whole), fit: .end)
         guard (1...CommandLimits.listedArticles).contains(work.count) else { return cell }
         let remarks = work.filter { !$1.isEmpty }.map {
-            work.count > 1 ? "\($0.fileName): \($1)" : $1
+            work.count > 1 ? "\($0.shortPath(among: member.editing)): \($1)" : $1
         }
         return cell.shortened(to: member.editing, remarks: remarks)
     }

@@ -47,6 +47,8 @@ struct ConflictsCommand: AsyncParsableCommand {
         }
         let conflicts = try await LocalConflict.all(in: home)
         if daemon.json { return try Output.json(conflicts.map(ConflictListing.init)) }
+        Output.keepWhole(
+            conflicts.map(\.article) + conflicts.flatMap(\.view.rivals).compactMap(\.file))
         if let outcome { return try Output.lines([outcome.asSentence]) }
         // An overwritten save has no second file, and is restored instead of merged.
         let overwrites = await DaemonClient(socketPath: home.socket).openAlerts().filter { alert in

@@ -16,16 +16,24 @@ extension DaemonOptions {
 }
 
 extension DaemonClient {
-    /// The watcher's alerts that still apply, such as an overwritten save: the latest of each kind
-    /// for each file.
-    func openAlerts() async -> [Event] {
-        let alerts = (try? await folders())?.openAlerts ?? []
-        var seen: Set<[String?]> = []
-        return alerts.reversed().filter { seen.insert([$0.article, $0.name.rawValue]).inserted }
-            .reversed()
+    /// The watcher's alerts that still apply or are unread, such as an overwritten save.
+    func openAlerts() async -> [Event] { ((try? await folders())?.openAlerts ?? []).latestOfEach }
+
+    func see(_ notices: [String], alertsThrough number: Int?) async throws(ClientError) {
+        var request = SeenRequest(notices: notices)
+        request.alertsThrough = number
+        let _: SeenNotices = try await fetch("/v1/notices/seen", request)
     }
 
     func dismissMove() async throws(ClientError) {
         let _: EmptyResult = try await fetch("/v1/machine/dismiss-move", EmptyResult())
+    }
+}
+
+extension [Event] {
+    /// The latest alert of each kind for each file.
+    var latestOfEach: [Event] {
+        var seen: Set<[String?]> = []
+        return reversed().filter { seen.insert([$0.article, $0.name.rawValue]).inserted }.reversed()
     }
 }

@@ -54,17 +54,17 @@ struct HomeOption: ParsableArguments {
                 restart\(home.option)`
                 """)
         case .noDaemon:
-            let remedy =
-                home.hasNewsroom
-                ? "start it with" : "\(home.noNewsroomMessage), then start"
+            let first = home.hasNewsroom ? "" : "\(home.joinAdvice), and then "
             return Failure(
-                .noDaemon, "no daemon answers at \(home.socket); \(remedy) `\(home.startCommand)`")
+                .noDaemon,
+                "\(first)start the daemon with `\(home.startCommand)`; no daemon answers at "
+                    + home.socket)
         case .disconnected:
             // The daemon exited, or was suspended with Ctrl-Z, during the request.
             return Failure(
                 .noDaemon,
                 """
-                the daemon at \(home.socket) stopped responding; if it has ended, start it with \
+                the daemon stopped responding; if it has ended, start it with \
                 `\(home.startCommand)`, and otherwise run `byline doctor\(home.option)`
                 """)
         case .api(let status, let body):

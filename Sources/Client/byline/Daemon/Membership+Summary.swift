@@ -17,11 +17,17 @@ extension Membership {
             [
                 beginning, "You are \(editor) on \(device).",
                 "Your key and the newsroom's state are in \(home).", "",
-            ] + notes + [
+            ] + notes + stillToInvite + [
                 isRunning
                     ? "The daemon runs again;"
                     : "Next, start the daemon:    \(location.startCommand)", next + location.option,
             ], orElse: remedy)
+    }
+
+    private var stillToInvite: [String] {
+        guard let uninvited else { return [] }
+        let names = uninvited.colleagues.map { "\($0.editor) on \($0.device)" } + uninvited.guests.map { "\($0), as a guest" }
+        return ["Still to be invited from the old newsroom:"] + names.map { "  - " + $0 } + [""]
     }
 }
 
@@ -30,10 +36,9 @@ extension HomeLocation {
     var hasNewsroom: Bool { FileManager.default.fileExists(atPath: state + "/byline.sqlite") }
 
     /// The error message for a home without a newsroom, with instructions to create or join one.
-    var noNewsroomMessage: String {
-        """
-        \(state) has no newsroom yet; create one with `byline init` or join one with `byline \
-        join`
-        """
+    var noNewsroomMessage: String { "\(joinAdvice); \(state) has no newsroom yet" }
+
+    var joinAdvice: String {
+        "join a newsroom with `byline join\(option)` or create one with `byline init\(option)`"
     }
 }

@@ -17,6 +17,6 @@ struct FolderIDCommand: ParsableCommand {
     var paths: [String]
 
     func run() throws {
-        try Output.lines(paths.map { try FolderFile.at($0)?.article ?? "" })
+        try Output.write(paths.map { try (FolderFile.at($0)?.article ?? "") + "\n" }.joined())
     }
 }

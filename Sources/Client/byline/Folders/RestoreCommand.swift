@@ -24,6 +24,7 @@ struct RestoreCommand: ParsableCommand {
     func run() throws {
         let copy = try KeptVersions(of: file.file, in: daemon.home.location()).restore(version)
         if daemon.json { return try Output.json(copy) }
+        Output.keepWhole([copy.path])
         try Output.lines(["Wrote version \(copy.revision) to \(copy.path)"])
     }
 }

@@ -61,16 +61,19 @@ struct Cell {
         return cell
     }
 
-    func cut(toCells limit: Int) -> Cell {
-        guard width > limit else { return self }
-        return Cell(fit == .end ? text.pathEnd(inCells: limit) : text.cut(toCells: limit), style)
-    }
+    func cut(toCells limit: Int) -> Cell { Cell(text.cut(toCells: limit), style) }
 
-    func lines(inCells limit: Int) -> [Cell] {
+    /// - Parameter column: the texts of its column, from which a shortened path must differ.
+    func lines(inCells limit: Int, among column: [String]) -> [Cell] {
         if fit == .wrapped, width > limit {
             return text.wrapped(toCells: limit).map { Cell($0, style) }
         }
-        return shortLines.map { Cell($0, style, fit: fit).cut(toCells: limit) }
+        return shortLines.map { line in
+            Cell(
+                fit == .end
+                    ? line.pathEnd(inCells: limit, among: column) : line.cut(toCells: limit),
+                style)
+        }
     }
 
     var rendered: String {

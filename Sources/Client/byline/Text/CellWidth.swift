@@ -22,25 +22,6 @@ extension String {
         return head + "…"
     }
 
-    /// The last component of a path.
-    var fileName: String { split(separator: "/").last.map(String.init) ?? self }
-
-    /// Returns the end of a path in `limit` cells. Whole directories go first, for an ellipsis.
-    func pathEnd(inCells limit: Int) -> String {
-        let endings = indices.filter { self[$0] == "/" }.map { "…" + self[$0...] }.filter {
-            $0.count > 2
-        }
-        if let fitting = ([self] + endings + [fileName]).first(where: { $0.cells <= limit }) {
-            return fitting
-        }
-        var room = limit - 1
-        let tail = reversed().prefix { character in
-            room -= character.cells
-            return room >= 0
-        }
-        return "…" + suffix(tail.count)
-    }
-
     /// Like `wrapped`, but also breaks a word that is wider than a line.
     func broken(atCells limit: Int) -> [String] {
         wrapped(toCells: limit).flatMap { line in
@@ -51,11 +32,17 @@ extension String {
         }
     }
 
-    /// Breaks the string into lines at its spaces, but never within a command in backticks.
+    /// Breaks the string into lines at its spaces, but never within a command in backticks, or
+    /// within a text that ``Output/keepWhole(_:)`` has named.
     func wrapped(toCells limit: Int) -> [String] {
+        let whole = Output.wholeTexts.flatMap { ranges(of: $0) }
         var words: [String] = []
         for word in split(separator: " ") {
-            if let last = words.last, last.count(where: { $0 == "`" }) == 1 {
+            let isInCommand = words.last?.count { $0 == "`" }.isMultiple(of: 2) == false
+            let isInWhole = whole.contains {
+                $0.lowerBound < word.startIndex && word.startIndex < $0.upperBound
+            }
+            if !words.isEmpty, isInCommand || isInWhole {
                 words[words.count - 1] += " " + word
             } else {
                 words.append(String(word))

@@ -22,7 +22,7 @@ struct NameOptions: ParsableArguments {
             .prefix { !$0.hasPrefix("-") && !$0.contains(where: \.isNumber) }
         guard words.count > 1 else { return nil }
         let name = words.joined(separator: " ").withoutControls
-        return "a name of several words needs quotes: --name \"\(name)\""
+        return "a name of several words needs quotes: `--name \"\(name)\"`"
     }
 
     private func askForName() throws(Obstacle) -> String {

@@ -11,6 +11,16 @@ internal import Synchronization
 enum Output {
     private static let isUsed = Atomic(false)
 
+    private static let kept = Mutex<Set<String>>([])
+
+    /// The ids and paths with spaces that the command has named so far.
+    static var wholeTexts: Set<String> { kept.withLock { $0 } }
+
+    /// Keeps ids or paths on one line wherever they appear, so that they can be copied.
+    static func keepWhole(_ texts: [String]) {
+        kept.withLock { $0.formUnion(texts.filter { $0.contains(" ") }) }
+    }
+
     /// Whether the command has begun to write to standard output.
     static var hasWritten: Bool { isUsed.load(ordering: .relaxed) }
 

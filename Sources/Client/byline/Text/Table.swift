@@ -31,12 +31,26 @@ enum Table {
         var width: Int
         let cells: [Cell]
 
+        /// The texts of its cells, by their last path component.
+        let paths: [String: [String]]
+
+        init(index: Int, width: Int, cells: [Cell]) {
+            (self.index, self.width, self.cells) = (index, width, cells)
+            let texts = cells.filter { $0.fit == .end }.flatMap(\.shortLines)
+            paths = Dictionary(grouping: Set(texts), by: \.fileName)
+        }
+
         var isEmpty: Bool { cells.flatMap(\.shortLines).allSatisfy(["", "-"].contains) }
         var canMove: Bool { cells.contains { $0.substitute != nil } }
-        /// The width of its paths without their directories.
+        /// The width of its paths with only the directories that tell them apart.
         var fileWidth: Int {
-            cells.flatMap(\.shortLines).map { $0.fileName.cells + "…/".cells }.max() ?? 0
+            let widths = cells.flatMap(\.shortLines).map {
+                $0.shortPath(among: namesakes(of: $0)).cells
+            }
+            return (widths.max() ?? 0) + "…/".cells
         }
+
+        func namesakes(of path: String) -> [String] { paths[path.fileName] ?? [] }
 
         func has(_ fits: Cell.Fit...) -> Bool { cells.contains { fits.contains($0.fit) } }
     }
@@ -75,7 +89,11 @@ enum Table {
     }
 
     private static func lines(of row: [Cell], in columns: [Column], within limit: Int) -> [String] {
-        let cells = columns.map { row[$0.index].lines(inCells: $0.width) }
+        let cells = columns.map { column in
+            let cell = row[column.index]
+            return cell.lines(
+                inCells: column.width, among: cell.shortLines.flatMap(column.namesakes))
+        }
         let lines = (0..<(cells.map(\.count).max() ?? 0)).map { number in
             line(cells.map { number < $0.count ? $0[number] : Cell("") }, in: columns)
         }

@@ -28,17 +28,31 @@ extension LocalNewsroom {
             Route(.check, check),
             Route(.wait, wait, streaming: keepWaiting),
             Route(.unwait) { article, _ in try await perform(.unwait(try id(article))) },
-            Route(.give) { article, request in
-                guard let heir = request.to else {
-                    throw APIError.badRequest("`to` is missing; specify the recipient")
-                }
-                return try await perform(
-                    .give(
-                        try id(article), try await member(called: heir, as: .recipient),
-                        note: try note(request.note)))
-            },
-            Route(.ask, ask), Route(.answer, answer),
+            Route(.give, give), Route(.ask, ask), Route(.answer, answer),
         ]
+    }
+
+    private func give(
+        _ article: String, _ request: LockRequest
+    ) async throws(APIError) -> LockAnswer {
+        guard let heir = request.to else {
+            throw APIError.badRequest("`to` is missing; specify the recipient")
+        }
+        var answer = try await perform(
+            .give(
+                try id(article), try await member(called: heir, as: .recipient),
+                note: try note(request.note)))
+        let others = await node.read { state in
+            let people = Views(state: state).people
+            let members = people.passedOver(by: heir.normalFormC).filter { $0 != state.member }
+            return Set(members.compactMap(people.editor)).sorted()
+        }
+        if !others.isEmpty, answer.warning == nil {
+            answer.warning =
+                "\"\(heir)\" could also mean \(others.joined(separator: " or ")); to choose such "
+                + "a name, type its accents"
+        }
+        return answer
     }
 
     /// Returns the session to which a release is limited; nil if it ends the member's claim.

@@ -61,8 +61,8 @@ struct SyncSetup {
         try dialogue.show([
             "Byline does not recognize the tool that syncs this folder. It must exclude these "
                 + "files in both directions, or it can destroy a colleague's recovery file:",
-            "  " + SyncTool.patterns.joined(separator: "  "),
-            "For rsync: " + options.joined(separator: " "),
+            "    " + SyncTool.patterns.joined(separator: "  "),
+            "For rsync:", "    " + options.joined(separator: " "),
         ])
         if entry.markersExcluded == nil,
             ["y", "yes"].contains(dialogue.ask("Does your tool exclude them? [y/N]")?.lowercased())

@@ -18,7 +18,6 @@ public struct People: Sendable {
     /// Collects the names from the facts.
     public init(_ facts: FactSet) {
         var names: [MemberID: Names] = [:]
-        // order-free: each key has one effective genesis or redemption
         for fact in facts.ordered {
             switch fact.body {
             case .genesis(let genesis): names[fact.author] = genesis.founder
@@ -26,7 +25,6 @@ public struct People: Sendable {
             default: continue
             }
         }
-        // order-free: builds a dictionary
         for (id, member) in facts.roster.members { names[id] = member.names }
         // order-free: builds a dictionary
         for (id, removed) in facts.roster.removed {
@@ -60,9 +58,7 @@ public struct People: Sendable {
             let here = alike.filter { roster.includes($0) }
             homonyms.formUnion(areMistaken(here) ? alike : alike.filter { !here.contains($0) })
         }
-        // order-free: builds a set
         for alike in bearers.values { add(alike) { $0.count > 1 } }
-        // order-free: builds a set
         for alike in spellings.values { add(alike, if: areSeveral) }
         return homonyms
     }
@@ -81,10 +77,13 @@ public struct People: Sendable {
 
     /// Returns all current and former members that match `word`, sorted. It can be an editor name,
     /// a device name, a displayed name, a key or a key prefix. If nothing matches exactly, a name
-    /// matches as it is read, in any case, and failing that by some of its words.
+    /// matches as it is read, in any case, failing that by some of its words, and at last without
+    /// its accents.
     public func everybody(called word: String) throws(NameError) -> [MemberID] {
-        let whole = named(word)
-        let named = whole.isEmpty ? partlyNamed(word) : whole
+        var named = named(word)
+        for reading in [Self.words, Self.parts, Self.partsWithoutAccents] where named.isEmpty {
+            named = partlyNamed(word, reading: reading)
+        }
         guard !named.isEmpty else {
             throw .unknown(word, known: Set(names.values.map(\.editor.description)).sorted())
         }
@@ -117,6 +116,15 @@ public struct People: Sendable {
         return member
     }
 
+    /// Returns the current members whom a part of a name would also find if accents did not count:
+    /// María García for "Maria", which finds Maria Rossi.
+    public func passedOver(by word: String) -> [MemberID] {
+        let found = ((try? everybody(called: word)) ?? []) + partlyNamed(word, reading: Self.parts)
+        return partlyNamed(word, reading: Self.partsWithoutAccents).filter {
+            roster.includes($0) && !found.contains($0)
+        }
+    }
+
     /// Returns the other current members whose editors' names read like this member's.
     public func namesakes(of member: MemberID) -> [MemberID] {
         func words(_ id: MemberID) -> [String]? { names[id].map { Self.words(in: "\($0.editor)") } }
@@ -141,11 +149,31 @@ public struct People: Sendable {
         }
     }
 
-    private func partlyNamed(_ word: String) -> [MemberID] {
-        let typed = Set(Self.words(in: word))
+    private func partlyNamed(_ word: String, reading: (String) -> [String]) -> [MemberID] {
+        let typed = Set(reading(word))
         guard !typed.isEmpty else { return [] }
-        // order-free: sorted
-        return names.filter { typed.isSubset(of: Self.words(in: "\($1.editor)")) }.keys.sorted()
+        return names.filter { typed.isSubset(of: reading("\($1.editor)")) }.keys.sorted()
+    }
+
+    /// Returns a name's words, with a double name such as Müller-Brandt as two.
+    private static func parts(in name: String) -> [String] {
+        words(in: name).flatMap { word in
+            word.unicodeScalars.split(whereSeparator: \.properties.isDash).map { String($0) }
+        }
+    }
+
+    /// Returns a key for each part that is equal for Zoë and Zoe, and for Łukasz and Lukasz.
+    /// Unicode names such a letter after its base, as in LATIN SMALL LETTER L WITH STROKE.
+    private static func partsWithoutAccents(in name: String) -> [String] {
+        parts(in: name).map { part in
+            let letters = part.unicodeScalars.filter {
+                $0.properties.generalCategory != .nonspacingMark
+            }
+            return letters.map { letter in
+                let words = (letter.properties.name ?? String(letter)).split(separator: " ")
+                return words.prefix { $0 != "WITH" }.joined()
+            }.joined(separator: " ")
+        }
     }
 
     /// Returns a name's words as they are read, without case or invisible characters.

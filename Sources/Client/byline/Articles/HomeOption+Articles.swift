@@ -6,10 +6,14 @@ extension HomeOption {
     func articleID(of argument: String) throws -> String {
         let home = try location()
         do {
-            if let file = try FolderFile.named(argument, in: home) { return file.article }
+            if let file = try FolderFile.named(argument, in: home) {
+                Output.keepWhole([file.article])
+                return file.article
+            }
         } catch {
             throw Obstacle(error.description)
         }
+        Output.keepWhole([argument])
         return try ArticleName.normalized(argument)
     }
 }

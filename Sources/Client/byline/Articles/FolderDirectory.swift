@@ -1,0 +1,40 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+internal import PrivateFiles
+
+/// An argument that names a directory of a folder, or one above folders, rather than an article.
+struct FolderDirectory {
+    private let typed: String
+    /// The beginnings of the ids of its files.
+    private let prefixes: [String]
+
+    init?(_ argument: String, in home: HomeLocation) {
+        let found = unlessHung { () -> [String] in
+            guard FileStamp(argument, followingLinks: true)?.isDirectory == true else { return [] }
+            let path = Path.resolved(argument)
+            let added = ((try? FolderSettings.load(from: home))?.folders ?? []).compactMap(
+                \.storedFolder)
+            let below = added.filter { Path.relative($0.root, to: path) != nil }.map(\.name)
+            let inside = (try? Folder.containing(path)).map {
+                $0.name + path.dropFirst($0.root.count)
+            }
+            return below + [inside].compactMap(\.self)
+        }
+        guard let found, !found.isEmpty else { return nil }
+        (typed, prefixes) = (argument, found.map { $0.normalFormC + "/" })
+    }
+
+    func contains(_ article: String) -> Bool { prefixes.contains(where: article.hasPrefix) }
+
+    /// Says that a claim of the directory protects none of its files.
+    func claimWarning(among locks: [Lock]) -> String {
+        let inside = locks.filter { contains($0.article) && !$0.holder.isSelf }
+        let holders = Dictionary(grouping: inside) { "\($0.holder)" }.map { holder, locks in
+            "\(holder) holds \(Phrases.articles(locks.map(\.article))); "
+        }
+        let files = typed.quotedForShell + (typed.hasSuffix("/") ? "*" : "/*")
+        return "\(typed) is a directory, and this claim locks none of its files; "
+            + holders.sorted().joined() + "to claim the files, run `byline claim \(files)`"
+    }
+}

@@ -1,0 +1,139 @@
+import APITestSupport
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+/// The board calls `Articles/sport/regatta.md` just `regatta.md`, and so do the editors.
+@Suite(.long, .timeLimit(.minutes(5))) struct MeantArticleCommandTests {
+    private let regatta = "Articles/sport/regatta.md"
+    private let office: TestOffice
+    private let ada, grace: TestDaemon
+    private let desk: TestDesk
+
+    init() async throws {
+        office = try await TestOffice("Ada", "Grace", hasRealDate: true)
+        (ada, grace) = (office.machines[0], office.machines[1])
+        desk = try await TestDesk(ada)
+        try desk.sh("mkdir sport; echo One. > sport/regatta.md; echo One. > sport/budget.docx")
+    }
+
+    /// Runs a command in a directory, which is relative to the folder.
+    private func run(_ line: String, in directory: String = "..", on machine: TestDaemon? = nil)
+        async throws -> Command.Outcome
+    {
+        let machine = machine ?? ada
+        let script = "cd '\(desk.root)/\(directory)' && exec \"$0\" \(line) < /dev/null"
+        let command = Command([], home: machine.home.state, script: script)
+        return try await machine.request { _ in try await command.result() }
+    }
+
+    /// The parser's own description of a command.
+    private struct Described: Decodable {
+        struct Argument: Decodable {
+            struct Name: Decodable { let name: String }
+
+            let kind: String
+            let valueName: String?
+            let preferredName: Name?
+        }
+
+        let commandName: String
+        let arguments: [Argument]?
+        let subcommands: [Described]?
+    }
+
+    @Test func `every command that takes an article names the one that a colleague holds`()
+        async throws
+    {
+        try await grace.hold(regatta)
+        await office.advance(by: .seconds(1))
+        struct Tool: Decodable { let command: Described }
+        let dump = try await ada.byline("--experimental-dump-help")
+        let commands = try JSONDecoder().decode(Tool.self, from: Data(dump.utf8)).command
+        let rest = [
+            "answer": "--decline", "give": "Grace", "edit": "-- true", "view": "-- true",
+            "restore": "abc",
+        ]
+        var tried: [String] = []
+        for command in commands.subcommands ?? [] {
+            let name = command.commandName
+            let argument = command.arguments?.first {
+                ["article", "file", "path"].contains($0.valueName)
+            }
+            guard let argument else { continue }
+            let option = argument.kind == "option" ? "--\(argument.preferredName?.name ?? "")" : ""
+            for typed in ["regatta.md", "Regatta"] {
+                let said = try await run("\(name) \(option) \(typed) \(rest[name] ?? "")")
+                let text = said.output + said.errors
+                #expect(text.contains(regatta) && text.contains("Grace"), "\(name): \(said)")
+                _ = try await ada.request { try await $0.perform(.release, typed) }
+            }
+            tried.append(name)
+        }
+        #expect(tried.count >= 22, "\(tried)")
+    }
+
+    @Test(arguments: [("regatta.md", ".."), ("regatta", "sport"), ("regatta.md", ".")])
+    func `a claim that locks no file succeeds, and gives the command that does`(
+        typed: String, directory: String
+    ) async throws {
+        let said = try await run("claim \(typed) --note noon", in: directory)
+        #expect(said.status == 0 && said.output.hasPrefix("You hold"), "\(said)")
+        #expect(said.errors.contains("locks no file"), "\(said)")
+        #expect(said.errors.contains("`byline claim \(regatta) --note noon`"), "\(said)")
+    }
+
+    @Test(arguments: [
+        ("regatta.md", "sport"), ("sport/regatta.md", "."), ("Articles/sport/regatta.md", ".."),
+        ("weather", "."), ("news/regatta.md", ".."),
+    ])
+    func `the file itself and an unrelated id get no hint`(typed: String, directory: String)
+        async throws
+    {
+        let said = try await run("claim \(typed)", in: directory)
+        #expect(said.status == 0 && said.errors.isEmpty, "\(said)")
+    }
+
+    @Test func `the holder is reminded of her own article`() async throws {
+        try await grace.hold(regatta)
+        for line in ["release regatta.md", "give regatta.md Ada"] {
+            let said = try await run(line, on: grace)
+            #expect(
+                said.status == 3 && said.errors.contains("\(regatta) (which you hold)"), "\(said)")
+        }
+    }
+
+    @Test(arguments: [("regatta.md", "."), ("Sport/", "."), (".", "..")])
+    func `locks gives no false all-clear`(typed: String, directory: String) async throws {
+        try await grace.hold(regatta)
+        await office.advance(by: .seconds(1))
+        let said = try await run("locks \(typed)", in: directory)
+        #expect(said.status == 0 && said.output.contains(regatta), "\(said)")
+    }
+
+    @Test func `locks says of one file that it is open outside Byline`() async throws {
+        try desk.sh("printf '\\002Jo' > 'sport/~$budget.docx'")
+        await office.watch(desk, for: .seconds(8))
+        let outside = "sport/budget.docx is open outside Byline"
+        #expect(try await run("locks sport/budget.docx", in: ".").output.contains(outside))
+        #expect(try await !run("locks sport/regatta.md", in: ".").output.contains(outside))
+    }
+
+    @Test func `reading alerts ends them, apart from a warning that still applies`() async throws {
+        var conflict = FileAlert(.fileChanged, article: regatta, text: "two texts compete")
+        conflict.conflict = true
+        let note = FileAlert(.fileNote, article: "Articles/story.md", text: "Grace left a note")
+        let lost = FileAlert(.fileChanged, article: "Articles/story.md", text: "it was overwritten")
+        for alert in [conflict, note, lost] { try await ada.client.alert(alert) }
+        for (line, count) in [("notices --keep", 3), ("notices", 3), ("notices", 0)] {
+            #expect(try await ada.json(line, as: [Event].self).count == count)
+        }
+        for command in ["", "conflicts"] {
+            let text = try await ada.byline(command, saying: "texts compete")
+            #expect(!text.contains("a note") && !text.contains("overwritten"))
+        }
+        try await ada.client.alert(note)
+        #expect(try await ada.json("notices", as: [Event].self).count == 1)
+    }
+}

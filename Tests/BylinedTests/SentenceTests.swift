@@ -87,7 +87,7 @@ import Testing
             let text = "\(holder) declines to hand over budget, \"deadline\""
             return (.answered(heard(.declined)), text)
         case .answered(let heard)? where heard.answer.word == .declined:
-            let text = "\(holder) is working on budget and is keeping it, \"deadline\""
+            let text = "\(holder) did not answer, and may be working on budget, \"deadline\""
             return (.answered(self.heard(.busy)), text)
         case .answered(let heard)? where heard.answer.word == .busy:
             return (

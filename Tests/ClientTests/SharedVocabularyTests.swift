@@ -34,7 +34,7 @@ import Testing
                 Decision.Rule.self,
                 [
                     DecidingRule.unopposed, .takeover, .highestTerm, .established, .lowestStamp,
-                    .lowestMember, .stayedConnected, .heldFirst, .majority,
+                    .lowestMember, .stayedConnected, .heldFirst, .outlasted, .majority,
                 ]))
         #expect(
             says(

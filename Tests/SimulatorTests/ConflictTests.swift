@@ -22,7 +22,7 @@ import Testing
             .compactMap(\.end?.way)
     }
 
-    @Test(.slow, arguments: UInt64(0)..<54)
+    @Test(arguments: UInt64(0)..<54)
     func `the right editor wins after a cut of any length`(seed: UInt64) {
         #expect(ForcedConflict(seed: seed).fault == nil)
     }
@@ -53,6 +53,61 @@ import Testing
         #expect(overlaps(cluster[0].announcements) == [cluster[2].member])
         #expect(overlaps(cluster[0].state.locking.claims.unseen) == [cluster[2].member])
         #expect(cluster[0].state.locking.claims.unseenLosses.isEmpty)
+    }
+
+    @Test func `a holder is told once of each save that a later claim hides`() throws {
+        let cluster = Cluster.office(2)
+        let articles = try ["closed", "reopened", "open"].map { try ArticleID($0) }
+        let revision = try Text("r1", limit: NewsroomLimits.revisionBytes)
+        cluster.goHome(1)
+        for article in articles { cluster[0].claim(article) }
+        cluster.goHome(0)
+        cluster.arrive(1)
+        for article in articles {
+            cluster[1].claim(article)
+            cluster[1].ask(.saved(article, SaveReport(revision: revision)))
+        }
+        for article in articles.prefix(2) { cluster[1].release(article) }
+        cluster[1].claim(articles[1])
+        cluster.run(.seconds(1))
+        cluster.arrive(0)
+        cluster.run(.seconds(20))
+        cluster.crash(0)
+        cluster.arrive(0)
+        cluster.settle()
+        let told = cluster[0].announcements.compactMap {
+            if case .overlapped(let claim, _) = $0 { claim.article } else { nil }
+        }
+        let kept = articles.filter { cluster[0].maySave($0) }
+        #expect(kept.contains(articles[2]) && told.filter(kept.contains).sorted() == kept.sorted())
+        #expect(cluster[0].state.locking.claims.decision(of: articles[0])?.rule != .unopposed)
+    }
+
+    @Test func `a hand-over raises no notice, although its save is reported late`() throws {
+        let cluster = Cluster.office(2)
+        cluster[1].claim(article)
+        cluster.run(.seconds(1))
+        let report = SaveReport(
+            revision: try Text("r1", limit: NewsroomLimits.revisionBytes),
+            claim: cluster[1].lock(article)?.claim.id)
+        cluster[1].give(article, to: cluster[0])
+        cluster.run(.seconds(3))
+        cluster[1].ask(.saved(article, report))
+        cluster.settle()
+        #expect(cluster[0].lastRevision(article) == "r1" && cluster[0].maySave(article))
+        #expect(overlaps(cluster[0].announcements).isEmpty)
+    }
+
+    @Test(arguments: [true, false])
+    func `why names the mark only if one side stayed connected`(isConnected: Bool) {
+        let cluster = Cluster.office(5)
+        cluster.partition(isConnected ? [[0, 1], [2], [3], [4]] : [[0], [1], [2], [3], [4]])
+        cluster.run(.seconds(8))
+        for index in [0, 2] { cluster[index].claim(article) }
+        cluster.run(.seconds(1))
+        cluster.settle()
+        let rule = cluster[0].state.locking.claims.decision(of: article)?.rule
+        #expect((rule == .stayedConnected) == isConnected, "\(String(describing: rule))")
     }
 
     @Test func `a release from before her tenure raises no notice`() throws {

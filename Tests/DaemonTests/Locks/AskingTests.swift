@@ -59,7 +59,7 @@ import Testing
         await office.advance(by: .seconds(32))
         try #require(grace.events(.answered).map(\.answer) == [.busy])
         let answer = try #require(try await wait.end())
-        #expect(answer.outcome == .refused && answer.text.contains("is working on"))
+        #expect(answer.outcome == .refused && answer.text.contains("may be working on"))
         try await office.agree(that: "Ada", holds: "story")
     }
 

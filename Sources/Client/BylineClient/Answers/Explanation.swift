@@ -18,6 +18,8 @@ extension DecidingRule {
     public static var stayedConnected: Self { named() }
     /// The holder had the article first, and was out of the other claimant's reach.
     public static var heldFirst: Self { named() }
+    /// A colleague had the article at the same time, and had released it when they met.
+    public static var outlasted: Self { named() }
     /// A majority of the voters certified the claim (policy `quorum`).
     public static var majority: Self { named() }
 }

@@ -49,6 +49,16 @@ extension Wording {
         }
     }
 
+    /// The notice `overlapped` about one of her own linked machines.
+    package func overlap(onOwnDevice device: String) -> String {
+        join([
+            t(
+                "You also worked on {article} on {device} while this machine held it.",
+                ["device": device]),
+            t("Check that your text has those changes before you save."),
+        ])
+    }
+
     private func values(of event: Event) -> [String: String] {
         [
             "name": subject(event.by), "message": event.message ?? "", "reason": event.why ?? "",

@@ -37,7 +37,10 @@ extension ClaimLayer {
 
     /// Settles the kept and the last known claims at the start of a run.
     package mutating func resume(_ kept: [Claim], _ out: inout Outbox) {
-        for claim in kept where claim.isHeld { updateContest(of: claim) }
+        for claim in kept where claim.isHeld {
+            updateContest(of: claim)
+            restoreOverlaps(with: claim)
+        }
         markClaimsUnverified()
         // No sync will deliver the last known claims again, so they are acknowledged now.
         let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }

@@ -18,7 +18,16 @@ extension Views {
     func addingEditorText(to event: Event) -> Event {
         guard event.isPersonal else { return event }
         var event = event
-        event.editorText = wording(about: event.article).text(of: event) ?? event.text.asSentence
+        let words = wording(about: event.article)
+        var addition: String?
+        if let other = event.by, let article = event.article.flatMap({ try? ArticleID($0) }) {
+            if event.name == .lost { addition = absence(of: other, holding: article, in: words) }
+            if event.name == .overlapped, isLinkedMachine(other) {
+                event.editorText = words.overlap(onOwnDevice: other.device)
+                return event
+            }
+        }
+        event.editorText = words.join([words.text(of: event) ?? event.text.asSentence, addition])
         return event
     }
 

@@ -275,10 +275,9 @@ extension Views {
                 ?? "may have"
             word = .busy
             text = "\(holder) \(verb) unsaved changes in \(article) and is keeping it\(said)"
-        case .busy where state.locking.isFile(answer.article, watchedBy: heard.by, state.member):
-            (word, text) = (.busy, "\(holder) did not answer, and may be working on \(article)")
         case .busy:
-            (word, text) = (.busy, "\(holder) is working on \(article) and is keeping it\(said)")
+            word = .busy
+            text = "\(holder) did not answer, and may be working on \(article)\(said)"
         case .later(let span):
             let count = Int(span.milliseconds / 1_000)
             let time = Wording.terminal.length(seconds: count)
@@ -311,7 +310,10 @@ extension Views {
         }
         let own = state.locking.claims.lockTable.contests[notice.article]?.contenders[state.member]?
             .claim
-        return Event(.lost, words.text + aftermath(of: notice), of: "\(notice.article)") {
+        let terminal = Wording(terminalAbout: "\(notice.article)", now: timestamp(state.now.wall))
+        let advice = who.flatMap { absence(of: $0, holding: notice.article, in: terminal) }
+        let text = terminal.join([words.text + aftermath(of: notice), advice])
+        return Event(.lost, text, of: "\(notice.article)") {
             $0.textTime = words.time
             $0.takenBack = winner?.takesBack == true ? true : nil
             if let own, own.id == notice.claim {
@@ -330,6 +332,29 @@ extension Views {
             $0.notice = "\(notice.claim)"
             $0.at = timestamp(notice.at)
         }
+    }
+
+    /// Says how to get an article back whose new holder's machine is not here; nil if it is.
+    ///
+    /// Cy's laptop sleeps at home. Ada is first in and claims his article, and Bo brings Cy's lock.
+    func absence(of winner: Holder, holding article: ArticleID, in words: Wording) -> String? {
+        guard let lock = state.locking.claims.lock(of: article)?.claim,
+            "\(lock.member)" == winner.member, !state.peers.detector.isHere(lock.member)
+        else { return nil }
+        let name = ["name": words.name(winner)]
+        let absence = words.t("The machine of {name} is not here.", name)
+        guard words.isForTerminal else {
+            let advice =
+                lock.isUnsaved
+                ? words.t("It may have unsaved changes, so only Take over gets you the article.")
+                : words.t("Choose Wait. If that machine stays away, you get the article soon.")
+            return words.join([absence, advice])
+        }
+        let advice =
+            lock.isUnsaved
+            ? "it may have unsaved changes, so only `byline take` gets you the article"
+            : "`byline claim --wait` gets you the article once that lock is orphaned"
+        return words.join([absence, advice])
     }
 
     /// Returns a loss message, such as "you lost budget-2025: Grace on host-2 took it over".

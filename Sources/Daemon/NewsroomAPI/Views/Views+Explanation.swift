@@ -12,6 +12,9 @@ extension Views {
         if let claim, let decision {
             sentences.insert(reason(decision, for: claim), at: 1)
             sentences += decision.losers.map { loss(of: $0, to: claim) }
+            sentences += decision.overlapping.map {
+                "\(holder($0)) also worked on it meanwhile, so the holder's text may lack changes"
+            }
         }
         sentences += state.locking.claims.pending(of: article).map {
             "the claim by \(holder(of: $0.claim)) is waiting for a majority"
@@ -21,7 +24,7 @@ extension Views {
         sentences += line(of: article).compactMap { waiter in
             waiter.message.map { "\(waiter.who) asked for it, \"\($0)\"" }
         }
-        sentences += similarLocks(to: article)
+        sentences += similarLocks(to: article) + [moveNote(in: .terminal)].compactMap(\.self)
         let lost = (decision?.losers ?? []).map {
             Explanation.LostClaim(
                 holder: holder(of: $0), claim: "\($0.id)", term: $0.term.number,
@@ -36,7 +39,8 @@ extension Views {
             explanation.textTime = unsaved.time
             explanation.textTime?.sentence = index
         }
-        explanation.editorText = wording(about: "\(article)").text(of: explanation)
+        let words = wording(about: "\(article)")
+        explanation.editorText = words.join([words.text(of: explanation), moveNote(in: words)])
         return explanation
     }
 
@@ -97,6 +101,7 @@ extension Views {
             "this claim has the highest term: it was made while the other holder was out of reach"
         case .heldFirst:
             "the holder had the article first, and the other claim was made out of reach"
+        case .outlasted: "the other claim had been released when the machines met"
         case .established: tie + "the one that had been acknowledged by a majority wins"
         case .lowestStamp: tie + "the lowest stamp wins"
         case .lowestMember: tie + "with equal stamps, the lowest member key wins"

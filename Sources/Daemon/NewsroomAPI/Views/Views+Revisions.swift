@@ -83,11 +83,18 @@ extension Views {
         }
     }
 
+    func isLinkedMachine(_ other: Holder) -> Bool {
+        Bytes32(hex: other.member).map { person(of: MemberID($0)) } == person(of: state.member)
+    }
+
     func overlap(with release: Claim, at time: WallTime) -> Event {
         let colleague = holder(of: release)
+        let words = Wording(terminalAbout: "\(release.article)", now: timestamp(state.now.wall))
         let text =
-            "\(colleague) also worked on \(release.article) while you held it; "
-            + "check that your text has their changes before you save"
+            isLinkedMachine(colleague)
+            ? words.overlap(onOwnDevice: colleague.device)
+            : "\(colleague) also worked on \(release.article) while you held it; "
+                + "check that your text has their changes before you save"
         return Event(.overlapped, text, of: "\(release.article)") {
             $0.by = colleague
             $0.lock = lock(of: release.article)

@@ -18,6 +18,7 @@ extension Simulation {
         case .noticeSentTwice: [Simulation.transformingEffects { $0.isLoss ? [$0, $0] : [$0] }]
         case .doneAnsweredAsRefused: [Simulation.transformingEffects { [$0.deniedIfHeld] }]
         case .revisionsNotStored: [Simulation.transformingEffects { [$0.withoutRevisions] }]
+        case .colleaguesSaveUnreported: [Simulation.transformingEffects { [$0.withoutSaveNotices] }]
         case .noticeNotSent: [Simulation.transformingEffects { $0.isLoss ? [] : [$0] }]
         case .actionTwice: [Simulation.transformingEffects { $0.isAction ? [$0, $0] : [$0] }]
         case .answerBeforeSending: [Simulation.answeringFirst]
@@ -172,6 +173,18 @@ extension Effect {
             case .memory(.save), .memory(.peerEntries): false
             default: true
             }
+        }
+        return .write(write, kept.isEmpty ? [.memory(.savesImported)] : kept)
+    }
+
+    /// A write without the notices that stand for a save, and not for a real release.
+    fileprivate var withoutSaveNotices: Effect {
+        guard case .write(let write, let records) = self else { return self }
+        let kept = records.filter { record in
+            guard case .notice(let notice) = record,
+                case .overlapped(let release, _) = notice.announcement
+            else { return true }
+            return release.releasedAt != nil
         }
         return .write(write, kept.isEmpty ? [.memory(.savesImported)] : kept)
     }

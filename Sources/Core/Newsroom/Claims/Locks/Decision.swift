@@ -1,4 +1,4 @@
-internal import Replication
+public import Replication
 
 /// Why a claim holds its article, and which claims lost to it.
 public struct Decision: Hashable, Sendable {
@@ -20,6 +20,8 @@ public struct Decision: Hashable, Sendable {
         case stayedConnected
         /// The holder had the article first, and was out of the other claimant's reach.
         case heldFirst
+        /// A colleague had the article at the same time, and had released it when they met.
+        case outlasted
         /// A majority of the voters certified the claim (`quorum` policy).
         case majority
     }
@@ -30,6 +32,8 @@ public struct Decision: Hashable, Sendable {
     public let losers: [Claim]
     /// The claim that won. The winner of a tie then claims again, with a higher stamp.
     public let winner: StampID
+    /// The other members who worked on the article during this tenure, without losing it, sorted.
+    public let overlapping: [MemberID]
 }
 
 extension ClaimLayer {
@@ -38,7 +42,6 @@ extension ClaimLayer {
         guard let contest = lockTable.contests[article], let lock = contest.lock?.claim else {
             return nil
         }
-        // order-free: sorted
         let losers = contest.contenders.values.map(\.claim).filter { other in
             guard other.member != lock.member, !contest.pending.contains(other) else {
                 return false
@@ -56,11 +59,48 @@ extension ClaimLayer {
         // An older daemon's renewal does not say how its tenure began, but names its earlier claim.
         let isOldRenewal = lock.tenure == nil && rival?.term ?? lock.term < lock.term
         let winner = isOldRenewal ? lock.earliestOwnClaim : lock.firstID
-        let unrivalled: Decision.Rule = losers.isEmpty ? .unopposed : .highestTerm
+        let overlapping = colleagues(overlapping: lock, in: contest).filter { other in
+            !losers.contains { $0.member == other }
+        }
+        var unrivalled: Decision.Rule = overlapping.isEmpty ? .unopposed : .outlasted
+        if !losers.isEmpty { unrivalled = .highestTerm }
         var rule = rival.map { tieRule(of: lock, as: winner, over: $0) } ?? unrivalled
         if lock.isTakeover { rule = .takeover }
         if needsMajority { rule = .majority }
-        return Decision(rule: rule, losers: losers, winner: winner)
+        return Decision(rule: rule, losers: losers, winner: winner, overlapping: overlapping)
+    }
+
+    private func colleagues(overlapping lock: Claim, in contest: Contest) -> [MemberID] {
+        guard !needsMajority else { return [] }
+        let unaware = contest.contenders.values.map(\.claim).filter { other in  // order-free: a set
+            let isUnknownRelease = !other.isHeld && other.term >= lock.origin.term
+            return isUnknownRelease && other.loss == nil && !wasReleased(other, before: lock)
+        }
+        var members = Set(unaware.map(\.member))
+        if let told = overlaps.told[lock.article] { members.formUnion(told.keys) }
+        return members.subtracting([lock.member]).sorted()
+    }
+
+    /// Remembers a tenure whose mark is removed after a tie in which both sides had one.
+    mutating func noteMark(of claim: Claim, replacing before: Claim?) {
+        guard let before, before.isHeld else { return }
+        guard claim.isHeld, claim.firstID == before.firstID else {
+            markedInTies[claim.article]?.remove(before.firstID)
+            if markedInTies[claim.article]?.isEmpty == true { markedInTies[claim.article] = nil }
+            return
+        }
+        guard before.isMarked, !claim.isMarked,
+            let contenders = lockTable.contests[claim.article]?.contenders.values,
+            contenders.contains(where: { $0.claim.member != claim.member && $0.claim.isMarked })
+        else { return }
+        markedInTies[claim.article, default: []].insert(claim.firstID)
+    }
+
+    /// Returns whether only the rival was marked. A run knows that only of a tie that it has seen.
+    private func didMarkDecide(for lock: Claim, over rival: Claim) -> Bool {
+        guard rival.isMarked, !lock.isMarked else { return false }
+        let isOfThisRun = rival.loss.map { now.wall.isWithin(node.uptime, after: $0.at) } ?? true
+        return isOfThisRun && markedInTies[lock.article]?.contains(lock.firstID) != true
     }
 
     private func tieRule(of lock: Claim, as id: StampID, over rival: Claim) -> Decision.Rule {
@@ -71,6 +111,7 @@ extension ClaimLayer {
             if tenure.established == tenure.term { return .established }
         }
         if id > rival.firstID { return rival.isMarked ? .stayedConnected : .established }
+        if didMarkDecide(for: lock, over: rival) { return .stayedConnected }
         return id.lamport == rival.origin.lamport ? .lowestMember : .lowestStamp
     }
 }

@@ -16,7 +16,7 @@ extension ClaimLayer {
         _ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox
     ) {
         var claimed: [ArticleID] = []
-        for case .claim(let article) in changed { claimed.append(article) }  // order-free: sorted
+        for case .claim(let article) in changed { claimed.append(article) }
         // The presence entry has the member's forgotten stamp, which may affect any claim held
         // here.
         if member != self.member, changed.contains(.presence) {
@@ -32,7 +32,9 @@ extension ClaimLayer {
                 journal(
                     entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
                 learnSave(from: entry, isNewest: true, &out)
-                noteRelease(claim, replacing: lockTable.claim(of: article, by: member))
+                let before = lockTable.claim(of: article, by: member)
+                noteRelease(claim, replacing: before)
+                noteMark(of: claim, replacing: before)
                 contender = after
             }
             let lock = lockTable.lock(of: article)

@@ -38,6 +38,7 @@ extension ClaimLayer {
         let entry = write(claim, stamp: claim.id.lamport, &out)
         verification.beginTenure(of: article, at: moment)
         revisions.reduce(.tenureChanged(article))
+        overlaps.end(article)
         recordWorkingCopy(copy, of: article)
         answerNewClaim(claim, &out)
         commitClaim(claim, entry, owners: owners, &out)
@@ -185,6 +186,7 @@ extension ClaimLayer {
         verification.endTenure(of: article)
         rivalries.end(article)
         revisions.reduce(.tenureChanged(article))
+        overlaps.end(article)
         events.append(.tenureEnded(article))
     }
 }

@@ -41,7 +41,10 @@ extension ClaimLayer {
     private mutating func settleClaim(of article: ArticleID, _ out: inout Outbox) {
         guard let contest = lockTable.contests[article], let own = contest.contenders[member],
             own.claim.isHeld
-        else { return rivalries.end(article) }
+        else {
+            overlaps.end(article)
+            return rivalries.end(article)
+        }
         let mine = own.claim
         let wasContested = rivalries.contested.contains(article)
         updateContest(of: mine)

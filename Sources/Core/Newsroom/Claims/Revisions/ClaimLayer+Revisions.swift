@@ -81,7 +81,9 @@ extension ClaimLayer {
     {
         guard let save = Save(in: entry, learned: now.wall) else { return }
         let (evidence, context) = (entry.payload.statement, context(of: save.article))
+        let wasKnown = revisions.ledger.contains(save.revision, of: save.article)
         dispatch(.reported(save, evidence: evidence, isNewest: isNewest, context), &out)
+        if !wasKnown, revisions.ledger.contains(save.revision, of: save.article) { noteSave(save) }
     }
 
     /// Records the saves that the journal found in a peer's journal, or in its own after an
@@ -94,6 +96,10 @@ extension ClaimLayer {
             for entry in entries { learnSave(from: entry, &out) }
             out.write([.memory(.savesImported)])
         case .told, .recalled, .lacking, .failed: break
+        }
+        for article in overlaps.news.keys.sorted() {
+            guard let mine = lockTable.claim(of: article, by: member), mine.isHeld else { continue }
+            reportOverlaps(with: mine, &out)
         }
     }
 

@@ -73,6 +73,22 @@ struct RevisionLedger: Hashable, Sendable {
             .prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
     }
 
+    /// Returns whether a revision is that save or descends from it, also across the saves of a run
+    /// that this node has missed.
+    func isAncestor(_ save: Save, ofRevision name: Text) -> Bool {
+        let all = saves[save.article] ?? []
+        guard let copy = all.last(where: { $0.revision.name == name }) else { return false }
+        func origin(of later: Save) -> Save? {
+            all.last { $0.revision.name == later.revision.run?.origin?.name && $0.id != later.id }
+        }
+        let line = sequence(first: copy) { parent(of: $0) ?? origin(of: $0) }
+        return line.prefix(NewsroomLimits.savesPerArticle).contains { later in
+            let run = save.revision.run?.id
+            let isLaterInRun = run != nil && later.revision.run?.id == run && save.id < later.id
+            return later.revision.name == save.revision.name || isLaterInRun
+        }
+    }
+
     /// Returns whether a revision was saved, or was the base of a save.
     func knows(_ name: Text, of article: ArticleID) -> Bool {
         saves[article]?.contains { $0.revision.name == name || $0.revision.base?.name == name }
@@ -124,7 +140,6 @@ struct RevisionLedger: Hashable, Sendable {
     /// Returns a member's oldest saves for eviction. It takes an eighth of the quota at once, so
     /// that a flood does not cause a search for every save.
     private func oldest(reportedBy member: MemberID) -> [Save] {
-        // order-free: sorted
         let all = saves.values.joined().filter { $0.reporter == member }
             .sorted { ($0.learned, $0.id, $0.article) < ($1.learned, $1.id, $1.article) }
         return Array(all.prefix(NewsroomLimits.savesPerMember / 8))

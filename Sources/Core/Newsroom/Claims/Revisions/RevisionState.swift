@@ -120,6 +120,14 @@ struct RevisionState: Hashable, Sendable {
         return context.isBehind || isAccepted ? .possiblyNewer(last: last) : .unknown(last: last)
     }
 
+    /// Returns whether the editor's text is that save, or was made from it.
+    ///
+    /// - Parameter fallback: her text's revision if she has named none in this run.
+    func isInWorkingCopy(_ save: Save, orElse fallback: Text?) -> Bool {
+        guard let copy = workingCopies[save.article]?.name ?? fallback else { return false }
+        return ledger.isAncestor(save, ofRevision: copy)
+    }
+
     /// Returns the revision for the next entry to be written.
     ///
     /// A save that names a refused copy declares that copy the newest. This node did not see that

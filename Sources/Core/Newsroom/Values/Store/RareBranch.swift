@@ -12,6 +12,8 @@ package enum RareBranch: String, CaseIterable, Sendable {
     case vacantArticleKept
     /// A holder is told that a colleague has worked on her article.
     case overlapReported
+    /// The same for a colleague's save that no release shows.
+    case colleaguesSaveReported
     /// A holder claims again, because a rival may have deleted its tombstone.
     case forgottenRivalOutranked
     /// An ack is withheld, because this member may have promised the term and forgotten that.

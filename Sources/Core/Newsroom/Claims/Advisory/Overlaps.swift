@@ -1,0 +1,120 @@
+internal import Replication
+
+/// The signs that colleagues have worked on the articles that this member holds, and of whom she
+/// has been told in her present tenures.
+struct Overlaps: Hashable, Sendable {
+    struct News: Hashable, Sendable {
+        var releases: [Claim] = []
+        var saves: [Save] = []
+    }
+
+    /// What has arrived since each article was last settled.
+    var news: [ArticleID: News] = [:]
+    /// For each colleague of whom she was told, the first stamp of that colleague's tenure at the
+    /// time. Its release is then no news.
+    var told: [ArticleID: [MemberID: LamportStamp]] = [:]
+
+    mutating func end(_ article: ArticleID) { (news[article], told[article]) = (nil, nil) }
+}
+
+extension ClaimLayer {
+    /// Notes a colleague's release of an article that this member holds, if it is news.
+    mutating func noteRelease(_ claim: Claim, replacing before: Claim?) {
+        guard !needsMajority, !claim.isHeld, claim.member != member,
+            heldArticles.contains(claim.article)
+        else { return }
+        let isKnown = before?.id == claim.id && before?.isHeld == false
+        let hasNewSave = claim.reportsOwnSave && before?.reportsOwnSave == false
+        guard !isKnown || hasNewSave else { return }
+        overlaps.news[claim.article, default: .init()].releases.append(claim)
+    }
+
+    /// Notes a colleague's newly recorded save of an article that this member holds.
+    mutating func noteSave(_ save: Save) {
+        guard !needsMajority, save.id.member != member, heldArticles.contains(save.article) else {
+            return
+        }
+        overlaps.news[save.article, default: .init()].saves.append(save)
+    }
+
+    /// Recalls of whom an earlier run has told her. It judged each save when it recorded it.
+    mutating func restoreOverlaps(with mine: Claim) {
+        for save in revisions.ledger.saves[mine.article] ?? []
+        where save.learned >= mine.began && isDated(save, after: mine) {
+            noteTold(of: save.id.member, mine.article)
+        }
+    }
+
+    /// Tells the editor who else has worked on an article that she keeps.
+    ///
+    /// Ada is cut off. Grace takes the article over, saves and releases it. Ada may keep the lock
+    /// when they meet, but her text lacks Grace's changes. If Grace has opened the article again,
+    /// that claim has replaced her release, and only the recorded save shows her work.
+    mutating func reportOverlaps(with mine: Claim, _ out: inout Outbox) {
+        guard let news = overlaps.news.removeValue(forKey: mine.article) else { return }
+        for release in news.releases
+        where isOverlap(release, with: mine) && !wasReleased(release, before: mine) {
+            guard overlaps.told[mine.article]?[release.member] != release.origin.lamport else {
+                continue
+            }
+            report(release, as: .overlapReported, &out)
+        }
+        for save in news.saves where isOverlap(save, with: mine) {
+            guard overlaps.told[mine.article]?[save.id.member] == nil else { continue }
+            let forks = revisions.ledger.saves[mine.article]?.contains {
+                $0.id.member == member && $0.forks(save)
+            }
+            guard forks != true else {
+                noteTold(of: save.id.member, mine.article)
+                continue
+            }
+            // The notice is stored with a release, which stands in for the save.
+            let release = Claim(
+                article: save.article, id: save.id, term: save.position.term, status: .released,
+                since: save.revision.at)
+            report(release, as: .colleaguesSaveReported, &out)
+        }
+    }
+
+    private mutating func report(_ release: Claim, as branch: RareBranch, _ out: inout Outbox) {
+        noteTold(of: release.member, release.article)
+        guard !log.pastRuns.hasNotice(of: release.id), inbox.notices[release.id] == nil else {
+            return
+        }
+        node.mark(branch)
+        let announcement = Notice(overlapWith: release, at: now.wall).announcement
+        out.write(inbox.store(announcement))
+        out.add(.notify(announcement), barrier: .onAllWrites)
+    }
+
+    private mutating func noteTold(of colleague: MemberID, _ article: ArticleID) {
+        let tenure = lockTable.claim(of: article, by: colleague)?.origin.lamport
+        overlaps.told[article, default: [:]][colleague] = tenure ?? .zero
+    }
+
+    private func isOverlap(_ release: Claim, with mine: Claim) -> Bool {
+        let couldSave = release.loss == nil && !release.isMarked
+        let wasKnown = mine.hasPassed(release) || mine.supersedes.first == release.id
+        guard wasKnown else { return couldSave || release.reportsOwnSave }
+        // She knew of that tenure, so only a save that she did not know then is news.
+        let save = revisions.ledger.saves[mine.article]?.last { $0.revision == release.revision }
+        return release.reportsOwnSave && save.map { $0.learned > mine.began } == true
+    }
+
+    private func isOverlap(_ save: Save, with mine: Claim) -> Bool {
+        isDated(save, after: mine) && !revisions.isInWorkingCopy(save, orElse: mine.revision?.name)
+    }
+
+    /// Returns whether a colleague saved during a tenure. A save is dated when it is reported, so
+    /// one does not count whose own tenure had ended before, as in an ordinary hand-over.
+    func isDated(_ save: Save, after lock: Claim) -> Bool {
+        let saver = save.id.member
+        guard saver != lock.member, peers.localTime(save.revision.at, of: saver) > lock.began else {
+            return false
+        }
+        guard let last = lockTable.claim(of: save.article, by: saver),
+            save.id.lamport >= last.origin.lamport
+        else { return true }
+        return !wasReleased(last, before: lock)
+    }
+}

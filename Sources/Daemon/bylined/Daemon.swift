@@ -102,7 +102,7 @@ struct Daemon {
             node: node, newsroom: newsroom, transport: transport, discovery: discoveryService)
         let machineRoutes = settings.map {
             [$0.route(at: location, of: node)] + PageRoutes(home: location).all(of: newsroom)
-                + door.routes + [discoveryService.dismissal]
+                + door.routes + [discoveryService.dismissal, Uninvited.route(in: location.state)]
         }
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }

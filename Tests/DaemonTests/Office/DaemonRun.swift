@@ -5,6 +5,7 @@ import NIOCore
 import Newsroom
 import Node
 import ServiceLifecycle
+import Synchronization
 import Wire
 
 @testable import LocalAPI
@@ -49,7 +50,8 @@ final class DaemonRun: @unchecked Sendable {
         await node.read { events.setKnownMembers(of: $0) }
         newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: machine.board,
-            history: .success(journal), home: location, discovery: { "off" }, portWarnings: { [] })
+            history: .success(journal), home: location, discovery: { "off" },
+            portWarnings: { [weak machine] in machine?.networkWarnings.withLock { $0 } ?? [] })
         let (listening, signal) = AsyncThrowingStream<Void, any Error>.makeStream()
         let api = LocalServer(
             socketPath: location.socket, board: machine.board, routes: newsroom.routes,

@@ -22,6 +22,8 @@ final class TestDaemon: @unchecked Sendable {
     /// The setting `alone`, and the board, for the next start.
     var worksAlone = true
     var board = Board(ports: [])
+    /// What its listeners and its discovery would report.
+    let networkWarnings = Mutex<[DaemonWarning]>([])
     private var published: [Event] = []
 
     init(_ editor: String, number: Int, in world: OfficeWorld) throws {

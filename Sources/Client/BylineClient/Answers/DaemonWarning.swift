@@ -45,6 +45,10 @@ extension WarningCode {
     public static var adminsMissing: Self { named() }
     /// No colleague is heard, and a machine on this network claims to have left this newsroom.
     public static var colleaguesMoved: Self { named() }
+    /// A machine on this network claims to have left this newsroom, but a colleague is still heard.
+    public static var moveAnnounced: Self { named() }
+    /// A folder's file `.byline` is there, but has no valid name.
+    public static var folderUnnamed: Self { named() }
     /// A member has signed two entries with the same version.
     public static var equivocation: Self { named() }
     /// Two machines use one key.

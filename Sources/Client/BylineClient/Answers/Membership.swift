@@ -16,6 +16,8 @@ public struct Membership: Codable, Hashable, Sendable {
     public let recovery: String?
     /// The directory that has the newsroom which this one has replaced.
     public var former: String?
+    /// The members of that newsroom who are not in this one yet; nil if there are none.
+    public var uninvited: Uninvited?
     /// A warning, as when a colleague has the same name.
     public var warning: String?
 
@@ -39,5 +41,29 @@ extension Holder {
     package var namesakeWarning: String {
         "the editor on \(device) is also called \(editor); if that is you, link your machines with "
             + "`byline devices`, or else choose another name with `byline rename`"
+    }
+}
+
+/// The members of a former newsroom who have still to be invited to the new one.
+public struct Uninvited: Codable, Hashable, Sendable {
+    /// A colleague's machine.
+    public struct Machine: Codable, Hashable, Sendable {
+        /// The editor's name.
+        public let editor: String
+        /// The device's name.
+        public let device: String
+
+        package init(editor: String, device: String) {
+            (self.editor, self.device) = (editor, device)
+        }
+    }
+
+    /// The colleagues' machines.
+    public let colleagues: [Machine]
+    /// The names of the guests.
+    public let guests: [String]
+
+    package init(colleagues: [Machine], guests: [String]) {
+        (self.colleagues, self.guests) = (colleagues, guests)
     }
 }

@@ -26,7 +26,8 @@ public struct Protection: Codable, Hashable, Sendable {
     }
 
     package var isAboutFolders: Bool {
-        [.watcherStopped, .folderUnavailable, .folderProblem, .folderMissing].contains(code)
+        [.watcherStopped, .folderUnavailable, .folderProblem, .folderMissing, .folderUnnamed]
+            .contains(code)
     }
 }
 

@@ -9,6 +9,8 @@ package struct StoredMembership: Codable, Sendable {
     package var unsaved: [String] = []
     /// The names of the guests whose seats it hosts.
     package var guests: [String] = []
+    /// The first articles that those guests hold.
+    package var guestArticles: [String] = []
 
     package init(newsroom: String, member: Holder?, colleagues: Int) {
         (self.newsroom, self.member, self.colleagues) = (newsroom, member, colleagues)

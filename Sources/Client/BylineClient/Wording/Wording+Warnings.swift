@@ -44,6 +44,16 @@ extension Wording {
         case .deviceOffered: t("Another machine claims to be one of yours.")
         case .colleaguesMoved:
             t("Your colleagues may have moved to a new newsroom. Ask one of them.")
+        case .moveAnnounced:
+            t(
+                "A machine on this network says that it has moved to a new newsroom. Ask a "
+                    + "colleague."
+            )
+        case .folderUnnamed where article.isEmpty: fact(.folderProblem)
+        case .folderUnnamed:
+            t(
+                "The file .byline of your folder {folder} is empty or damaged, so its articles are "
+                    + "not protected.", folder)
         case .adminsMissing:
             t("No admin has been in for a long time, so nobody can add colleagues.")
         case .equivocation: t("This machine has sent messages that contradict each other.")
@@ -92,6 +102,7 @@ extension Wording {
             .gatewayUnavailable:
             [tell]
         case .syncStalled: [risk]
+        case .folderUnnamed: [t("Choose the folder again. If that fails, delete that file first.")]
         case .deviceOffered: [t("If it is not, tell your administrator.")]
         case .removalLapsed: [t("Remove it again.")]
         case .withdrawalLapsed: [t("Withdraw it again.")]

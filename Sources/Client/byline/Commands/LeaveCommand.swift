@@ -24,7 +24,7 @@ struct LeaveCommand: AsyncParsableCommand {
         guard let stored = await home.storedMembership(), stored.isOnlyMember,
             let member = stored.member
         else { return try await daemon.change(.leave, consent) { _ in } }
-        if !consent.yes { try consent.confirm(stored.consequence) }
+        if !consent.yes { try consent.confirm(stored.consequences.joined(separator: "; ")) }
         let aside = try await home.setAside()
         let text =
             "you left \(stored.newsroom.withoutControls), which is now in \(aside); to join "

@@ -51,22 +51,27 @@ extension HomeLocation {
 
 extension StoredMembership {
     /// What setting it aside would do, for a confirmation.
-    var consequence: String {
+    var consequences: [String] {
         let name = newsroom.withoutControls
-        guard maySetAside else {
-            let facts: [String?] = [
-                "you would leave \(name) and its other members",
-                articles.isEmpty ? nil : "you would release \(Phrases.list(articles))",
-                guests.isEmpty
-                    ? nil : "the seats of your guests would end: \(Phrases.list(guests))",
-                "its key, invites, device links and history would be set aside",
-                "your folders, kept versions and settings stay",
-                "colleagues are not protected from one another until all of them have moved",
+        guard !maySetAside else {
+            let standing =
+                isOnlyMember ? "you are the only member of \(name)" : "you are no longer in \(name)"
+            return [
+                standing + ", so its key and history would be set aside",
+                "your folders and kept versions stay",
             ]
-            return facts.compactMap(\.self).joined(separator: "; ").withoutControls
         }
-        return
-            (isOnlyMember ? "you are the only member of \(name)" : "you are no longer in \(name)")
-            + ", so its key and history would be set aside; your folders and kept versions stay"
+        Output.keepWhole(articles + guestArticles)
+        let facts: [String?] = [
+            "you would leave \(name) and its other members",
+            articles.isEmpty ? nil : "you would release \(Phrases.list(articles))",
+            guests.isEmpty ? nil : "the seats of your guests would end: \(Phrases.list(guests))",
+            guestArticles.isEmpty
+                ? nil : "their articles would become free: \(Phrases.list(guestArticles))",
+            "its key, invites, device links and history would be set aside",
+            "your folders, kept versions and settings stay",
+            "colleagues are not protected from one another until all of them have moved",
+        ]
+        return facts.compactMap(\.self)
     }
 }

@@ -35,12 +35,11 @@ struct ReplaceOptions: ParsableArguments {
         if let refusal = stored.unsavedRefusal { throw Failure(.other, refusal) }
         // Without a terminal, a former member needs no confirmation: her key is of no more use.
         let needsConsent = stored.member != nil || isatty(STDIN_FILENO) == 1
-        let consequence = stored.consequence + (note.map { "; " + $0 } ?? "")
-        if consent.yes {
-            Output.error("byline: \(consequence)")
-        } else if needsConsent {
-            try consent.confirm(consequence)
+        guard consent.yes || needsConsent else { return stored }
+        for fact in stored.consequences + [note].compactMap(\.self) {
+            Output.error("  - \(fact.asSentence)")
         }
+        if !consent.yes { try consent.confirm("this machine would move to another newsroom") }
         return stored
     }
 

@@ -19,7 +19,7 @@ extension Diagnosis {
     /// The warnings about things that do not keep locks from working.
     private static let harmless: Set<WarningCode> = [
         .pendingClaim, .deviceOffered, .notVoter, .interfacesUnused, .adminsMissing,
-        .outdatedNewcomer, .boardUnavailable,
+        .outdatedNewcomer, .boardUnavailable, .moveAnnounced,
     ]
 
     /// Whether this machine was removed from the newsroom, so that nobody answers it.

@@ -7,7 +7,8 @@ struct ProtectionEvidence {
     private static let harmless: Set<WarningCode> = [
         .adminsMissing, .boardUnavailable, .clockSkew, .deviceOffered, .folderProblem,
         .gatewayUnavailable, .historyFailing, .historyUnavailable, .hookProblem, .interfaceMissing,
-        .interfacesUnused, .inviteOverused, .metricsUnavailable, .notVoter, .outdatedNewcomer,
+        .interfacesUnused, .inviteOverused, .metricsUnavailable, .moveAnnounced, .notVoter,
+        .outdatedNewcomer,
         .pendingClaim, .undiscoverable, .unusualPort, .removalLapsed, .withdrawalLapsed,
     ]
 
@@ -46,7 +47,8 @@ struct ProtectionEvidence {
         guard let folder = faulty.first(where: { $0.state == .unavailable }) ?? faulty.first else {
             return nil
         }
-        let code: WarningCode = folder.state == .unavailable ? .folderUnavailable : .folderProblem
+        var code: WarningCode = folder.state == .unavailable ? .folderUnavailable : .folderProblem
+        if folder.unnamed == true { code = .folderUnnamed }
         return unprotected(
             code, folder.name, at: folder.path,
             text: folder.warnings.first ?? "\(folder.path) is not protected; run `byline doctor`")

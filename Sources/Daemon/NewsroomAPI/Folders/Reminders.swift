@@ -14,6 +14,9 @@ struct Reminders {
     private var openings: [ArticleID: Opening] = [:]
     private var outage: (code: WarningCode?, since: Moment, isShown: Bool)?
     private var hasWarnedOfFolders = false
+    private var hasWarnedOfMove = false
+    /// Whether a program has reported a document of hers in this run.
+    var hasOpenedDocument = false
 
     // MARK: Files that the board has opened
 
@@ -51,6 +54,20 @@ struct Reminders {
             }
         }
         return events
+    }
+
+    // MARK: A move to a new newsroom
+
+    /// Returns one event in a run, when she works while her colleagues may have moved.
+    mutating func checkMove(_ warning: DaemonWarning?, in state: NewsroomState) -> Event? {
+        guard let warning, warning.code == .colleaguesMoved, !hasWarnedOfMove else { return nil }
+        let isViewing = state.locking.sessionTable.sessions.values.contains { !$0.viewing.isEmpty }
+        let isHolding = !state.locking.claims.heldArticles.isEmpty
+        guard hasOpenedDocument || isViewing || isHolding else { return nil }
+        hasWarnedOfMove = true
+        var views = Views(state: state)
+        views.haveColleaguesMoved = true
+        return Event(.unprotected, warning.text) { $0.editorText = views.moveNote(in: .editor) }
     }
 
     // MARK: Folders

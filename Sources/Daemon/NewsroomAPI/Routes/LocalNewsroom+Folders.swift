@@ -40,6 +40,8 @@ extension LocalNewsroom {
             folders.add(event)
             publish(event)
         }
+        let move = moveWarning(in: state)
+        folders.reminders.withLock { $0.checkMove(move, in: state) }.map(publish)
         let warnings = folders.warnings(in: state).map { Views(state: state).withEditorText($0) }
         var evidence = folders.evidence(with: warnings, in: state)
         // Only the folders are judged here.
@@ -105,7 +107,12 @@ extension LocalNewsroom {
                 $0.at = views.timestamp(state.now.wall)
                 $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }
-            folders.add(event)
+            folders.reminders.withLock { $0.hasOpenedDocument = true }
+            let now = state.now.monotonic
+            if let writer = alert.writer, folders.update(with: event, by: writer, at: now) {
+                return event
+            }
+            folders.add(event, overwrite: alert.writer.map { (String($0.prefix(64)), now) })
             publish(event)
             return event
         }

@@ -18,7 +18,7 @@ extension LocalNewsroom {
             },
             Route(.get, "/v1/locks/{article}/why", openTo: .writers) { call in
                 let article = try id(call.article)
-                return await node.read { Views(state: $0).explanation(of: article) }
+                return await node.read { answeringViews(of: $0).explanation(of: article) }
             },
             Route(.post, "/v1/batch/claim", openTo: .writers) {
                 try await claimAll($0.decode(BatchRequest.self))
@@ -90,7 +90,7 @@ extension LocalNewsroom {
     private func performBatch(_ command: Command) async throws(APIError) -> BatchAnswer {
         try await ask(command) { reply, state in
             Result { () throws(APIError) in
-                try Views(state: state, openOutside: folders.openOutside(in: state))
+                try answeringViews(of: state)
                     .batchAnswer(to: command, reply)
             }
         }.get()

@@ -148,7 +148,8 @@ extension Views {
         // Only a program names its copy's revision.
         let stale = warning(aboutCopy: copy, of: article).map(words.untranslated)
         let outside = openOutside.first { $0.article == "\(article)" }?.warning(in: words)
-        return [stale, outside, similarLocksWarning(for: article, in: words)].compactMap(\.self)
+        let similar = similarLocksWarning(for: article, in: words)
+        return [moveNote(in: words), stale, outside, similar].compactMap(\.self)
     }
 
     private func released(_ claim: Claim, by command: Command) -> LockAnswer {

@@ -25,6 +25,15 @@ extension Views {
         return "\(who) alone in the office\(age ?? "")"
     }
 
+    /// Says that her locks may protect nothing; nil unless her colleagues may have moved.
+    func moveNote(in words: Wording) -> String? {
+        guard haveColleaguesMoved else { return nil }
+        return words.join([
+            words.t("Your colleagues may have moved to a new newsroom. Ask one of them."),
+            words.t("Until you follow them, you do not see each other's locks."),
+        ])
+    }
+
     /// The warning for `status`; nil during the few seconds that connecting takes.
     var connectivityWarning: DaemonWarning? {
         switch state.peers.connectivity.cutOffReason {

@@ -15,6 +15,8 @@ struct Views {
     let people: People
     /// The files that the folder watcher has found open on machines without Byline.
     let openOutside: [FolderReport.OpenOutside]
+    /// Whether the warning `colleaguesMoved` applies.
+    var haveColleaguesMoved = false
 
     init(state: NewsroomState, openOutside: [FolderReport.OpenOutside] = []) {
         (self.state, self.openOutside) = (state, openOutside)

@@ -15,7 +15,7 @@ struct HomeSwap {
     private static let files = [
         "identity.key", "joining.key", "backup-before-", "journal.sqlite", "byline.sqlite-",
         "seats",
-        DatedTag.former,
+        DatedTag.former, Uninvited.fileName,
     ]
 
     let home: String
@@ -38,14 +38,34 @@ struct HomeSwap {
         return try Home.lock(at: home)
     }
 
+    /// Shows that the files can be set aside, and leaves everything as it was.
+    func rehearse() throws {
+        rmdir(try makeAside())
+        rmdir(staging)
+    }
+
     /// Commits to the swap. The caller holds the lock.
-    func begin() throws {
+    func begin() throws { try DurableFile.replace(leaving, with: makeAside().utf8) }
+
+    /// Creates the directory beside the home by moving it there, as the files will be moved.
+    private func makeAside() throws -> String {
         let paths = (1...).lazy.map { "\(home).left" + ($0 > 1 ? "-\($0)" : "") }
-        let aside = paths.first { !Self.exists($0) } ?? home
-        // Moving the new directory there shows that the files can follow.
-        for directory in [staging, staging + "/aside"] { mkdir(directory, 0o700) }
-        try Self.move(staging + "/aside", to: aside)
-        try DurableFile.replace(leaving, with: aside.utf8)
+        let (aside, new) = (paths.first { !Self.exists($0) } ?? home, staging + "/aside")
+        for directory in [staging, new] { mkdir(directory, 0o700) }
+        do {
+            try DurableFile.move(new, to: aside)
+        } catch {
+            for directory in [new, staging] { rmdir(directory) }
+            let problem =
+                error.code == EXDEV
+                ? "the home is a mount point; move its contents into a directory inside it, and "
+                    + "use that as the home"
+                : "\(String(cString: strerror(error.code))); make that possible, and try again"
+            throw Obstacle(
+                "nothing has changed, because the old newsroom cannot be moved to \(aside): "
+                    + problem)
+        }
+        return aside
     }
 
     /// Moves the files of a swap that is under way, and returns where the old newsroom is. Every

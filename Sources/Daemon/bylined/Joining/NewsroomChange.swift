@@ -20,6 +20,8 @@ struct NewsroomChange {
         try await Self.resume(at: home)
         guard StoredMembership(of: home) != nil else { return nil }
         try requireFreedom()
+        // Before the invitation is spent, and before the daemon is stopped.
+        try swap.rehearse()
     }
 
     /// Completes a change that an earlier process has begun, and returns a warning if it has one.
@@ -86,7 +88,10 @@ struct NewsroomChange {
         signal(SIGINT, SIG_IGN)
         try await Helper(home: home).perform(.stopDaemon)
         let lock = try await swap.lock()
+        var uninvited: Uninvited?
         if let old = try HomeSurvey.boot(at: home.state) {
+            uninvited = try HomeSurvey.boot(at: swap.staging).flatMap { Uninvited(of: old, in: $0) }
+            try uninvited?.store(in: swap.staging)
             try carryClock(old.ceiling, atMost: clockStep)
             try recordFormerNewsroom(old.newsroom)
         }
@@ -99,6 +104,7 @@ struct NewsroomChange {
             recovery: staged.recovery)
         let warnings = [staged.warning, warning].compactMap(\.self)
         membership.former = aside
+        membership.uninvited = uninvited
         membership.warning = warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
         return membership
     }

@@ -7,8 +7,7 @@ extension StoredMembership {
     /// Nil if the home has no newsroom that can be read.
     init?(of home: HomeLocation) {
         guard let boot = try? HomeSurvey.boot(at: home.state) else { return nil }
-        let facts = Dictionary(boot.facts.map { ($0.id, $0) }) { first, _ in first }
-        let roster = Roster(newsroom: boot.newsroom, facts: facts)
+        let roster = boot.roster
         let member = roster.members[boot.member].map {
             Holder(
                 member: "\($0.id)", editor: "\($0.names.editor)", device: "\($0.names.device)",
@@ -23,6 +22,13 @@ extension StoredMembership {
         unsaved = held.filter { $0.changes?.state == .unsaved }.prefix(20).map { "\($0.article)" }
         guests = roster.seats(of: boot.member).compactMap {
             roster.members[$0]?.names.editor.description
+        }
+        for entry in boot.memory.peerEntries where roster.members[entry.member]?.host == boot.member
+        {
+            guard case .claim(let claim) = entry.payload.body, claim.isHeld,
+                guestArticles.count < 50
+            else { continue }
+            guestArticles.append("\(claim.article)")
         }
     }
 }

@@ -297,6 +297,7 @@ public final class FolderWatcher {
                     + "it with `byline folder add`, or delete that file")
         }
         if folder?.isAvailable != true { report.state = .unavailable }
+        if outages[entry.path]?.isUnnamed == true { report.unnamed = true }
         return report
     }
 

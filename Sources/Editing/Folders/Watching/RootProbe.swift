@@ -14,7 +14,8 @@ final class RootProbe: Sendable {
         let description: String
         /// Whether calls on it would block.
         var isHung = false
-
+        /// Whether its `.byline` can be read, but has no valid name.
+        var isUnnamed = false
     }
 
     private let root: String
@@ -74,7 +75,12 @@ final class RootProbe: Sendable {
                 return .success(folder)
             }
         } catch {
-            return .failure(Outage(description: error.description))
+            guard Files.text(of: Path.join(root, Folder.nameFile)) != nil || stamp?.size == 0 else {
+                return .failure(Outage(description: error.description))
+            }
+            let cure =
+                stamp?.size == 0 ? ", or run `byline folder add \(root.quotedForShell)`" : ""
+            return .failure(Outage(description: error.description + cure, isUnnamed: true))
         }
         // An unmounted share leaves an empty directory.
         let hasFiles = !Files.names(in: root).isEmpty

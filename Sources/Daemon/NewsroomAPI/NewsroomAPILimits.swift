@@ -21,6 +21,9 @@ enum NewsroomAPILimits {
     static let devToolsLocks = 500
     /// The number of file alerts that `byline folder list` and the board show.
     static let fileAlerts = 20
+    /// An overwrite within this time of the same writer's last one updates its alert, so that an
+    /// editor's autosave is one alarm.
+    static let repeatedOverwrite = Span.seconds(120)
     /// How long a program may take to report a file that the board has opened. LibreOffice needs
     /// several seconds to start.
     static let openingReport = Span.seconds(15)

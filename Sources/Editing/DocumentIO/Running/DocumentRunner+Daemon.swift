@@ -15,6 +15,7 @@ extension DocumentRunner {
             services.log(text)
             var shown = FileAlert(alert.event, article: article, text: text, session: session)
             shown.editorText = alert.text(about: article, services.wording(article))
+            shown.writer = alert.writer
             if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true
             {
                 shown.conflict = true

@@ -53,4 +53,17 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
+    /// The ``FileAlert/writer`` of an overwrite; nil for any other alert.
+    package var writer: String? {
+        switch self {
+        case .savedWithoutLock: FileAlert.localWriter
+        case .changed(let notice, _, let source, _) where notice.kind == .written:
+            switch source {
+            case .colleague(let author), .copy(let author): author.member
+            case .thisMachine: FileAlert.localWriter
+            case .anotherMachine, .unknown, .outside: FileAlert.unknownWriter
+            }
+        default: nil
+        }
+    }
 }

@@ -8,11 +8,15 @@ final class HolderAlerts {
     /// They wait while the daemon or the gateway restarts.
     private var pending: [(holder: Holder, alert: FileAlert)] = []
 
-    func add(for lock: Lock, in newsroom: NewsroomMirror.View, text: (Wording) -> String) {
+    func add(
+        for lock: Lock, in newsroom: NewsroomMirror.View, writer: String? = nil,
+        text: (Wording) -> String
+    ) {
         var alert = FileAlert(
             .fileChanged, article: lock.article,
             text: text(Wording(terminalAbout: lock.article, now: .now)).withoutControls)
         alert.editorText = text(newsroom.wording(about: lock.article))
+        alert.writer = writer
         if !lock.holder.isSelf {
             alert.translations = Language.all.reduce(into: [String: String]()) {
                 $0[$1.code] = text(newsroom.wording(about: lock.article, in: $1.code))
@@ -26,7 +30,9 @@ final class HolderAlerts {
         guard notice.replaced == nil, let lock = newsroom.lock(of: notice.article),
             newsroom.isOwnGuest(lock.holder)
         else { return }
-        add(for: lock, in: newsroom) { notice.textForGuest(sender: sender.editor, $0) }
+        add(for: lock, in: newsroom, writer: notice.kind == .written ? sender.member : nil) {
+            notice.textForGuest(sender: sender.editor, $0)
+        }
     }
 
     func send(through client: DaemonClient) async {

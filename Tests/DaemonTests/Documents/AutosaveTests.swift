@@ -1,0 +1,50 @@
+import BylineClient
+import TestSupport
+import Testing
+
+@testable import DocumentIO
+
+@Suite(.long, .timeLimit(.minutes(3))) struct AutosaveTests {
+    private let story = "Articles/story.md"
+
+    @Test func `autosaves over a held file are one alarm for each editor, and every text is kept`()
+        async throws
+    {
+        let office = try await TestOffice("Ada", "Grace", hasRealDate: true)
+        let (ada, grace) = (
+            try await TestDesk(office.ada, .copy), try await TestDesk(office.grace, .copy)
+        )
+        func alarms() -> [Int] { [ada, grace].map { $0.alerts.count { $0.name == .fileChanged } } }
+        try await office.ada.hold(story)
+        await office.watch(ada, grace)
+        let texts = (1...5).map { "Autosave \($0)." }
+        for text in texts {
+            try grace.sh("echo '\(text)' > story.md")
+            await office.watch(ada, grace)
+        }
+        #expect(alarms() == [1, 1])
+        let kept = VersionStore(in: office.grace.home.state).versions(of: story)
+        #expect(
+            Set(kept.compactMap { Files.text(of: $0.path) }).isSuperset(of: texts.map { $0 + "\n" })
+        )
+        await office.advance(by: .seconds(121))
+        try grace.sh("echo Later. > story.md")
+        await office.watch(ada, grace)
+        #expect(alarms() == [2, 2])
+    }
+
+    @Test func `another writer, or a save by the holder, makes an overwrite news`() async throws {
+        let ada = try await TestOffice("Ada").ada
+        try await ada.hold(story)
+        func alarms(after writer: String) async throws -> Int {
+            var alert = FileAlert(.fileChanged, article: story, text: "it was overwritten")
+            alert.writer = writer
+            try await ada.client.alert(alert)
+            return try await ada.client.folders().alerts.count
+        }
+        #expect(try await [alarms(after: "grace"), alarms(after: "elsewhere")] == [1, 1])
+        #expect(try await alarms(after: "linus") == 2)
+        try await ada.byline("saved \(story) --revision 2")
+        #expect(try await alarms(after: "linus") == 3)
+    }
+}

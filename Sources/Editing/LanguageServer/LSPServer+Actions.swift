@@ -10,7 +10,7 @@ extension LSPServer {
         defer { wake() }
         do {
             guard let answer = try await request(action, for: file, member: member) else { return }
-            guard !file.document.isWindow else {
+            guard !file.showsBars else {
                 // Its state shows a success, and a holder who cannot be reached.
                 if answer.outcome == .refused, file.document.claim.unreachableClaim == nil {
                     show(answer.editorText ?? answer.text, as: .warning)
@@ -26,7 +26,7 @@ extension LSPServer {
                 as: answer.outcome == .refused ? .warning : .information)
         } catch {
             show(
-                file.document.isWindow
+                file.showsBars
                     ? view(of: file).words.t("That did not work. Try again.") : error.description,
                 as: .error)
         }

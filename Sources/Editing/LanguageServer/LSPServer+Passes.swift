@@ -20,7 +20,8 @@ extension LSPServer {
             await file.runner.flush()
             if file.document.buffer == nil { documents[uri] = nil }
             if file.document.newsroom.isLive { file.livePasses += 1 }
-            if file.document.isWindow {
+            if file.showsState { await resumeLock(of: file) }
+            if file.showsBars {
                 publishState(of: file, at: uri)
             } else {
                 publish(
@@ -28,9 +29,10 @@ extension LSPServer {
                     at: uri)
             }
         }
+        publishLocks()
         // A session that is closed views nothing.
         if documents.isEmpty { viewing = ViewingState() }
-        let hasText = documents.values.contains { !$0.document.isWindow }
+        let hasText = documents.values.contains { !$0.showsBars }
         if isDaemonAway, hasText, !exchange(&hasReportedAbsence, with: true) {
             show(
                 "the daemon is not running, so your documents are not protected; run `byline "
@@ -51,6 +53,7 @@ extension LSPServer {
         view.messages = askMessages[file.document.article] ?? [:]
         view.namesakes = mirror.view.snapshot.namesakes
         view.language = language
+        view.keptAt = file.keptAt
         return view
     }
 
@@ -71,9 +74,9 @@ extension LSPServer {
             [.answered, .revisionForked, .overlapped].contains(event.name) && !concerned.isEmpty
         if isShown
             || [.asked, .given].contains(event.name)
-                && concerned.contains(where: { !$0.document.isWindow })
+                && concerned.contains(where: { !$0.showsBars })
         {
-            let forWindow = concerned.allSatisfy(\.document.isWindow) ? event.editorText : nil
+            let forWindow = concerned.allSatisfy(\.showsBars) ? event.editorText : nil
             show(forWindow ?? event.text, as: event.name == .revisionForked ? .error : .warning)
         }
     }

@@ -83,6 +83,7 @@ extension LSPServer {
             let open = OpenFile(file, home: home, services: services) { [unowned self] in
                 show($0, as: $1)
             }
+            open.showsState = states != nil
             open.runner.writer = "lsp " + ((editor ?? .caller(skippingScripts: true))?.key ?? "")
             return open
         } catch {
@@ -135,7 +136,7 @@ extension LSPServer {
         .map { buffer(String(fileBytes: $0)) }
     }
 
-    private static func path(of uri: String) -> String? {
+    static func path(of uri: String) -> String? {
         URL(string: uri).flatMap { $0.isFileURL ? $0.path(percentEncoded: false) : nil }
     }
 }

@@ -24,6 +24,8 @@ public actor LSPServer {
     /// The messages of colleagues' requests, by article and member id.
     var askMessages: [String: [String: String]] = [:]
     var viewing = ViewingState()
+    /// Nil unless the editor shows its buffers' states and the folders' locks itself.
+    var states: StateClient?
     nonisolated let wake: @Sendable () -> Void
     private let wakes: AsyncStream<Void>
     private var phase = Phase.new
@@ -61,6 +63,7 @@ public actor LSPServer {
             group.cancelAll()
         }
         // An editor that has shut down has ended its documents already.
+        await leaveUnsavedLocks()
         for file in documents.values { file.report(.ended(hasDied: true)) }
         await finish()
         connection.flush()
@@ -127,6 +130,9 @@ public actor LSPServer {
             if let editor, parameters.initializationOptions?.reportsWindows == true {
                 DocumentNotes(in: home.state).register(editor)
             }
+            if parameters.initializationOptions?.showsStates == true {
+                states = StateClient(workspace: parameters.workspaceURIs.compactMap(Self.path))
+            }
             phase = .running
             let info = ["name": "byline", "version": Version.current]
             return connection.respond(to: id, with: InitializeResult(serverInfo: info))
@@ -135,6 +141,7 @@ public actor LSPServer {
         switch call.method {
         case "shutdown":
             phase = .shutDown
+            await leaveUnsavedLocks()
             for file in documents.values { file.report(.ended(hasDied: false)) }
             // Helix kills the server as soon as it has the response.
             let end = ContinuousClock.now + DocumentLimits.flicker

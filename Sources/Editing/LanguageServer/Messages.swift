@@ -45,17 +45,30 @@ struct InitializeParameters: Decodable {
     struct Client: Decodable { let name: String? }
     struct Options: Decodable {
         let reportsWindows: Bool
+        let showsStates: Bool
 
         /// Other clients pass values of any type.
         init(from decoder: any Decoder) {
-            reportsWindows =
-                (try? [String: JSONValue](from: decoder))?["reportsWindows"] == .bool(true)
+            let options = try? [String: JSONValue](from: decoder)
+            reportsWindows = options?["reportsWindows"] == .bool(true)
+            showsStates = options?["showsStates"] == .bool(true)
         }
     }
 
     let processId: Int32?
     let clientInfo: Client?
     let initializationOptions: Options?
+    let workspaceFolders: JSONValue?
+
+    var workspaceURIs: [String] {
+        guard case .array(let folders)? = workspaceFolders else { return [] }
+        return folders.compactMap { folder in
+            guard case .object(let fields) = folder, case .string(let uri)? = fields["uri"] else {
+                return nil
+            }
+            return uri
+        }
+    }
 }
 
 struct InitializeResult: Encodable {

@@ -25,6 +25,12 @@ final class OpenFile {
     var savePermission: SavePermission?
     /// Asks a window to save its changes, or only to copy them. Nil for a text.
     var yield: ((_ saves: Bool) -> Void)?
+    /// Whether the editor shows this buffer's state, as it would a window's.
+    var showsState = false
+    /// When its unsaved text was last kept as a version.
+    private(set) var keptAt: Timestamp?
+    /// Whether an earlier server may still hold its lock for it.
+    var mayResume = true
     /// The passes in which the daemon has answered.
     var livePasses = 0
 
@@ -56,6 +62,7 @@ final class OpenFile {
     var document: Document { runner.document }
     var isOpen: Bool { document.buffer?.isClosed == false }
     var isDirty: Bool { document.buffer?.isDirty == true }
+    var showsBars: Bool { document.isWindow || showsState }
     private var file: FolderFile { runner.file }
     private var isSafeToRead: Bool { document.setup.access == .always }
 
@@ -68,10 +75,13 @@ final class OpenFile {
         if !isSafeToRead, let bytes, Int64(bytes.count) == signs.stamp?.size {
             reported.revision = bytes.revision
         }
-        if case .opened = event { reported.storedBase = runner.storedBase }
+        if case .opened = event {
+            reported.storedBase = runner.storedBase ?? (showsState ? takeLeftBase() : nil)
+        }
         runner.receiveEvents()
         runner.observe(.buffer(event, reported, signs))
         keptText = nil
+        if !isDirty { keptAt = nil }
     }
 
     func scan(at newsroom: NewsroomMirror.View) {
@@ -115,9 +125,9 @@ final class OpenFile {
         return content
     }
 
-    /// A code editor gets the messages of a terminal.
+    /// A code editor that shows no bars gets the messages of a terminal.
     private var words: Wording {
-        if document.isWindow { return runner.services.wording(document.article) }
+        if showsBars { return runner.services.wording(document.article) }
         return Wording(terminalAbout: document.article, now: .now)
     }
 
@@ -139,7 +149,7 @@ final class OpenFile {
             let withKeptText = words.join([message, keptText.take()])
             switch alert {
             // A window shows these in its state.
-            case .lost where document.isWindow, .note where document.isWindow: break
+            case .lost where showsBars, .note where showsBars: break
             case .lost:
                 loss = withKeptText
                 show(loss, .error)
@@ -172,6 +182,10 @@ final class OpenFile {
         do {
             try runner.services.versions?.keep(text: bytes, of: document.article, because: .unsaved)
             runner.services.versions?.pruneUnlessWatched(at: home)
+            keptAt = .now
+            guard !showsBars else {
+                return words.t("Byline kept your text at {time}.", ["time": words.time(.now)])
+            }
             return
                 "\(unsaved), and `byline versions \(file.path.quotedForShell)` lists a copy of them"
         } catch {

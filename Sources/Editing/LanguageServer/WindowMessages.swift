@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import DocumentIO
 internal import Documents
 internal import FoundationEssentials
 
@@ -56,14 +57,16 @@ struct WindowState: Encodable, Hashable {
     let askers: [Holder]
     let bars: [Bar]
     let language: String
+    /// Only for a buffer: a few words for a status bar, and all that the editor can choose now.
+    var summary: String?
+    var actions: [ActionCommand]?
 
     init(of file: OpenFile, _ view: LockView, at uri: String) {
         let document = file.document
         (detach, saveRefusal) = (!file.isCopy && document.isInColleaguesWay, view.saveRefusal)
         (self.uri, base) = (uri, document.buffer?.base.token)
-        (mode, reload) = (
-            document.shouldBeReadOnly ? "readOnly" : "editable", document.shouldReload
-        )
+        let isReadOnly = document.isWindow ? document.shouldBeReadOnly : view.isHeldByColleague
+        (mode, reload) = (isReadOnly ? "readOnly" : "editable", document.shouldReload)
         (holder, since, note, askers) = (
             view.lock?.holder, view.lock?.since, view.lock?.note, view.askers
         )
@@ -76,6 +79,13 @@ struct WindowState: Encodable, Hashable {
                 actions: bar.actions.map { ActionCommand($0, on: uri) }
                     + (bar.offersCopy ? [copy] : []))
         }
+        guard !document.isWindow else { return }
+        let words = file.runner.services.wording(document.article)
+        summary = view.isUnprotected ? words.t("Not protected") : words.summary(of: view.lock)
+        let release = view.actions.filter { $0.action == .release }.map {
+            ActionCommand(($0.action, words.t("Release"), nil), on: uri)
+        }
+        actions = bars.flatMap(\.actions) + release
     }
 }
 

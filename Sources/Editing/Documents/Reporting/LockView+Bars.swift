@@ -7,7 +7,8 @@ extension LockView {
         guard !document.isDaemonAway else {
             return [dangerBar, waitingBar, absenceBar].compactMap(\.self)
         }
-        return [dangerBar, holderBar, waitingBar, claimBar, handoverBar].compactMap(\.self)
+        return [dangerBar ?? outdatedBufferBar, holderBar, waitingBar, claimBar, handoverBar]
+            .compactMap(\.self)
             + askers.map(bar)
     }
 
@@ -50,10 +51,12 @@ extension LockView {
         if document.window?.saving == .refused, saveRefusal != nil {
             bar = Message(.refused, .error, words.join([refusalText, advice]))
         } else if isDirty, isLockedOut {
-            var kept: String?
+            var time = keptAt
             if case .answered(.copied, let moment)? = document.window?.yield {
-                let time = Timestamp(since1970: document.now.wall - document.age(of: moment))
-                kept = words.t("Byline kept your text at {time}.", ["time": words.time(time)])
+                time = Timestamp(since1970: document.now.wall - document.age(of: moment))
+            }
+            let kept = time.map {
+                words.t("Byline kept your text at {time}.", ["time": words.time($0)])
             }
             let loss = words.t("Your changes are not in the file.")
             bar = Message(.lost, .error, words.join([loss, kept, advice]))
@@ -62,6 +65,28 @@ extension LockView {
         } else {
             return nil
         }
+        bar.offersCopy = true
+        return bar
+    }
+
+    /// A window reloads by itself. So does a code editor, if it notices the change.
+    private var outdatedBufferBar: Message? {
+        guard !document.isWindow else { return nil }
+        if document.isBehindFile {
+            let isRecent = document.file.written.map {
+                document.age(of: $0) < DocumentLimits.flicker
+            }
+            guard isRecent != true else { return nil }
+            let advice = words.t("Reload the file before you edit it.")
+            return Message(.stale, .warning, words.join([changeText, advice]))
+        }
+        guard document.buffer?.isBaseGuessed == true,
+            let save = document.othersSave(of: document.revision)
+        else { return nil }
+        let text = words.t(
+            "Your text may lack what {name} saved at {time}.",
+            ["name": words.name(save.by), "time": words.time(save.at)])
+        var bar = Message(.stale, .warning, text)
         bar.offersCopy = true
         return bar
     }

@@ -56,10 +56,15 @@ package struct LockView {
     package var namesakes: Set<String> = []
     /// The code of the language of the bars. Diagnostics are English.
     package var language = "en"
+    /// When a buffer's unsaved text was last kept as a version.
+    package var keptAt: Timestamp?
 
     package init(of document: Document) { self.document = document }
 
     package var lock: Lock? { document.lock }
+    package var isUnprotected: Bool { document.isDaemonAway }
+    /// False while the daemon is away, because nothing could then say why a buffer is read-only.
+    package var isHeldByColleague: Bool { document.blockingHolder != nil }
     var isDirty: Bool { document.buffer?.isDirty == true }
     var now: Timestamp { Timestamp(since1970: document.now.wall) }
     private var article: String { document.article }

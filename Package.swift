@@ -160,7 +160,7 @@ let daemon: [Target] = [
     module(
         "Daemon/Doctor",
         on: subprocess + [
-            "BylineClient", "Discovery", "DocumentIO", "Folders", "Languages", "Newsroom",
+            "BylineClient", "Discovery", "DocumentIO", "Languages", "Newsroom",
             "PrivateFiles", "Replication", "Storage", "TimeLimits", "Transport", "Wire",
         ]),
     module(

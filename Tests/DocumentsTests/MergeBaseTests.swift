@@ -16,7 +16,7 @@ import Testing
     }
 
     /// A daemon remembers 32 saves of an article.
-    @Test(.slow, arguments: [2, 40])
+    @Test(arguments: [2, 40])
     func `texts are merged from their last common save, however often each was saved`(count: Int) {
         let result = play(
             .syncthing, [.vim, .vim], saves(1, on: 0), ada(.home), saves(count, on: 0),

@@ -13,7 +13,7 @@ import Testing
         return lines[position.line].startIndex + min(position.character, lines[position.line].count)
     }
 
-    @Test(.slow, arguments: 1...6)
+    @Test(.long, arguments: 1...6)
     func `edits across chunks give the same text as in a plain array`(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         // Short lines, and lines that are longer than a chunk.

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Runs `scripts/check-surface`: what a release offered to programs is still there.
-@Suite(.slow, .timeLimit(.minutes(5))) struct ReleasedSurfaceTests {
+@Suite(.long, .timeLimit(.minutes(5))) struct ReleasedSurfaceTests {
     private static let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("../../scripts/check-surface").standardized.path
 

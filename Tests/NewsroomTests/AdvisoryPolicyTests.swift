@@ -80,7 +80,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(decides([first, same]) == key(1))
     }
 
-    @Test(.slow, arguments: 1...60)
+    @Test(.long, arguments: 1...60)
     func `up to six competing claims have the same winner in every order`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let ends: [UInt64] = [1, 2, 3, LamportStamp.max.value]

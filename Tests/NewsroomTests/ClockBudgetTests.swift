@@ -66,7 +66,7 @@ import Wire
         #expect(clock >= far)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a member that sends huge stamps advances the clock only at a limited rate`() throws {
         let article = try ArticleID("a")
         let start = clock

@@ -35,7 +35,7 @@ import Wire
         set.mergeWithinQuotas(facts, for: FactBook.key(1), hash: FactBook.hash).added
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a stranger's flood of facts is dropped, and members' facts still fit`() throws {
         var set = book.roster(book.facts)
         #expect(take(grants(0..<9_000, by: 150), into: &set).isEmpty)
@@ -61,7 +61,7 @@ import Wire
         #expect(take(second.ordered, into: &first).isEmpty)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `an admin who exceeds the fact quota causes no member to be dropped`() throws {
         var set = book.roster(book.facts)
         var longer = book

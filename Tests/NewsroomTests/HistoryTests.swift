@@ -216,7 +216,7 @@ private func end(
         #expect(pen.tenures(.quorum).map(\.end?.way) == [.takenOver, nil])
     }
 
-    @Test(.slow, .timeLimit(.minutes(1)))
+    @Test(.long, .timeLimit(.minutes(1)))
     func `the history of ten thousand claims is computed within a minute`() {
         let members = Founding.shared.identities.map(\.member)
         let unsigned = SignedStatement(content: [], signature: [])

@@ -122,7 +122,7 @@ import Wire
 
     // MARK: Tests
 
-    @Test(.slow)
+    @Test(.long)
     func `the line is the same in whatever order its entries arrive`() throws {
         let entries = [
             wish(1, stamp: 30), wish(2, stamp: 20), wish(3, stamp: 20),

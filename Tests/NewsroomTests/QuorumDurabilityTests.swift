@@ -133,7 +133,7 @@ import Wire
         #expect(acks?.map(\.rosterSize) == [4, 4, 4])
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a sync of a thousand claims causes one write and one message of acks`() throws {
         let signer = Signer(identity: founding.identities[1], newsroom: founding.newsroom)
         let count = 1_000

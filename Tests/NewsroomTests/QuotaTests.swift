@@ -65,7 +65,7 @@ import Wire
         }
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `one member's flood of entries is throttled without delaying other members`() throws {
         for number in 1...6 as ClosedRange<UInt64> {
             hear(try run(number * 10, of: grace, claims: 8_000), at: Int64(number) * 10)

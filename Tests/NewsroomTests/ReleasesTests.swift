@@ -33,7 +33,7 @@ import Wire
         }
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `released claims do not count towards the limit of claims`() throws {
         start(members: 1)
         let details = ClaimDetails()
@@ -55,7 +55,7 @@ import Wire
         #expect(store.state.log.replica.namespaces[store.state.member]?.current?.count ?? 0 <= most)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `cancelled waits do not use up the limit of waits`() throws {
         start(members: 2)
         for number in 0..<NewsroomLimits.waitEntries * 2 {

@@ -161,7 +161,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2))
     }
 
-    @Test(.slow, arguments: 1...80)
+    @Test(.long, arguments: 1...80)
     func `no fact by a removed member or a stranger changes the roster`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         var book = try FactBook()

@@ -269,7 +269,7 @@ import Testing
         return duel
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `concurrent attempts to change the voters never give two outcomes, and reach one`() throws
     {
         var changes = 0

@@ -5,7 +5,7 @@ import Testing
 import Wire
 
 /// Today's code reads what released daemons sent, and writes the same bytes for the same values.
-@Suite(.slow) struct ReleasedTrafficTests {
+@Suite(.long) struct ReleasedTrafficTests {
     @Test(
         "a store that receives the traffic shows the members and locks that the release showed",
         arguments: Release.withFrozenFormats, Release.policies)

@@ -85,7 +85,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         return replica
     }
 
-    @Test(.slow, arguments: 0..<40)
+    @Test(.long, arguments: 0..<40)
     func `every order of six entries gives the same replica`(seed: UInt64) {
         let entries = history(seed: seed, count: 6)
         let expected = merged(entries).orderedEntries
@@ -94,7 +94,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         }
     }
 
-    @Test(.slow, arguments: 0..<200)
+    @Test(.long, arguments: 0..<200)
     func `merging gives equal replicas despite duplicates, reordering or batching`(seed: UInt64) {
         var random = SplitMix64(seed: seed &+ 1_000)
         let entries = history(seed: seed, count: 40)
@@ -141,7 +141,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(empty.orderedEntries == full.orderedEntries)
     }
 
-    @Test(.slow, arguments: 0..<100)
+    @Test(.long, arguments: 0..<100)
     func `two replicas have equal checksums exactly when their digests are equal`(seed: UInt64) {
         let entries = history(seed: seed, count: 20)
         var replicas = (0...entries.count).map { merged(entries.prefix($0)) }
@@ -211,7 +211,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 /// A member's census of its run lets a replica verify that it has all current entries.
 @Suite struct CensusTests {
     /// This holds even if a relay omits entries or substitutes older ones.
-    @Test(.slow, arguments: 0..<60)
+    @Test(.long, arguments: 0..<60)
     func `a digest never covers a version below which a current entry is missing`(seed: UInt64) {
         let entries = history(seed: seed, count: 9, members: 1)
         var all = NoteReplica()
@@ -300,7 +300,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(replica.merge(note(member(1), 2, "dead")).isEmpty)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a member's keys and out-of-order versions are kept only up to their limits`() {
         var replica = NoteReplica()
         _ = replica.merge(note(member(1), 1, "presence", base: 1))

@@ -50,8 +50,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(.slow)
-    func `an inactive editor is shown as idle until her next command`() {
+    @Test func `an inactive editor is shown as idle until her next command`() {
         cluster[0].claim(article)
         cluster.run(.seconds(60))
         #expect(seen(of: 0) == Activity(isIdle: false, ago: .seconds(0), viewing: []))

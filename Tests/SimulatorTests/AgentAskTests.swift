@@ -68,7 +68,7 @@ import Testing
         #expect(cluster[0].holds(article) && cluster[0].state.locking.allOpenAsks.count == 1)
     }
 
-    @Test(.slow, arguments: policies, [false, true])
+    @Test(arguments: policies, [false, true])
     func `an idle person keeps her lock when an agent asks`(policy: LockPolicy, isExclusive: Bool) {
         let cluster = heldByIdlePerson(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(isExclusive: isExclusive))
@@ -82,7 +82,7 @@ import Testing
         #expect(cluster[1].holds(article) && cluster[1].lock(article)?.claim.agent == nil)
     }
 
-    @Test(.slow, arguments: policies, [false, true])
+    @Test(arguments: policies, [false, true])
     func `an agent cannot ask for an article that its editor is waiting for`(
         policy: LockPolicy, isExclusive: Bool
     ) {

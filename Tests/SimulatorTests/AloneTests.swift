@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    @Test(.slow, arguments: [TestNewsroom.advisory, .quorum], [3, 12])
+    @Test(arguments: [TestNewsroom.advisory, .quorum], [3, 12])
     func `the lock of a holder that nobody hears is unverified within eight seconds`(
         founded: TestNewsroom, count: Int
     ) {
@@ -263,7 +263,7 @@ import Testing
         #expect(cluster[0].state.node.clock.now == clock)
     }
 
-    @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>)
+    @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func `a simulated working week violates no invariant`(seed: UInt64) {
         var options = Options(seed: seed)
         options.isWorkingWeek = true

@@ -7,7 +7,7 @@ import Testing
 /// The cost of a claim, in counts that do not depend on the machine, to catch regressions.
 @Suite(.long) struct ClaimCostTests {
     /// Only three of the thousand members run. Each does the same work, and the test stays short.
-    @Test(.slow, arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
+    @Test(arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
     func `a claim costs each colleague two verifications in a newsroom of any size`(
         members: Int, running: Int
     ) throws {

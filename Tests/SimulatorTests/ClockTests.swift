@@ -61,8 +61,7 @@ import Wire
     }
 
     /// A laptop returns to a newsroom whose clock was driven ahead in the meantime.
-    @Test(.slow)
-    func `a machine whose logical clock is far behind catches up within minutes`() throws {
+    @Test func `a machine whose logical clock is far behind catches up within minutes`() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
         cluster.partition([0], [1, 2, 3])

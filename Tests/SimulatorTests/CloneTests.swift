@@ -42,7 +42,7 @@ import Testing
     }
 
     @Test(
-        .slow, arguments: [LockPolicy.advisory, .quorum],
+        arguments: [LockPolicy.advisory, .quorum],
         [(true, 1), (true, 2), (true, 3), (false, 4), (false, 5)] as [(Bool, UInt64)])
     func `all members detect a clone, and its locks become unverified but do not move`(
         policy: LockPolicy, road: (multicast: Bool, seed: UInt64)

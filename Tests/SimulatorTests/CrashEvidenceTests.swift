@@ -36,7 +36,7 @@ import Testing
         #expect(cluster[0].lock(article)?.claim.member == cluster[1].member)
     }
 
-    @Test(.slow, arguments: [2, 3], [(true, true), (true, false), (false, true), (false, false)])
+    @Test(arguments: [2, 3], [(true, true), (true, false), (false, true), (false, false)])
     func `a VPN's kill switch is not mistaken for the colleagues' crashes`(
         count: Int, setting: (Bool, Bool)
     ) {

@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// A seed gives the same run in any process, although Swift seeds its hashing differently in each.
-@Suite(.slow) struct DeterminismTests {
+@Suite(.long) struct DeterminismTests {
     private func options(_ seed: UInt64, _ policy: LockPolicy = .advisory) -> Options {
         var options = Options(seed: seed, policy: policy, faults: .all)
         options.nodes = 4

@@ -59,7 +59,7 @@ import Wire
         }
     }
 
-    @Test(.slow, arguments: 1...12 as ClosedRange<UInt64>)
+    @Test(arguments: 1...12 as ClosedRange<UInt64>)
     func `the simulated disk and the database agree after random writes`(seed: UInt64) throws {
         let pair = try Pair(seed: seed)
         for step in 1...120 {

@@ -7,7 +7,7 @@ import Wire
 @testable import Simulator
 
 /// How members without a link to a crashed daemon learn of the crash.
-@Suite(.slow) struct DownReportTests {
+@Suite(.long) struct DownReportTests {
     private let cluster = Cluster(16, founded: .large)
 
     /// Returns a member to which the first has no link.

@@ -274,7 +274,7 @@ import Testing
     }
 
     /// The documentation states this margin.
-    @Test(.slow, arguments: [LockPolicy.advisory, .quorum], 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: [LockPolicy.advisory, .quorum], 1...6 as ClosedRange<UInt64>)
     func `a cut-off holder's lock is unverified 11 seconds before it is orphaned`(
         policy: LockPolicy, seed: UInt64
     ) throws {

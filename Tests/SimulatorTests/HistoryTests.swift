@@ -13,7 +13,7 @@ import Wire
 @Suite(.long) struct HistoryTests {
     private let founded = TestNewsroom.advisory
 
-    @Test(.slow, arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
+    @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
     func `all journals agree at the end of a run with random faults`(
         seed: UInt64, policy: LockPolicy
     ) {

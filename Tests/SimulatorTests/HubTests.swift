@@ -30,7 +30,7 @@ import Testing
         return cluster
     }
 
-    @Test(.slow, arguments: Shape.allCases, 1...3 as ClosedRange<UInt64>)
+    @Test(arguments: Shape.allCases, 1...3 as ClosedRange<UInt64>)
     func `every member's claim is seen by all and established`(shape: Shape, seed: UInt64) throws {
         let cluster = started(shape, seed: seed)
         for node in cluster.nodes {
@@ -49,7 +49,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(.slow, arguments: Shape.allCases)
+    @Test(arguments: Shape.allCases)
     func `a claim made while the tunnel is down is established when it returns`(shape: Shape) throws
     {
         let (cluster, article) = (started(shape), try ArticleID("front-page"))
@@ -112,8 +112,7 @@ import Testing
         }
     }
 
-    @Test(.slow)
-    func `the only link between two large sites is kept`() {
+    @Test func `the only link between two large sites is kept`() {
         let cluster = Cluster(20, founded: .large, isStarted: false)
         let sites = [Array(0..<10), Array(10..<20)]
         cluster.connect(sites: sites, tunnels: [])

@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 @Suite(.long) struct IdleTests {
-    @Test(.slow, arguments: [true, false])
+    @Test(arguments: [true, false])
     func `an idle newsroom exchanges only beacons, about one per member and second`(
         isMulticastOn: Bool
     ) throws {

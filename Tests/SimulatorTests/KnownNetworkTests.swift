@@ -64,8 +64,7 @@ import Testing
         #expect(restartAlone() == .alone)
     }
 
-    @Test(.slow)
-    func `the time on a network is stored every ten minutes`() throws {
+    @Test func `the time on a network is stored every ten minutes`() throws {
         _ = try shareHotspot()
         cluster.run(.seconds(700))
         cluster.crash(0)

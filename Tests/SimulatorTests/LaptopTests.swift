@@ -18,7 +18,7 @@ import Testing
         if isUnsaved { node.ask(.reportChanges(file, ChangeReport(.unsaved, session: tab))) }
     }
 
-    @Test(.slow, arguments: UInt64(0)..<6)
+    @Test(arguments: UInt64(0)..<6)
     func `a late network and a dock raise no alarm, and permit no wrong save`(seed: UInt64) {
         #expect(LateNetwork(seed: seed).faults == [])
     }

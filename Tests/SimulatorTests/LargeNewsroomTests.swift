@@ -6,7 +6,7 @@ import Testing
 @testable import Simulator
 
 /// A newsroom that is large enough for a longer beacon period. Most of its machines are off.
-@Suite(.slow) struct LargeNewsroomTests {
+@Suite(.long) struct LargeNewsroomTests {
     private static let founded = TestNewsroom(
         members: NewsroomLimits.unscaledMembers + 2, policy: .advisory)
 

@@ -203,7 +203,7 @@ import Wire
         cluster.settle()
     }
 
-    @Test(.slow, arguments: [LockPolicy.advisory, .quorum])
+    @Test(arguments: [LockPolicy.advisory, .quorum])
     func `an unanswered ask moves the lock to the asker, ahead of the line`(policy: LockPolicy) {
         let cluster = cluster(4, policy, waiting: [2])
         cluster.rates.loss = 200

@@ -42,7 +42,7 @@ import Testing
         article = try ArticleID("a")
     }
 
-    @Test(.slow, arguments: [LockPolicy.advisory, .quorum])
+    @Test(arguments: [LockPolicy.advisory, .quorum])
     func `the policy and the oracle pick the same winner among up to three claims`(
         policy: LockPolicy
     ) {

@@ -76,7 +76,7 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
     }
 
-    @Test(.slow, arguments: 1...6)
+    @Test(arguments: 1...6)
     func `when both sides of a partition claim, only the majority gets the lock`(seed: UInt64)
         throws
     {
@@ -112,7 +112,7 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
     }
 
-    @Test(.slow, arguments: 1...20)
+    @Test(arguments: 1...20)
     func `of two simultaneous claims one wins, and the loser is notified once`(seed: UInt64) throws
     {
         let cluster = try newsroom(4, seed: seed)

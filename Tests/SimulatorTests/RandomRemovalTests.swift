@@ -103,7 +103,7 @@ private struct RandomRemovals {
 }
 
 @Suite(.long) struct RandomRemovalTests {
-    @Test(.slow, arguments: Seeds.of(1...12))
+    @Test(arguments: Seeds.of(1...12))
     func `after random removals, the remaining members agree on roster, locks and key`(seed: UInt64)
         throws
     {

@@ -5,7 +5,7 @@ import Testing
 
 /// Seeded runs in which editors work under faults. Once the faults stop, the newsroom must
 /// converge.
-@Suite(.slow) struct RandomRunTests {
+@Suite(.long) struct RandomRunTests {
     @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
     func `a run with all kinds of faults violates no invariant`(seed: UInt64, policy: LockPolicy) {
         play(Options(seed: seed, policy: policy, faults: .all))

@@ -18,7 +18,7 @@ import Testing
 
     @Test func `the folder of regression scripts is not empty`() { #expect(!Self.names.isEmpty) }
 
-    @Test(.slow, arguments: names)
+    @Test(arguments: names)
     func `each regression script passes, and still exercises the case it was written for`(
         name: String
     ) throws {

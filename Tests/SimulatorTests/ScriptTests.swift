@@ -5,7 +5,7 @@ import Testing
 @testable import Simulator
 
 @Suite(.long) struct ScriptTests {
-    @Test(.slow, arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
+    @Test(arguments: 1...3 as ClosedRange<UInt64>, [LockPolicy.advisory, .quorum])
     func `a seed's script can be printed, parsed and replayed with the same steps`(
         seed: UInt64, policy: LockPolicy
     ) throws {
@@ -19,8 +19,7 @@ import Testing
         #expect(again.milliseconds == outcome.milliseconds)
     }
 
-    @Test(.slow)
-    func `a failing run shrinks to a few steps that fail in the same way`() throws {
+    @Test func `a failing run shrinks to a few steps that fail in the same way`() throws {
         let bug = PlantedBug.noticeNotSent
         let seed = try #require(PlantedSearch.find(bug, seeds: 1...20)).seed
         var options = Options(seed: seed, faults: bug.faults)

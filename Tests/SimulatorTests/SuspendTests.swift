@@ -32,7 +32,7 @@ import Testing
         .seconds(60), .seconds(3_600), .days(1), .days(6), .days(8), .days(30),
     ]
 
-    @Test(.slow, arguments: spans)
+    @Test(arguments: spans)
     func `a sleeping laptop keeps an uncontested lock for up to a week`(span: Span) {
         closeTheLid(for: span) { cluster.partition([0, 1], [2]) }
         let isKept = span < NewsroomLimits.horizon
@@ -43,7 +43,7 @@ import Testing
         #expect(cluster[2].losses.map(\.reason) == (isKept ? [] : [.expired]))
     }
 
-    @Test(.slow, arguments: spans)
+    @Test(arguments: spans)
     func `a laptop that lost its lock while asleep gets one notice with the reason`(span: Span) {
         closeTheLid(for: span) { cluster[0].claim(article) }
         cluster.settle()
@@ -55,7 +55,7 @@ import Testing
         #expect(cluster[2].lock(article)?.claim.member == cluster[0].member)
     }
 
-    @Test(.slow, arguments: spans)
+    @Test(arguments: spans)
     func `a machine that lost its lock while it was off gets one notice`(span: Span) {
         cluster.crash(2)
         cluster.run(.seconds(25))

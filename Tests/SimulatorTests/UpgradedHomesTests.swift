@@ -37,7 +37,7 @@ import Wire
         return (simulation, boots)
     }
 
-    @Test(.slow, arguments: ["advisory", "quorum", "eventful"], orders)
+    @Test(arguments: ["advisory", "quorum", "eventful"], orders)
     func `upgraded homes connect in any order, keep their tokens and can claim`(
         archive: String, order: [Int]
     ) throws {

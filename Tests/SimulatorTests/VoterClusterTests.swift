@@ -95,7 +95,7 @@ import Wire
 
     /// Each newcomer is admitted while the previous change is in progress, and any daemon may stop
     /// during it.
-    @Test(.slow, arguments: 1...4)
+    @Test(arguments: 1...4)
     func `newcomers become voters although daemons crash during each change`(seed: UInt64) throws {
         let cluster = Cluster(6, founded: .quorum, seed: seed, knowing: 3)
         cluster.run(.seconds(2))

@@ -51,7 +51,7 @@ import Testing
         cluster.settle()
     }
 
-    @Test(.slow, arguments: [true, false])
+    @Test(arguments: [true, false])
     func `an idle holder keeps the article if the asker returns after the ask expired`(sleeps: Bool)
     {
         let cluster = held()

@@ -35,7 +35,7 @@ import Testing
         #expect((50...110).contains(losses[0].intersection(losses[1]).count))
     }
 
-    @Test(.slow, arguments: [8, 32])
+    @Test(arguments: [8, 32])
     func `of two claims 50 ms apart the second is refused, at eight link copies an entry`(
         members: Int
     ) throws {
@@ -56,7 +56,7 @@ import Testing
         #expect(try #require(cluster.log.linkCopies["entries"]) <= 8 * entries * members)
     }
 
-    @Test(.slow, arguments: [TestNewsroom.advisory, .quorum])
+    @Test(arguments: [TestNewsroom.advisory, .quorum])
     func `claims, the line, hand-overs, releases and actions wait for no DTIM beacon`(
         founded: TestNewsroom
     ) throws {
@@ -125,7 +125,7 @@ import Testing
         #expect(cluster.log.linkCopies["entries"] == NewsroomLimits.urgentReleases)
     }
 
-    @Test(.slow) func `links are idle again 20 s after multicast has returned`() {
+    @Test func `links are idle again 20 s after multicast has returned`() {
         let cluster = newsroom(5, loss: 0)
         cluster.rates.isMulticastOn = false
         cluster.run(.seconds(10))
@@ -137,7 +137,7 @@ import Testing
         #expect(cluster.log.linkCopies == [:])
     }
 
-    @Test(.slow, arguments: [5, 32])
+    @Test(arguments: [5, 32])
     func `a lost beacon costs fewer than three messages`(members: Int) {
         let cluster = newsroom(members, loss: 5)
         let seconds = 3_000 / members
@@ -147,7 +147,7 @@ import Testing
         #expect((lost..<3 * lost).contains(messages), "\(cluster.log.linkCopies)")
     }
 
-    @Test(.slow, arguments: [(5, 3_600), (12, 600)])
+    @Test(arguments: [(5, 3_600), (12, 600)])
     func `nobody is shown as quiet at 20 % loss`(members: Int, seconds: Int) {
         let cluster = newsroom(members, loss: 20)
         for step in 0..<seconds * 10 {

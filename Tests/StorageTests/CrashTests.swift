@@ -58,7 +58,7 @@ import Testing
         #expect(try lastWrite(in: home.boot()) == 20)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a write-ahead log truncated at any point keeps only complete writes, in order`()
         throws
     {
@@ -76,7 +76,7 @@ import Testing
         #expect(previous >= 19, "the last cut is within the last write")
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a write-ahead log with a flipped bit never yields a partial write`() throws {
         let home = try TestHome()
         let repository = try home.repository()

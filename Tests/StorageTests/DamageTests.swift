@@ -71,7 +71,7 @@ import Wire
         #expect(try home.rebooted(after: [.ceiling(next)]).ceiling == next)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a database truncated at any point is rejected and left unchanged`() throws {
         let home = try filledHome()
         let whole = try #require(home.bytes(home.database))
@@ -111,7 +111,7 @@ import Wire
         }
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `random damage to the database causes no crash, and alters no fact or claimant`()
         throws
     {

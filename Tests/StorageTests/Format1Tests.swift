@@ -158,7 +158,7 @@ import Wire
         #expect(refusal?.description.contains("ask for a new code") == true)
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a crash at any point of the upgrade loses no data`() throws {
         let archive = try Archive("quorum")
         let path = archive.home(3)
@@ -187,7 +187,7 @@ import Wire
         #expect(upgradedAgain == cuts.count - 1, "only the whole transaction counts")
     }
 
-    @Test(.slow, .enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
+    @Test(.long, .enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
     func `a disk that fills at any point of the upgrade loses no data`() async throws {
         let reference = try Archive("quorum")
         let expected = (try boot(reference.home(3)), try await changes(reference.home(3)))

@@ -155,7 +155,7 @@ import Wire
         #expect(whole.taken == 2 && whole.refused == 1, "the non-member's change is rejected")
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `a long history is fetched in pages, and resumes after a broken link`() async throws {
         let changes = try (1...UInt64(1_300)).map { try change("article \($0)", stamp: $0) }
         peer.append(changes, at: now)

@@ -193,7 +193,7 @@ import Wire
         journal.close()
     }
 
-    @Test(.slow)
+    @Test(.long)
     func `changes are queued while the disk is full, and written once it has space`()
         async throws
     {

@@ -8,14 +8,8 @@ extension Trait where Self == ConditionTrait {
         .enabled(if: isSet("BYLINE_TIMED_TESTS"), "runs in scripts/test --lab")
     }
 
-    /// Marks a test that only an optimised build runs in reasonable time. It runs only if
-    /// `BYLINE_SLOW_TESTS` is set.
-    public static var slow: Self {
-        .enabled(if: isSet("BYLINE_SLOW_TESTS"), "runs in scripts/test --long")
-    }
-
-    /// Marks a test that is too long for a first run, but that a release also runs in a debug
-    /// build. It runs only if `BYLINE_LONG_TESTS` is set.
+    /// Marks a test that is too long for a first run, or for a debug build. It runs only if
+    /// `BYLINE_LONG_TESTS` is set.
     public static var long: Self {
         .enabled(if: isSet("BYLINE_LONG_TESTS"), "runs in scripts/test --long")
     }

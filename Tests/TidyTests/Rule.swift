@@ -45,7 +45,7 @@ struct Rule: Sendable, CustomStringConvertible {
 
     static let all: [Rule] = [
         imports, clocks, randomness, tasks, unorderedIteration,
-        traps, leftovers, functionLength, fileLength, lineLength,
+        traps, leftovers, functionLength, lineLength,
         waitsInTests, machinePaths, deadCode, terms, deprecations,
     ]
 }

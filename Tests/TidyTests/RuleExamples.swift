@@ -69,6 +69,7 @@ extension RuleTests {
                 "var waiting: Set<MemberID> = []\nfor member in waiting {",
                 "let peers: [MemberID: Peer]\nfor entry in state.peers {",
                 "for key in table.keys {  // order-free:",
+                "// order-free: sorted\nfor key in table.keys.sorted() {",
                 "var seen = Set(known)\nfor member in seen where member.isHere {",
             ],
             good: [
@@ -141,6 +142,11 @@ extension RuleTests {
         String(repeating: "    a += 1\n", count: count)
     }
 
+    private static func table(ending: String) -> String {
+        let cases = String(repeating: "    case .a:\n        1\n", count: 40)
+        return "var row: Int {\n    switch self {\n\(cases)    \(ending)\n    }\n}"
+    }
+
     private static let sizes: [Example] = [
         Example(
             .functionLength, shell,
@@ -153,7 +159,9 @@ extension RuleTests {
                 "func f() {\n" + lines(68) + "}", "func f()\nfunc g()\n" + lines(70),
                 "protocol P {\n    func f()\n}\nlet a = {\n" + lines(80) + "}",
             ]),
-        Example(.fileLength, shell, bad: [lines(400)], good: [lines(399)]),
+        Example(
+            .functionLength, shell, bad: [table(ending: "default: 0")],
+            good: [table(ending: "case .last: 0")]),
         Example(
             .lineLength, shell, bad: [String(repeating: "a", count: 101)],
             good: [String(repeating: "a", count: 100)]),

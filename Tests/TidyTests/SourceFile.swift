@@ -50,12 +50,10 @@ struct SourceFile: Sendable {
     /// determines the run.
     var isDeterministic: Bool { isPure || isSource && target?.hasSuffix("Simulator") == true }
 
-    /// Whether line `index` or the previous line gives a reason why the order does not matter.
-    func isOrderFree(_ index: Int) -> Bool {
-        lines[max(0, index - 1)...index].contains { line in
-            guard let mark = line.range(of: "// order-free:") else { return false }
-            return line[mark.upperBound...].contains { $0.isLetter }
-        }
+    /// Whether a line gives a reason why the order does not matter, in it or in the next one.
+    func hasOrderFreeComment(_ index: Int) -> Bool {
+        guard let mark = lines[index].range(of: "// order-free:") else { return false }
+        return lines[index][mark.upperBound...].contains { $0.isLetter }
     }
 
     /// A finding on line `index`, counted from 0.

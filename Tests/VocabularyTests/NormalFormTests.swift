@@ -5,7 +5,7 @@ import Testing
 
 /// Released versions normalize ids with Foundation.
 @Suite struct NormalFormTests {
-    @Test(.slow)
+    @Test(.long)
     func `every character keeps its normal form, also decomposed and after a letter`() {
         let texts = (0x80..<0x30000).compactMap(Unicode.Scalar.init).filter {
             $0.properties.age != nil

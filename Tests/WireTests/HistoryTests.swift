@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test("No truncation or altered byte causes a trap", .slow)
+    @Test("No truncation or altered byte causes a trap", .long)
     func altered() throws {
         for message in try messages() {
             let bytes = MessageCodec.encode(message)

@@ -63,7 +63,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("A missing or extra character is reported, with its group if that is known", .slow)
+    @Test("A missing or extra character is reported, with its group if that is known", .long)
     func lengths() {
         let short = String(text.dropFirst())
         #expect(throws: CodeError.length(55, of: 56, oddGroup: String(short.prefix(6)))) {
@@ -76,7 +76,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("Random letters are almost never a valid code", .slow)
+    @Test("Random letters are almost never a valid code", .long)
     func chance() {
         var random = SplitMix64(seed: 3)
         for _ in 0..<2_000 {

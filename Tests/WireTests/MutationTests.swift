@@ -5,7 +5,7 @@ import Testing
 
 @testable import Wire
 
-@Suite("Mutated frames", .slow)
+@Suite("Mutated frames", .long)
 struct MutationTests {
     let house: House
 

@@ -41,7 +41,7 @@ struct SealingTests {
         }
     }
 
-    @Test("Every packet with one bit changed is refused", .slow)
+    @Test("Every packet with one bit changed is refused", .long)
     func bitFlips() throws {
         let sealer = sealer()
         let packet = try sealer.seal(payload)

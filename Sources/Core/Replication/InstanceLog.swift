@@ -114,7 +114,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// repeated replies eventually cover all entries.
     func start(from draw: UInt64, room: Int) -> Version {
         guard entries.count > room else { return .zero }
-        let versions = entries.values.map(\.version).sorted()  // order-free: sorted
+        let versions = entries.values.map(\.version).sorted()
         let place = Int(draw % UInt64(versions.count))
         return place == 0 ? .zero : versions[place - 1]
     }
@@ -155,7 +155,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         floor = newFloor
         // order-free: builds a set of keys
         let dead = entries.values.filter { $0.version <= newFloor }
-        for entry in dead {  // order-free: keys are independent
+        for entry in dead {
             entries[entry.key] = nil
             count(out: entry)
         }

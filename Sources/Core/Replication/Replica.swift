@@ -103,7 +103,6 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// Returns the members, sorted, for which a node with this digest is at the same version but
     /// holds different entries. Each of them signed two entries with the same version.
     public func differences(from digest: Digest) -> [MemberID] {
-        // order-free: sorted
         digest.members.filter { member, theirs in
             namespaces[member]?.progress?.differs(from: theirs) ?? false
         }.keys.sorted()
@@ -151,7 +150,6 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// Returns whether a node with this digest holds entries that this node lacks and that
     /// `brought` does not cover.
     public func lacks(_ digest: Digest, besides brought: Digest = Digest()) -> Bool {
-        // order-free: an existence test
         digest.members.contains { member, theirs in
             max(
                 namespaces[member]?.progress ?? .zero, brought.members[member] ?? .zero) < theirs

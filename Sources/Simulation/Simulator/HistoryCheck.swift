@@ -96,7 +96,6 @@ struct HistoryCheck {
             if host.isTainted, !state.peers.detector.hasSynced { continue }
             let claims = state.locking.claims
             let open = Set(tenures(of: host).filter { $0.end == nil }.map(\.claim.id))
-            // order-free: the result is a set
             let locks = Set(claims.lockTable.contests.keys.compactMap { claims.lock(of: $0) })
             guard let odd = open.symmetricDifference(locks.map(\.claim.id)).min() else { continue }
             let fault = open.contains(odd) ? "an open tenure but no lock" : "a lock but no tenure"

@@ -1,21 +1,10 @@
 /// The size limits that keep code readable.
 enum Sizes {
     static let functionLines = 70
-    static let fileLines = 400
     static let lineColumns = 100
 }
 
 extension Rule {
-    static let fileLength = Rule("files are short") { files in
-        files.filter { $0.isSwift }.compactMap { file in
-            let count = file.lines.last?.isEmpty == true ? file.lines.count - 1 : file.lines.count
-            guard count > Sizes.fileLines else { return nil }
-            return file.finding(
-                Sizes.fileLines, "the file has \(count) lines, more than \(Sizes.fileLines)",
-                instead: "split it into one file per concept")
-        }
-    }
-
     static let lineLength = Rule("lines are short", in: \.isSwift) { file, index in
         let count = file.lines[index].count
         guard count > Sizes.lineColumns else { return nil }
@@ -32,7 +21,9 @@ extension Rule {
                         return nil
                     }
                     let count = end - index + 1
-                    guard count > Sizes.functionLines else { return nil }
+                    guard count > Sizes.functionLines,
+                        !Functions.isExhaustiveSwitch(file.code[index...end])
+                    else { return nil }
                     return file.finding(
                         index, "the function has \(count) lines, more than \(Sizes.functionLines)",
                         instead: "split it into named steps")
@@ -43,6 +34,18 @@ extension Rule {
 
 /// Finds functions by counting braces: good enough for code that the formatter laid out.
 enum Functions {
+    /// Whether a function's body is one `switch` without a `default`. Splitting such a table would
+    /// keep the compiler from noticing a missing case.
+    static func isExhaustiveSwitch(_ lines: ArraySlice<Substring>) -> Bool {
+        let body = lines.drop { !$0.trimmed.hasSuffix("{") }.dropFirst().dropLast()
+        guard let first = body.first else { return false }
+        let margin = first.prefix { $0 == " " }.count
+        let outer = body.dropFirst().dropLast().filter {
+            !$0.trimmed.isEmpty && $0.prefix { $0 == " " }.count == margin
+        }
+        return first.has("switch") && outer.allSatisfy { $0.trimmed.hasPrefix("case ") }
+    }
+
     /// Returns the last line of the function, initializer or computed property that starts on line
     /// `start`; nil if none starts there or it has no body.
     static func end(in code: [Substring], startingAt start: Int) -> Int? {

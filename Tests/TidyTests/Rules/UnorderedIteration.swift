@@ -10,11 +10,19 @@ extension Rule {
         let everywhere = Declarations(in: concerned)
         return concerned.flatMap { (file) -> [Finding] in
             let walks = Walks(here: Declarations(in: [file]), everywhere: everywhere)
+            let walked = file.code.indices.map { walks.walk(in: file.code, at: $0) }
             return file.code.indices.compactMap { index in
-                guard !file.isOrderFree(index), let walked = walks.walk(in: file.code, at: index)
-                else { return nil }
+                if file.hasOrderFreeComment(index),
+                    walked[index...].prefix(2).allSatisfy({ $0 == nil })
+                {
+                    return file.finding(
+                        index, "this `order-free` comment excuses nothing", instead: "delete it")
+                }
+                let isExcused = (max(0, index - 1)...index).contains(
+                    where: file.hasOrderFreeComment)
+                guard let collection = walked[index], !isExcused else { return nil }
                 return file.finding(
-                    index, "\(walked) is iterated in an order that differs between runs",
+                    index, "\(collection) is iterated in an order that differs between runs",
                     instead: "sort it first, or end the line with `// order-free: reason`")
             }
         }

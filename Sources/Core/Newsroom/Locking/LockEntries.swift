@@ -15,7 +15,7 @@ extension LockLayer {
     package mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox)
     {
         if changed.contains(.status) { indexStatus(of: member) }
-        for case .wish(let article) in changed {  // order-free: wait requests are independent
+        for case .wish(let article) in changed {
             var wish: WaitEntry?
             if case .wish(let held) = log.replica.entry(member, .wish(article))?.payload.body {
                 wish = held

@@ -79,7 +79,7 @@ extension PeerLayer {
             refuse(id, facts.exclusionReason(of: link.member) ?? .notAMember, &out)
         }
         let former = detector.forgetOutsiders(roster)
-        for other in former {  // order-free: a list
+        for other in former {
             node.clockPushes.forget(other)
             pathTable.forget(other)
             downProbes.forget(other)

@@ -67,7 +67,7 @@ extension NewsroomState {
     private mutating func rosterChanged(wasOutsider: Bool, _ out: inout Outbox) {
         if membership.isOutsider { locking.dropAsOutsider(wasOutsider: wasOutsider, &out) }
         // Discard all entries of removed members before any lock is settled.
-        for other in peers.disconnectNonMembers(&out) {  // order-free: a list
+        for other in peers.disconnectNonMembers(&out) {
             log.forgetQuotas(of: other)
             locking.forget(member: other, &out)
         }

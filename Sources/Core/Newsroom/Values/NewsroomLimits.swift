@@ -397,4 +397,32 @@ extension NewsroomLimits {
     package static let ackRetryPause = Span.seconds(3)
     /// How long they are repeated. A claim stays unestablished while a majority is absent.
     package static let ackRetriesLast = Span.seconds(30)
+
+    // MARK: Rivals
+
+    /// Claims that one claim may supersede. A take-over names one, and a `quorum` claim names the
+    /// few that conflict with it.
+    public static let supersedes = 8
+    /// The rivals that a tenure lists as passed. An advisory claim supersedes at most three claims,
+    /// and the tenure's numbers take the room of an eighth id.
+    public static let passedRivals = 4
+    /// The longest time for which a rival's claim keeps a holder from renewing or establishing.
+    package static let contest = Span.seconds(5)
+
+    // MARK: The work of one action, during which the node sends no beacon
+
+    /// Claims of an ending session that one action releases.
+    package static let releasesAtOnce = 64
+    /// Claims that one step of a collection signs again.
+    package static let claimsRewrittenAtOnce = 96
+    /// With more waits, an action other than a tick reviews only those whose article it changed.
+    package static let waitsReviewedAlways = 32
+    /// With more held claims, tombstones are collected only when the room is needed.
+    package static let claimsRewrittenFreely = 256
+    /// From this many entries, a member's namespace is nearly full. The rest is for the writes
+    /// until the collection.
+    package static let nearlyFullNamespace = ReplicationLimits.entriesPerMember - 1_536
+    /// Releases of one action that go on every link as well as by multicast. Nobody waits for each
+    /// article of a mass release.
+    package static let urgentReleases = 16
 }

@@ -50,14 +50,16 @@ extension Diagnosis {
         let problems = reports.isEmpty ? seen.folders.problems : reports.flatMap(\.warnings)
         let findings = problems.map { problem in
             let report = reports.first { $0.warnings.contains(problem) }
-            let isMissing = report?.state == .unavailable
+            let isUnnamed = report?.unnamed == true
+            let isMissing = report?.state == .unavailable && !isUnnamed
+            let fault: WarningCode = isUnnamed ? .folderUnnamed : .folderProblem
             let state = isMissing ? "cannot be reached" : "needs your attention"
             let cause = report.map { "Your folder \($0.path) \(state)." }
             return Finding(
                 .folderProblem, cause: cause ?? "One of your folders has a problem.",
                 quoting: problem
             )
-            .worded(as: isMissing ? .folderUnavailable : .folderProblem, about: report?.name ?? "")
+            .worded(as: isMissing ? .folderUnavailable : fault, about: report?.name ?? "")
         }
         guard seen.warning(.watcherStopped) != nil else {
             return findings

@@ -57,7 +57,6 @@ final class AloneEvidence: Checker {
             simulation.fail(.savePermission, "node \(host.index) takes its firewall for a crash")
         }
         let now = state.now.monotonic
-        // order-free: any of them
         let isSecond = crashes[host.index]?.contains { other, time in
             other != member && now - time < .seconds(10)
                 && departed[host.index]?.contains(other) != true

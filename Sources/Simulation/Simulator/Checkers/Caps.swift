@@ -39,7 +39,7 @@ final class Caps: Checker {
         if exchange(&facts[host.index], with: process.state.facts.digest)
             != process.state.facts.digest
         {
-            for (author, count) in factsByAuthor(process) {  // order-free: any of them
+            for (author, count) in factsByAuthor(process) {
                 // Redemptions count against their invites.
                 let isAdmin = process.state.roster.members[author]?.role != .editor
                 let cap = isAdmin ? NewsroomLimits.factsOfAdmin : NewsroomLimits.factsOfEditor

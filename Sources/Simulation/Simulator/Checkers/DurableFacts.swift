@@ -39,7 +39,6 @@ final class DurableFacts: Checker {
             digests[host.index] != process.state.facts.digest
         else { return }
         digests[host.index] = process.state.facts.digest
-        // order-free: any of them
         if process.state.facts.facts.values.contains(where: { isUnwrittenChange($0, of: host) }) {
             simulation.fail(
                 .refused, "node \(host.index) applies its roster change before writing it")

@@ -33,7 +33,6 @@ final class Exclusivity: Checker {
     }
 
     private func sharedClaim(_ state: NewsroomState) -> String? {
-        // order-free: a minimum
         let shared = state.locking.sessionTable.claimOwners.filter { _, owners in
             (owners.isLasting || owners.sessions.count > 1)
                 && owners.sessions.contains(where: exclusive.contains)
@@ -42,7 +41,6 @@ final class Exclusivity: Checker {
     }
 
     private func sharedWait(_ state: NewsroomState, before: [ArticleID: Wait]) -> String? {
-        // order-free: a minimum
         let shared = state.locking.waitQueue.waits.filter { article, wait in
             guard let last = before[article], last.wish.lamport == wait.wish.lamport else {
                 return wait.isLasting && isExclusive(wait.session)

@@ -47,7 +47,6 @@ final class Lines: Checker {
     /// Initializes a new run's waits from its disk.
     private func start(_ host: Host, _ boot: Boot) {
         forget(host)
-        // order-free: a dictionary comes out
         for wait in boot.waits {
             waits[host.index, default: [:]][wait.wish.article] = Wait(stamp: wait.wish.lamport)
         }
@@ -81,7 +80,6 @@ final class Lines: Checker {
 
     private func trackWaitsAndOffers(_ host: Host, _ process: Process) {
         if !process.state.locking.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
-            // order-free: a dictionary comes out
             waits[host.index] = process.state.locking.waitQueue.waits.mapValues {
                 Wait(stamp: $0.wish.lamport)
             }

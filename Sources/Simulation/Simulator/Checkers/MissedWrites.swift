@@ -39,7 +39,6 @@ final class MissedWrites: Checker {
             process.state.peers[member]?.status == .here && lacks(write.beacon, process)
         }
         shown[host.index] = open.isEmpty ? nil : open
-        // order-free: any of them
         guard open.values.contains(where: { simulation.now - $0.at > Self.margin }),
             process.state.peers.linkTable.links.isEmpty,
             // Nobody else can certify a take-over.

@@ -29,7 +29,6 @@ final class Revivals: Checker {
     private func follow(_ fact: Fact, stagedIn state: NewsroomState) {
         guard case .removal(let removal) = fact.body else { return }
         beaten = beaten.filter { $0.value != removal.member }
-        // order-free: builds a dictionary
         for (article, contest) in state.locking.claims.lockTable.contests {
             guard let last = contest.contenders[removal.member],
                 state.policy == .advisory || last.isEstablished || last.isPastEstablished

@@ -48,7 +48,6 @@ final class Strangers: Checker {
         }
         // order-free: any of them
         for voters in process.state.locking.claims.advisoryAcks.voters.values {
-            // order-free: any of them
             let voter = voters.first { !process.state.roster.includes($0) }
             if let voter {
                 simulation.fail(

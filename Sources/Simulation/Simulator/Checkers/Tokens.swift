@@ -57,7 +57,6 @@ final class Tokens: Checker {
                 continue
             }
             guard shown[lock.article, default: []].insert(lock.id).inserted else { continue }
-            // order-free: any of them
             let isAmbiguous =
                 shown[lock.article]?.contains { other in
                     other != lock.id && other.lamport == lock.id.lamport
@@ -73,7 +72,6 @@ final class Tokens: Checker {
             guard let lock = process.state.locking.claims.lockTable.contests[article]?.lock?.claim,
                 let others = shown[article]
             else { continue }
-            // order-free: any of them
             for other in others
             where other.lamport == lock.id.lamport && other != lock.id
                 && simulation.permits(lock.article, other, on: process.state)

@@ -21,7 +21,6 @@ final class UnsavedLocks: Checker {
                     checkClaim(claim, host, process, simulation)
                 }
             }
-            // order-free: a dictionary comes out
             known[host.index] = process.state.locking.claims.lockTable.contests.compactMapValues {
                 contest in
                 contest.lock.flatMap {
@@ -36,7 +35,6 @@ final class UnsavedLocks: Checker {
     private func checkClaim(
         _ claim: Claim, _ host: Host, _ process: Process, _ simulation: Simulation
     ) {
-        // order-free: any of them
         let isTaken = process.waiting.values.contains {
             guard case .take(claim.article, let details, _, _) = $0 else { return false }
             return details.agent == nil

@@ -77,7 +77,6 @@ final class Winners: Checker {
     }
 
     private func noteRivals(of host: Host, at now: Instant) {
-        // order-free: each on its own
         for (article, history) in held[host.index] ?? [:] {
             for rival in rivals(of: host, for: article) where rival.isHeld {
                 history.rivalsKnown[rival.id] = history.rivalsKnown[rival.id] ?? now

@@ -54,7 +54,6 @@ extension WaitLineWorkload: Checker {
             guard heir != host.member, Bool.random(using: &random) else { return }
             runner.later(0, self) { $0.runner.act(.claim, host, claim.article) }
         case .starts(let host, let boot):
-            // order-free: a list
             for wait in boot.waits where Bool.random(using: &random) {
                 runner.later(.random(in: 1...300, using: &random), self) {
                     $0.runner.act(.wait, host, wait.wish.article, .flag(.lasting))

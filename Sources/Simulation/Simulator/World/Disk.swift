@@ -179,7 +179,6 @@ package struct Disk: Equatable {
         boot.ownClaims = ownClaims.keys.sorted().compactMap { ownClaims[$0] }
         boot.waits = waits.keys.sorted().compactMap { waits[$0] }
         boot.ownAnswers = ownAnswers.keys.sorted().flatMap { article in
-            // order-free: sorted
             (ownAnswers[article] ?? [:]).values.sorted { $0.asker < $1.asker }
         }
         boot.answers = answers.keys.sorted().compactMap { answers[$0] }

@@ -310,7 +310,6 @@ extension Simulation {
         var facts = FactSet(newsroom: founded.newsroom)
         var seen: Set<Bytes32> = []
         let distinct = sets.filter { seen.insert($0.digest).inserted }
-        // order-free: a set
         _ = facts.merge(distinct.flatMap(\.facts.values), hash: hash)
         pooled = (digests, facts)
         return facts

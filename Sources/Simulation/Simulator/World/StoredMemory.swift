@@ -29,12 +29,9 @@ struct StoredMemory: Equatable {
 
     func read() -> Memory {
         var memory = memory
-        // order-free: sorted
         memory.peerEntries = entries.values.flatMap(\.values)
             .sorted { ($0.member, $0.version) < ($1.member, $1.version) }
-        // order-free: sorted
         memory.lastSeen = lastSeen.values.sorted { $0.member < $1.member }
-        // order-free: sorted
         memory.saves = saves.values.flatMap(\.values)
             .sorted { ($0.article, $0.id) < ($1.article, $1.id) }
         return memory

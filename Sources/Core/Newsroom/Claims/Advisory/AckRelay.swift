@@ -25,7 +25,6 @@ struct AckRetries: Hashable, Sendable {
 
     /// Returns the articles whose single repetition is due, sorted.
     mutating func takeRepetitions(at now: Moment) -> [ArticleID] {
-        // order-free: sorted
         let due = repetitions.filter { $0.value <= now }.keys.sorted()
         for article in due { repetitions[article] = nil }
         return due
@@ -45,7 +44,6 @@ extension ClaimLayer {
         guard roster.includes(voter), voter != member else { return node.drop(.notAMember) }
         guard !needsMajority else { return node.drop(.strayAck) }
         count(acks, by: voter, &out)
-        // order-free: sorted
         for claimant in Set(acks.map(\.claim.member)).sorted() where claimant != member {
             guard hops > 1, roster.includes(claimant) else {
                 node.drop(.strayAck)

@@ -24,9 +24,7 @@ package struct AdvisoryAcks: Hashable, Sendable {
     private var queuedAcks: Set<ArticleID> = []
 
     func isValid(in table: LockTable) -> Bool {
-        // order-free: all of them
         let areCurrent = acknowledged.allSatisfy { table.lock(of: $0.key)?.id == $0.value.claim }
-        // order-free: all of them
         return areCurrent && givenAcks.keys.allSatisfy { table.contests[$0]?.lock != nil }
     }
 
@@ -67,7 +65,6 @@ package struct AdvisoryAcks: Hashable, Sendable {
     mutating func forgetGivenAcks(
         to holder: MemberID?, in table: LockTable, includingEstablished: Bool = false
     ) -> [ArticleID] {
-        // order-free: sorted
         let articles = givenAcks.filter { article, ack in
             guard let holder else { return true }
             return ack.claim.member == holder

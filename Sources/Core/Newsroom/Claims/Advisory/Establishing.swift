@@ -64,7 +64,6 @@ extension ClaimLayer {
     /// one multicast message, and also to a relay if multicast does not reach the claimant.
     private mutating func send(_ acks: [PlainAck], _ out: inout Outbox) {
         var others: [PlainAck] = []
-        // order-free: sorted
         for claimant in Set(acks.map(\.claim.member)).sorted() {
             let own = acks.filter { $0.claim.member == claimant }
             if let link = peers.linkTable.direct(to: claimant) {

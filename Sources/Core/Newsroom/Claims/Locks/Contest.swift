@@ -14,7 +14,6 @@ public struct Contest: Hashable, Sendable {
 
     /// The highest term among the claims.
     public var highestTerm: Term {
-        // order-free: a maximum
         contenders.values.map(\.claim.term).max() ?? .zero
     }
 

@@ -77,7 +77,6 @@ public struct LockTable: Hashable, Sendable {
 
     /// Removes locks that have been missing for `span`, and returns their articles, unordered.
     mutating func dropVanished(for span: Span, at moment: Moment) -> [ArticleID] {
-        // order-free: callers put the result in a set
         let over = vanished.filter { moment - $0.value.since >= span }.map(\.key)
         for article in over { vanished[article] = nil }
         return over
@@ -96,7 +95,6 @@ public struct LockTable: Hashable, Sendable {
     /// Returns whether another member's release still offers the article to `member`. If the
     /// claim that accepted the offer were deleted, `member` would claim the article again.
     func isGift(_ article: ArticleID, to member: MemberID) -> Bool {
-        // order-free: any of them
         contests[article]?.contenders.contains { giver, contender in
             giver != member && contender.claim.offer?.member == member
         } ?? false
@@ -105,7 +103,6 @@ public struct LockTable: Hashable, Sendable {
     /// Returns the number of unrequested articles that `member` gave to `heir` and that nobody
     /// else has claimed since.
     package func openGifts(from member: MemberID, to heir: MemberID) -> Int {
-        // order-free: a count
         contests.values.count { contest in
             guard contest.contenders[member]?.claim.offer?.isGift(to: heir) == true,
                 let last = contest.deciding?.claim

@@ -43,7 +43,6 @@ extension ClaimLayer {
     public func lock(of article: ArticleID) -> LockView? {
         guard let lock = lockTable.contests[article]?.lock else { return nil }
         let isCounted = lock.claim.member == member && !needsMajority
-        // order-free: a count
         let voters = advisoryAcks.voters(for: lock.claim)?.count {
             peers[$0]?.status == .here
         }

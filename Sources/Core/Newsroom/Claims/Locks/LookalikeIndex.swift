@@ -44,7 +44,6 @@ package struct LookalikeIndex: Hashable, Sendable {
             keys.append(Key(spelling: stem.spelling, kind: .whole))
             if stem.kind == .text { keys.append(stem) }
         }
-        // order-free: any of them serves as a warning
         return Set(keys.flatMap { (groups[$0] ?? []).prefix(Self.searched) })
     }
 

@@ -53,7 +53,6 @@ package struct Promises: Hashable, Sendable {
         guard let revoked = terms[article]?.removeValue(forKey: term) else { return [] }
         counts[revoked.member, default: 0] -= 1
         // Storage can only delete all promises of an article, so the others are written again.
-        // order-free: sorted
         let kept = (terms[article] ?? [:]).sorted { $0.key < $1.key }
         return [.forgetPromises(article)] + kept.map { .promise(article, $0.key, $0.value) }
     }
@@ -64,23 +63,20 @@ package struct Promises: Hashable, Sendable {
     /// their claims at the horizon.
     func mayHavePromised(_ term: Term, of article: ArticleID) -> Bool {
         let promised = terms[article] ?? [:]
-        // order-free: all of them
         let isBelowAll = promised.keys.allSatisfy { term < $0 }
         if term.number <= forgotten.value, isBelowAll { return true }
         guard promised.count >= NewsroomLimits.promisedTerms, promised[term] == nil else {
             return false
         }
-        return promised.keys.contains { $0 > term }  // order-free: any of them
+        return promised.keys.contains { $0 > term }
     }
 
     /// Deletes the ended promises of articles without claims, and returns the records to persist.
     mutating func forget(outside table: LockTable, where isEnded: (StampID) -> Bool) -> [Record] {
-        // order-free: sorted, and all of them
         let articles = terms.filter { article, promised in
             table.contests[article] == nil && promised.values.allSatisfy(isEnded)
         }.map(\.key).sorted()
         for article in articles {
-            // order-free: a maximum
             for (term, claim) in terms.removeValue(forKey: article) ?? [:] {
                 raiseForgottenStamp(claim, term)
                 counts[claim.member, default: 0] -= 1

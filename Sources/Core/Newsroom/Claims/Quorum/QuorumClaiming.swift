@@ -20,7 +20,6 @@ extension ClaimLayer {
         if let last = contest.contenders[member], last.isEstablished || last.isPastEstablished {
             names += last.claim.supersedes
         }
-        // order-free: sorted
         names += contest.contenders.values.map(\.claim)
             .filter { $0.isHeld && isOrphaned($0) && !($0.isUnsaved && $0 == contest.lock?.claim) }
             .map(\.id).sorted(by: >)
@@ -90,7 +89,6 @@ extension ClaimLayer {
             rounds.track(attempt, for: article)
             // Supersede the claims of members gone for the grace period, who cannot end them. Live
             // members end their own.
-            // order-free: sorted
             let abandoned = attempt.obstacles.filter {
                 !peers.isCutOff && peers.detector.lapsed.contains($0.member)
                     && !mine.supersedes.contains($0)

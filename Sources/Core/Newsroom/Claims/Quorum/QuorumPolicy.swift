@@ -94,14 +94,13 @@ public enum QuorumPolicy {
         heardUpTo: (MemberID) -> LamportStamp,
         isHere: (MemberID) -> Bool = { _ in false }
     ) -> AckDecision {
-        // order-free: any of them
         let outranksNot = promises.contains { term, promised in
             promised != claim.id && (term >= claim.term || promised.lamport >= claim.id.lamport)
         }
         let isForgotten =
             promises.isEmpty
             && (claim.term.number <= forgotten.value || claim.id.lamport <= forgotten)
-        let decider = deciding(contenders.values)?.claim  // order-free: a minimum, totally ordered
+        let decider = deciding(contenders.values)?.claim
         let isDecided = decider.map { $0.id != claim.id && $0.term >= claim.term } ?? false
         func isInTheWay(_ other: StampID) -> Bool {
             other.member != claim.member && !claim.supersedes.contains(other)
@@ -113,7 +112,6 @@ public enum QuorumPolicy {
                 isInTheWay($0)
                     || $0.member != claim.member && !claim.isTakeover && isHere($0.member)
             })
-        // order-free: the result is a set
         for promised in promises.values + configuration.open(for: claim.article)
         where isInTheWay(promised) && !isEnded(promised, contenders, heardUpTo) {
             blocking.insert(promised)

@@ -20,11 +20,9 @@ struct QuorumRounds: Hashable, Sendable {
     private var attempts: [ArticleID: ClaimAttempt] = [:]
 
     func isValid(in table: LockTable, of member: MemberID) -> Bool {
-        // order-free: sorted
         let pending = table.contests.values.flatMap { $0.pending.map(\.id) }.sorted()
-        // order-free: sorted
         let tallied = pendingTallies.values.flatMap { $0.values.map(\.claim) }.sorted()
-        let attempted = attempts.values.map(\.claim).sorted()  // order-free: sorted
+        let attempted = attempts.values.map(\.claim).sorted()
         return tallied == pending && attempted == pending.filter { $0.member == member }
     }
 

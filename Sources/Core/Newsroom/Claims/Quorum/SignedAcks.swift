@@ -17,7 +17,6 @@ extension ClaimLayer {
         let direct = Set(peers.linkTable.greeted().compactMap { peers.linkTable.links[$0]?.member })
         let others = out.acks.filter { !direct.contains($0.claim.member) }
         if !others.isEmpty { out.add(.multicast(.acks(others)), barrier: .onAllWrites) }
-        // order-free: sorted
         for claimant in Set(out.acks.map(\.claim.member)).sorted() {
             out.send(
                 .acks(out.acks.filter { $0.claim.member == claimant }),
@@ -33,7 +32,7 @@ extension ClaimLayer {
         let claims = lockTable.contests.keys.sorted().flatMap { article in
             (lockTable.contests[article]?.pending ?? []).sorted { $0.member < $1.member }
         }
-        for claim in claims {  // order-free: a list
+        for claim in claims {
             // This member acknowledges its own claim only after the promise is durable.
             let isGiven =
                 claim.member != member
@@ -47,7 +46,6 @@ extension ClaimLayer {
             }
             if link != nil {
                 let heard = rounds.tally(of: claim.id, for: claim.article)?.acks ?? [:]
-                // order-free: sorted
                 acks += heard.values.filter { $0.member != member }.sorted { $0.member < $1.member }
             }
         }

@@ -12,7 +12,6 @@ extension ClaimLayer {
         var beaten: [MemberID: [Claim]] = [:]
         for article in Set(lockTable.contests.keys).union(log.dormantArticles).sorted() {
             let known = lockTable.contests[article]?.contenders ?? [:]
-            // order-free: sorted below
             let contenders = known.values + log.dormantClaims(of: article).map(judged)
             for leaver in contenders where leavers.contains(leaver.claim.member) {
                 guard let counted = rules.counting(leaver) else { continue }

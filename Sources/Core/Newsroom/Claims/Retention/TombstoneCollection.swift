@@ -131,7 +131,6 @@ extension ClaimLayer {
         guard let contenders = lockTable.contests[article]?.contenders,
             let mine = contenders[member]?.claim
         else { return false }
-        // order-free: all of them
         return !isStillNeeded(mine)
             && contenders.values.allSatisfy { !$0.claim.isHeld }
             && mine.supersedes.allSatisfy { named in
@@ -170,7 +169,6 @@ extension ClaimLayer {
             mine.id.lamport <= node.instance.start && !roster.isMajority(voters)
         let isSettled = isEstablished && (needsMajority || isOfEarlierRun)
         guard mine.id.lamport < .max, !isSettled else { return false }
-        // order-free: any of them
         return log.replica.namespaces.contains { other, namespace in
             other != member && !voters.contains(other)
                 && namespace.current?.forgotten ?? .zero >= mine.id.lamport

@@ -12,7 +12,6 @@ struct Tombstones: Hashable, Sendable {
     init(limits: RetentionPolicy) { self.limits = limits }
 
     func isValid(in table: LockTable, of member: MemberID) -> Bool {
-        // order-free: all of them
         table.contests.allSatisfy { article, contest in
             guard let own = contest.contenders[member] else { return true }
             return own.claim.isHeld == (releaseTimes[article] == nil)
@@ -22,13 +21,11 @@ struct Tombstones: Hashable, Sendable {
     var count: Int { releaseTimes.count }
 
     var oldestFirst: [ArticleID] {
-        // order-free: sorted
         releaseTimes.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(\.key)
     }
 
     /// Returns the articles that were released before a moment, sorted.
     func released(before moment: Moment) -> [ArticleID] {
-        // order-free: any of them
         guard releaseTimes.values.contains(where: { $0 < moment }) else { return [] }
         return releaseTimes.filter { $0.value < moment }.keys.sorted()
     }

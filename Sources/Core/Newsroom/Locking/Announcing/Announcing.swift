@@ -180,7 +180,6 @@ extension LockLayer {
     /// Announces the locks whose failed write has succeeded now.
     package func announceWritten(_ unwritten: Set<StampID>, _ out: inout Outbox) {
         for claim in unwritten.sorted() where claims.isTrusted {
-            // order-free: a claim belongs to one article
             let lock = claims.lockTable.contests.values.lazy.compactMap(\.lock?.claim)
                 .first { $0.id == claim }
             if let lock { out.add(.notify(.verified(lock))) }

@@ -50,7 +50,6 @@ public struct LastAnnounced: Hashable, Sendable {
 
     /// Returns the articles of this holder that were announced as orphaned.
     func orphans(of holder: MemberID) -> [ArticleID] {
-        // order-free: callers put them in a set
         locks.filter { $0.value.isOrphaned && $0.value.claim.member == holder }.map(\.key)
     }
 }

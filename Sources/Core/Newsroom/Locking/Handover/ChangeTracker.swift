@@ -47,7 +47,6 @@ struct ChangeTracker: Hashable, Sendable {
 
     /// Whether every program has saved or reported that it cannot.
     var hasAnsweredYield: Bool {
-        // order-free: all of them
         unsaved.values.allSatisfy(\.cannotSave)
     }
 

@@ -105,7 +105,6 @@ extension LockLayer {
         handovers.requesters.sorted().filter(peers.detector.isReachable).flatMap { requester in
             log.replica.status(of: requester).yieldRequests.compactMap { request in
                 guard request.claim.member == member else { return nil }
-                // order-free: a claim belongs to one article
                 let lock = handovers.trackers.keys.lazy.compactMap { claims.lockTable.lock(of: $0) }
                     .first { $0.id == request.claim && $0.isUnsaved }
                 return lock.flatMap {

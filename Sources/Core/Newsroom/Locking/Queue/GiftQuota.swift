@@ -23,7 +23,6 @@ struct GiftQuota: Hashable, Sendable {
     /// restart counts as a gift until the previous holder's release is known again.
     func hasRoom(forGiftOf giver: MemberID, in table: LockTable) -> Bool {
         let known = gifts[giver] ?? []
-        // order-free: a count
         let presumed = (possibleGifts[giver] ?? []).count {
             !known.contains($0) && table.claim(of: $0, by: giver) == nil
         }
@@ -41,7 +40,6 @@ struct GiftQuota: Hashable, Sendable {
     }
 
     private static func remove(_ article: ArticleID, from sets: inout [MemberID: Set<ArticleID>]) {
-        // order-free: independent
         for (giver, articles) in sets where articles.contains(article) {
             sets[giver] = articles.count > 1 ? articles.subtracting([article]) : nil
         }

@@ -161,7 +161,6 @@ extension LockLayer {
         }
         guard isActive, !claims.log.peers.isCloned(member) else { return }
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
-        // order-free: sorted
         let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)
         for article in waits(toReviewAfter: action, out).union(given).sorted() {
             applyAnswer(about: article, &out)
@@ -175,7 +174,7 @@ extension LockLayer {
     /// cost milliseconds.
     private func waits(toReviewAfter action: Action, _ out: Outbox) -> Set<ArticleID> {
         if waitQueue.waits.count <= NewsroomLimits.waitsReviewedAlways || action == .tick {
-            return Set(waitQueue.waits.keys)  // order-free: a set
+            return Set(waitQueue.waits.keys)
         }
         return out.touched.filter { waitQueue.waits[$0] != nil }
     }
@@ -202,7 +201,6 @@ extension LockLayer {
         else {
             return giftQuota.giveUp(article)
         }
-        // order-free: each giver has its own set
         for (giver, contender) in claims.lockTable.contests[article]?.contenders ?? [:]
         where contender.claim.offer?.isGift(to: member) == true {
             giftQuota.accept(article, from: giver)

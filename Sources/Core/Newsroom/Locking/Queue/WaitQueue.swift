@@ -34,7 +34,6 @@ public struct WaitQueue: Hashable, Sendable {
 
     /// Returns the wait requests for an article that satisfy `isWaiting`, in line order.
     func line(of article: ArticleID, counting isWaiting: (WaitEntry) -> Bool) -> [WaitEntry] {
-        // order-free: sorted
         lines[article]?.values.filter(isWaiting)
             .sorted { ($0.lamport, $0.member) < ($1.lamport, $1.member) } ?? []
     }
@@ -64,7 +63,6 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     func awaited(in id: SessionID) -> [ArticleID] {
-        // order-free: callers sort the result
         waiters.filter { $0.value.contains { $0.session == id } }.map(\.key)
     }
 
@@ -110,7 +108,6 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     package func needsCollection(at moment: Moment) -> Bool {
-        // order-free: any of them
         obsoleteEntries.count > NewsroomLimits.waitEntries / 2
             || obsoleteEntries.values.contains { moment - $0 > NewsroomLimits.horizon }
     }
@@ -122,7 +119,6 @@ public struct WaitQueue: Hashable, Sendable {
     /// rewrites them, so that a holder who declined is not asked again after a restart.
     var undeliveredAnswers: [Answer] {
         ownAnswers.keys.sorted().flatMap { article in
-            // order-free: sorted
             (ownAnswers[article] ?? [:]).values.sorted { $0.asker < $1.asker }
         }
     }
@@ -180,7 +176,6 @@ public struct WaitQueue: Hashable, Sendable {
 
     /// Returns the wait requests whose asks have been open for some time, in no particular order.
     func asks(olderThan age: Span, at moment: Moment) -> [WaitEntry] {
-        // order-free: callers use the result as a set
         asked.flatMap { article, asks in
             asks.filter { moment - $0.value.since >= age }.compactMap { lines[article]?[$0.key] }
         }

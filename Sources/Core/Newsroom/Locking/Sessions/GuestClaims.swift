@@ -7,7 +7,6 @@ internal import Replication
 extension LockLayer {
     /// Whether this member is a guest who may be typing in such a program.
     var isGuestWorkingUnseen: Bool {
-        // order-free: any of them
         roster.isSeat(member)
             && handovers.trackers.values.contains { $0.hasUnsavedChanges(in: nil) }
     }

@@ -75,7 +75,6 @@ public struct SessionTable: Hashable, Sendable {
 
     /// The articles open in the sessions, limited to the room in a beacon.
     private var viewing: [ArticleID] {
-        // order-free: sorted
         let articles = Set(sessions.values.filter(\.isOpen).flatMap(\.viewing)).sorted()
         var room = NewsroomLimits.viewedBytes
         return articles.prefix(NewsroomLimits.viewed).filter { article in
@@ -111,7 +110,6 @@ public struct SessionTable: Hashable, Sendable {
     }
 
     func abandoned(at moment: Moment, grace: Span = NewsroomLimits.sessionGrace) -> [SessionID] {
-        // order-free: sorted
         sessions.filter {
             $0.value.disconnectedAt.map { moment - $0 >= grace } ?? false
         }.map(\.key).sorted()
@@ -127,7 +125,6 @@ public struct SessionTable: Hashable, Sendable {
 
     /// Returns the leases that have ended, sorted.
     func expiredLeases(at moment: Moment) -> [(SessionID, ArticleID)] {
-        // order-free: sorted
         sessions.flatMap { id, session in
             session.leases.filter { $0.value <= moment }.map { (id, $0.key) }
         }.sorted { $0 < $1 }
@@ -136,7 +133,6 @@ public struct SessionTable: Hashable, Sendable {
     mutating func end(_ id: SessionID) { sessions[id] = nil }
 
     func claimed(in id: SessionID) -> [ArticleID] {
-        // order-free: callers sort the result
         claimOwners.filter { $0.value.sessions.contains(id) }.map(\.key)
     }
 
@@ -193,7 +189,6 @@ public struct SessionTable: Hashable, Sendable {
 
     /// Returns the sessions that had a lost claim open and still need its notice.
     public func sessions(thatLost claim: StampID) -> [SessionID] {
-        // order-free: sorted
         sessions.filter { $0.value.losses.contains(claim) }.map(\.key).sorted()
     }
 

@@ -119,7 +119,6 @@ extension LogLayer {
     /// Compares journals with linked peers. It waits for each link to settle, so that the entries
     /// that ordinary replication delivers are journaled first.
     package mutating func exchangeHistory(_ out: inout Outbox) {
-        // order-free: any of them
         guard history?.isIdle(among: peers.linkTable.links.keys, at: moment) == false,
             var exchange = history
         else { return }

@@ -41,12 +41,10 @@ extension LogLayer {
     /// laptop would stop the whole office.
     package var isBehindWithoutLink: Bool {
         guard !announcedWrites.isEmpty else { return false }
-        // order-free: any of them
         let hasLink = peers.linkTable.links.values.contains {
             $0.isGreeted && !$0.isEnding && !peers.detector.ownSeats.contains($0.member)
         }
         guard !hasLink else { return false }
-        // order-free: any of them
         return announcedWrites.contains { author, writes in
             let known = replica.namespaces[author]?.progress ?? .zero
             return peers.detector.isReachable(author)

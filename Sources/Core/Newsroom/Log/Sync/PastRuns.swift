@@ -26,7 +26,6 @@ public struct PastRuns: Hashable, Sendable {
         _ last: [EntryKey: NewsroomEntry], with next: [EntryKey: NewsroomEntry],
         of author: MemberID
     ) {
-        // order-free: sorted
         let undone = last.values.filter { Self.isUndone($0, by: next[$0.key]) }
             .sorted { $0.version < $1.version }
         reminders[author] = undone.isEmpty ? nil : Array(undone.suffix(NewsroomLimits.reminders))

@@ -57,7 +57,6 @@ extension SyncTable {
 extension LogLayer {
     /// The members with which a sync has been stalled for a long time, in either direction.
     public var membersWithStalledSync: [MemberID] {
-        // order-free: sorted
         let links = syncTable.links.filter { _, link in
             link.syncStalls.values.contains {
                 $0.isLasting(within: roster.goneAfter, at: moment)

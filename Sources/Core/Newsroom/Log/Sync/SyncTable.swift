@@ -56,7 +56,6 @@ struct SyncTable: Hashable, Sendable {
 
     /// Makes every link request all missing entries again, because some were not accepted.
     mutating func resetDeliveredProgress() {
-        // order-free: each on its own
         for id in links.keys { links[id]?.deliveredProgress = Digest() }
     }
 

@@ -54,7 +54,6 @@ extension LogLayer {
         var digest = replica.digest
         digest.merge(syncTable[id].deliveredProgress)
         // Report rate-limited members as up to date, or peers would keep resending their entries.
-        // order-free: each on its own
         for (other, progress) in syncTable[id].awaited?.members ?? [:]
         where quotas.areEntriesPaused(from: other, at: moment)
             && replica.lacks(Digest([other: progress]))
@@ -120,7 +119,6 @@ extension LogLayer {
         // All claims of a former member are void.
         guard roster.includes(other) else { return .max }
         guard let log = replica.namespaces[other]?.current else { return .zero }
-        // order-free: a maximum
         let newest = log.entries.values.lazy.filter { $0.version <= log.contiguous }
             .map(\.lamport).max()
         var heard = max(log.instance.start, newest ?? .zero)

@@ -67,7 +67,6 @@ extension LogLayer {
     /// Passes on other members' new entries.
     package func relay(_ entries: [NewsroomEntry], from source: LinkID?, _ out: inout Outbox) {
         guard !entries.isEmpty else { return }
-        // order-free: sorted
         for author in Set(entries.map(\.member)).sorted() {
             let news = entries.filter { $0.member == author }
             if let source, news.allSatisfy(peers.detector.hasOvertakenDatagram) {

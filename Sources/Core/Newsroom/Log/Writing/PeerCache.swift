@@ -63,7 +63,6 @@ struct PeerCache: Hashable, Sendable {
             // closes.
             guard log.contiguous == log.newest, let keys = changed.removeValue(forKey: member)
             else { continue }
-            // order-free: sorted
             let entries = keys.compactMap { log.entries[$0] }.sorted { $0.version < $1.version }
             // Keys disappear only when their member collects tombstones, which rewrites all other
             // keys.

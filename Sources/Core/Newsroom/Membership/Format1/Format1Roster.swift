@@ -26,7 +26,7 @@ struct Format1Roster: Hashable, Sendable {
 
     /// Evaluates the format 1 facts among `facts`.
     init(_ genesis: Genesis, _ founding: Fact, facts: [FactID: Fact]) {
-        let old = facts.filter { $0.value.isFormat1 }  // order-free: builds a dictionary
+        let old = facts.filter { $0.value.isFormat1 }
         voters = RosterEvaluation(genesis, founding, facts: old).members.keys.sorted()
         // order-free: builds a set
         let redeemers = old.values.filter { fact in
@@ -75,7 +75,6 @@ extension FactSet {
     /// member has an invite by its founder.
     private func isOfFormat1(with new: [Fact]) -> Bool {
         let founder = newsroom.genesis(among: facts)?.author
-        // order-free: an existence test
         return (new + facts.values).contains { $0.isFormat1 && $0.author == founder }
     }
 }

@@ -33,7 +33,6 @@ public struct FactSet: Hashable, Sendable {
     /// All facts in stamp order. A long list is sent in parts, and this order lets the receiver
     /// evaluate each part with only the earlier ones.
     public var ordered: [Fact] {
-        // order-free: sorted
         facts.values.sorted { ($0.lamport, $0.id) < ($1.lamport, $1.id) }
     }
 
@@ -290,7 +289,7 @@ public struct FactSet: Hashable, Sendable {
     }
 
     private func redemptions(by member: MemberID) -> [Fact] {
-        facts.values.filter { fact in  // order-free: sorted
+        facts.values.filter { fact in
             if case .member = fact.body { fact.author == member } else { false }
         }.sorted { ($0.lamport, $0.id) < ($1.lamport, $1.id) }
     }

@@ -19,7 +19,6 @@ extension FactSet {
 
     /// The newest effective removals, in ascending id order, for listing in a new invite.
     var newestRemovals: [FactID] {
-        // order-free: sorted
         let removals = Set(roster.removed.values.map(\.removal)).compactMap { facts[$0] }
             .sorted { ($0.lamport, $0.id) > ($1.lamport, $1.id) }
         return removals.prefix(NewsroomLimits.removalsInInvite).map(\.id).sorted()

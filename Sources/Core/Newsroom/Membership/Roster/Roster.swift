@@ -79,7 +79,6 @@ public struct Roster: Hashable, Sendable {
         remains = judgement?.remains ?? [:]
         let lists = judgement?.ended ?? [:]
         endedByKey = lists.mapValues { Set($0.keys) }
-        // order-free: a minimum for each claim
         ended = lists.values.reduce(into: [:]) { $0.merge($1) { min($0, $1) } }
         refused = (judgement?.refused ?? [:]).filter { judgement?.members[$0.key] == nil }
         orderedIDs = members.keys.sorted()

@@ -67,7 +67,6 @@ struct RosterEvaluation {
     init(_ genesis: Genesis, _ founding: Fact, facts: [FactID: Fact]) {
         self.facts = facts
         var said: [MemberID: [Fact]] = [:]
-        // order-free: sorted below
         for fact in facts.values { said[fact.author, default: []].append(fact) }
         self.factsByAuthor = said.mapValues {
             $0.sorted { ($0.lamport, $0.id) < ($1.lamport, $1.id) }
@@ -82,7 +81,7 @@ struct RosterEvaluation {
             Seniority(depth: 0, stamp: .zero, fact: founding.id, member: founding.author)
         ]
         recover(genesis.recoveryKey)
-        while let next = candidates.min() {  // order-free: a minimum under a total order
+        while let next = candidates.min() {
             candidates.remove(next)
             if !joined.contains(next.member) {
                 earlyGrants[next.member, default: []].append(next)

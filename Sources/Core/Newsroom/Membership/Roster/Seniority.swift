@@ -39,7 +39,6 @@ extension FactSet {
 
     /// The appointments that the recovery key has signed.
     package var recoveries: [(fact: Fact, admin: MemberID)] {
-        // order-free: sorted
         facts.values.filter { $0.author.key == roster.genesis?.recoveryKey }.sorted {
             $0.id < $1.id
         }.compactMap { fact in

@@ -28,7 +28,6 @@ extension MembershipLayer {
     /// Bo has removed Cy, whom Dee had appointed. When Dee recovers, Cy outranks Bo, and his
     /// removal no longer applies. Dee's daemon therefore removes Cy too.
     mutating func upholdingDecisions(after change: [Fact], _ signing: any FactSigning) -> [Fact] {
-        // order-free: a count
         let used = facts.facts.values.count { $0.author == member } + change.count
         // The change itself must never fail for the quota, nor must a rekeying's invite.
         let room = min(NewsroomLimits.upheldDecisions, NewsroomLimits.factsOfAdmin - used - 1)

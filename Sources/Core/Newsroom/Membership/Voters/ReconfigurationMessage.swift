@@ -26,7 +26,6 @@ extension VoterChain {
     ) -> ReconfigurationMessage? {
         guard let current, includes(voter) else { return nil }
         let mine = seals[voter]?.seal
-        // order-free: a maximum
         let begun = seals.filter { owner, sealed in
             let ballot = sealed.seal.ballot
             return ballot.member == owner && targetVoters.contains(owner) && ballot.lamport <= clock
@@ -59,7 +58,6 @@ extension VoterChain {
         if let last {
             return .accept(Acceptance(configuration: current.id, ballot: ballot, next: last.next))
         }
-        // order-free: a sorted set, and a maximum
         let open = Set(sealed.values.flatMap(\.seal.open)).sorted()
         guard !targetVoters.isEmpty, open.size <= 2 * NewsroomLimits.openClaimBytes else {
             return nil
@@ -77,11 +75,9 @@ extension VoterChain {
             isPlausible(proposal.next, clock: clock)
         else { return false }
         let sealed = sealed(for: proposal.ballot, clock: clock)
-        // order-free: a maximum
         let last = sealed.values.compactMap(\.seal.accepted).filter { $0.next == proposal.next }
             .map(\.ballot).max()
         let open = Set(next.open)
-        // order-free: builds a set
         let bearing = sealed.filter { _, sealed in
             if let accepted = sealed.seal.accepted {
                 return last.map { accepted.ballot <= $0 } ?? false

@@ -51,7 +51,7 @@ struct VoterBranches {
     /// highest-ranking one, and on a tie the one whose first fact has the lowest id.
     func branch(after last: VoterChain.Decided) -> VoterBranch {
         var best = VoterBranch()
-        for fact in proposals[last.id] ?? [] {  // order-free: a list
+        for fact in proposals[last.id] ?? [] {
             guard case .configuration(let next) = fact.body else { continue }
             let isRecovery = fact.author == recovery
             let isRatification = last.configuration.previous == nil && format1.isRatification(next)
@@ -81,7 +81,7 @@ struct VoterBranches {
     private func majority(of voters: Configuration, for next: FactID, after last: FactID) -> [Fact]?
     {
         var ballots: [StampID: [Fact]] = [:]
-        for (fact, acceptance) in acceptances[next] ?? []  // order-free: a list
+        for (fact, acceptance) in acceptances[next] ?? []
         where acceptance.configuration == last && voters.includes(fact.author) {
             var accepting = ballots[acceptance.ballot] ?? []
             guard !accepting.contains(where: { $0.author == fact.author }) else { continue }

@@ -13,7 +13,6 @@ extension PeerLayer {
 
     /// When a colleague was last heard, in this run or an earlier one.
     public var lastContact: WallTime? {
-        // order-free: a maximum
         detector.peers.compactMap { detector.ownSeats.contains($0) ? nil : $1.heardWall }.max()
     }
 
@@ -48,7 +47,6 @@ extension PeerLayer {
     /// Whether every peer is known to have left. Silence on a hotspot does not show that, because
     /// the silent ones may be working in the office.
     package var haveAllLeft: Bool {
-        // order-free: all of them
         detector.accountsForAll(roster)
             && (!monitor.networks.isOnProbation
                 || detector.peers.allSatisfy { $1.isDown || roster.isSeat($0) })

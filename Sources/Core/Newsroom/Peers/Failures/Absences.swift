@@ -37,7 +37,7 @@ extension FailureDetector {
         }
         if (isAnyExpected || hasNetworkChanged) && isAllSilent { loseContact(roster, &changes) }
         let canJudge = (hasWitness || !isAnyExpected) && !hearsNobody
-        for (other, peer, heard) in missing {  // order-free: a list
+        for (other, peer, heard) in missing {
             if peer.isDown {
                 setGone(other, since: now, &changes)
             } else if now - heard > goneAfter {

@@ -72,7 +72,6 @@ extension PeerLayer {
     }
 
     private func hasPeer(besides other: MemberID) -> Bool {
-        // order-free: any of them
         detector.peers.contains { $0.key != other && $0.value.status != .gone }
     }
 }

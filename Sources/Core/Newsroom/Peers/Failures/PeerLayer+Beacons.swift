@@ -76,7 +76,7 @@ extension PeerLayer {
         _ fresh: [Beacon], except source: LinkID?, ago: Span, _ out: inout Outbox
     ) {
         guard !linkTable.links.isEmpty else { return }
-        for beacon in fresh {  // order-free: a list
+        for beacon in fresh {
             // The other machine with this key never requests beacons of its own member.
             let isForTwin = beacon.twin != nil
             let wanting =
@@ -134,7 +134,6 @@ extension PeerLayer {
     package mutating func probeGoneAuthors(
         _ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox
     ) {
-        // order-free: sorted
         let gone = Set(entries.map(\.member)).filter {
             detector.peers[$0]?.status ?? .gone == .gone
         }

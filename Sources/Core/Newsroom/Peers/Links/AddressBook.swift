@@ -94,11 +94,9 @@ public struct AddressBook: Hashable, Sendable {
     /// Returns whether there is room for another hint. At the limit, it evicts the hint with the
     /// most failures, if any has failed.
     private mutating func makeRoom(among endpoints: Set<Endpoint>, atMost limit: Int) -> Bool {
-        // order-free: counted, and a maximum
         let hints = endpoints.filter { addresses[$0]?.isKept == false }
         guard hints.count >= limit else { return true }
         var worst: (failures: Int, endpoint: Endpoint)?
-        // order-free: a maximum
         for endpoint in hints {
             guard let address = addresses[endpoint], address.failures > 0, !address.isDialling
             else { continue }
@@ -112,7 +110,6 @@ public struct AddressBook: Hashable, Sendable {
 
     /// Makes every address of a member due immediately, cancelling the backoff.
     mutating func hasten(_ member: MemberID, at now: Moment) {
-        // order-free: each address on its own
         for endpoint in endpointsOf[member] ?? [] {
             if let next = addresses[endpoint]?.nextDial, next > now {
                 nextDue = .distantPast
@@ -155,7 +152,6 @@ public struct AddressBook: Hashable, Sendable {
         learn(endpoint, member: member, at: now)
         nextDue = .distantPast
         // A restarted daemon listens on another port of the same host, so its old address is dead.
-        // order-free: each address on its own
         for other in endpointsOf[member] ?? []
         where other.host == endpoint.host && other != endpoint && !configured.contains(other) {
             forget(other)
@@ -218,7 +214,6 @@ public struct AddressBook: Hashable, Sendable {
                 < (right.element.address.failures, right.offset)
         }
         var chosen: [Endpoint] = []
-        // order-free: sorted
         for (_, (endpoint, address)) in ranked where dials < NewsroomLimits.dials {
             if let member = address.member, !busy.insert(member).inserted { continue }
             chosen.append(endpoint)

@@ -186,7 +186,6 @@ public struct LinkTable: Hashable, Sendable {
     ) -> LinkID? {
         guard links[id]?.isCatchingUp == true else { return nil }
         links[id]?.isCatchingUp = false
-        // order-free: sorted
         let dialled = links.filter { _, link in
             link.isDialled && link.isGreeted && !link.isEnding && !link.isCatchingUp
         }.keys.sorted()
@@ -201,7 +200,6 @@ public struct LinkTable: Hashable, Sendable {
         as member: MemberID, _ peers: [MemberID: Peer], _ roster: Roster, at now: Moment,
         using random: inout SplitMix64
     ) -> (endpoints: [Endpoint], restsUntil: Moment?) {
-        // order-free: sets and a count
         let linked = Set(links.values.filter { !$0.isEnding }.map(\.member))
         let dialled = links.values.filter { $0.isDialled && !$0.isEnding }.count
         let missedSince = now - roster.beaconPeriod * 2
@@ -227,7 +225,6 @@ public struct LinkTable: Hashable, Sendable {
             return ([], isNone ? .never : firstBehind + roster.beaconPeriod * 2)
         }
         random = draws
-        // order-free: a set
         let linkedHosts = Set(links.values.filter(\.isDialled).map(\.endpoint))
         var catchUps = links.values.filter { $0.isDialled && $0.isCatchingUp }.count  // order-free
         // In a large newsroom, echoes prove most instances alive before a dial could.

@@ -46,7 +46,6 @@ extension PeerLayer {
 
     /// The members to which this node has a link, and which it also hears by multicast.
     var linkedMembersOnMulticast: Set<MemberID> {
-        // order-free: a set
         Set(linkTable.links.values.map(\.member).filter(isHeardByMulticast))
     }
 

@@ -41,7 +41,6 @@ public struct ClockAdvanceBudgets: Hashable, Sendable {
     /// Returns the members that recently advanced the clock more than normal work does, largest
     /// total first.
     func drivers(at now: Moment) -> [MemberID] {
-        // order-free: sorted
         pushes.filter { $0.value.lately.spent(at: now) > NewsroomLimits.clockDriven }
             .sorted { ($1.value.total, $0.key) < ($0.value.total, $1.key) }.map(\.key)
     }

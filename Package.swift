@@ -195,7 +195,7 @@ let clients: [Target] = [
     module(
         "Web",
         exclude: [
-            "redux/package.json", "redux/byline-redux.d.ts", "redux/testing.js",
+            "example", "redux/package.json", "redux/byline-redux.d.ts", "redux/testing.js",
             "redux/testing.d.ts", "redux/socket.d.ts",
         ], plugins: ["EmbedFiles"]),
 ]

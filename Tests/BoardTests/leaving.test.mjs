@@ -4,11 +4,12 @@ import { ada, grace, load } from "./support.mjs";
 
 const { isRecovery, leavingRefusal, leftBehind } = await load(["setup.leaving.js", "messages.js"]);
 
-const alone = { member: ada, colleagues: 0, articles: [], unsaved: [], guests: [] };
+const alone = { member: ada, colleagues: 0, articles: [], unsaved: [], guests: [], guestArticles: [] };
 
 test("a member who leaves is told of her colleagues, articles and guests, if she has any", () => {
   const busy = { ...alone, colleagues: 3, articles: ["News/lead.md"], guests: ["Mia", "Noah"] };
-  assert.match(leftBehind(busy).join(" "), /not protected.*lead\.md.*Mia and Noah/);
+  const text = leftBehind({ ...busy, guestArticles: ["News/mayor.docx"] }).join(" ");
+  assert.match(text, /not protected.*lead\.md.*Mia and Noah.*free: mayor\.docx/);
   assert.equal(leftBehind(alone).length, 1);
   assert.equal(leftBehind({ ...alone, member: undefined, colleagues: 3 }).length, 1);
 });

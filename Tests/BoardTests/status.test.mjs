@@ -24,6 +24,7 @@ test("a fault has the daemon's sentence and one button, even if its code is unkn
     ["colleaguesMoved", "warning", "rejoin"],
     ["watcherStopped", "warning", "start"],
     ["folderUnavailable", "warning", "choose"],
+    ["folderUnnamed", "warning", "repair"],
     ["folderMissing", "warning", "choose"],
     ["a later version's", "warning", "examine"],
   ]) {

@@ -6,7 +6,7 @@ import { make } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
 import { t, tc } from "./language.js";
-import { isWorkingOn } from "./state.js";
+import { hasTyped, isWorkingOn } from "./state.js";
 import { openMerge } from "./merge.js";
 import { answerText } from "./messages.js";
 import { openVersions } from "./texts.js";
@@ -204,10 +204,11 @@ export class Acts {
   #take(sheet, lock) {
     const values = { name: words.subject(lock.holder), time: words.time(lock.since) };
     const isHere = lock.state === "held" && !this.#board().daemon.cutOff;
+    const atWork = hasTyped(lock)
+      ? t("{name} has had it since {time}, and is working now.", values)
+      : t("{name} has had it since {time}, and has it open now.", values);
     const about = [
-      isWorkingOn(lock, this.#board())
-        ? t("{name} has had it since {time}, and is working now.", values)
-        : t("{name} has had it since {time}.", values),
+      isWorkingOn(lock, this.#board()) ? atWork : t("{name} has had it since {time}.", values),
       words.isUnsaved(lock) &&
         (isHere ? t("{name} gets 5 seconds to save first.", values) : t("Unsaved changes would stay on that machine.")),
       isHere ? t("{name} is told at once.", values) : t("{name} is told on returning.", values),

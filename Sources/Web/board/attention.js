@@ -14,6 +14,7 @@ import { guestCards } from "./guest.js";
 import { openInvite } from "./invite.js";
 import { t, tn } from "./language.js";
 import { eventText, isRecovery, isTakeover, requestAdvice } from "./messages.js";
+import { moveCards } from "./moves.js";
 import { avatar } from "./people.js";
 import { isAimingAt, settle } from "./pointer.js";
 import { hasRowForConflict } from "./rows.js";
@@ -272,7 +273,7 @@ export class Strip {
     // The tour promises that an opened article becomes hers.
     if (board.isTouring && board.folders?.some(({ state }) => state === "watched"))
       advice.push(tourCard(board, this.#dispatch));
-    if (isSeat) advice.push(...guestCards(board, this.#dispatch));
+    advice.push(...(isSeat ? guestCards : moveCards)(board, this.#dispatch));
     const ofKind = (/** @type {string} */ kind) => notices.filter((card) => card.kind === kind);
     const problems = [...offerCards(board, this.#dispatch), ...ofKind("warning")];
     const groups = [requests, ofKind("alarm"), problems, ofKind("note"), advice];

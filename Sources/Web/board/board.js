@@ -24,6 +24,7 @@ import { Links } from "./links.js";
 import { Loader, foldersPeriod } from "./loading.js";
 import { openMerge } from "./merge.js";
 import { eventText, isRecovery } from "./messages.js";
+import { loadUninvited } from "./moves.js";
 import { News } from "./news.js";
 import { askToNotify, notify, notifyOnce } from "./notifications.js";
 import { isOwnError } from "./own-errors.js";
@@ -78,6 +79,8 @@ class Page {
     rejoin: async () => location.assign(`${(await request("/v1/machine/setup", {})).url}&rejoin`),
     dismissMove: () => request("/v1/machine/dismiss-move", {}),
     choose: () => new FolderChooser(this.#board(), this.#dispatch).suggest(),
+    // Adding a folder again restores its name from the settings.
+    repair: () => request("/v1/machine/folders/add", { path: this.#board().daemon.protection?.path }),
     signOut: () => openSignOut(this.#board()),
   };
 
@@ -118,7 +121,10 @@ class Page {
     new Links(request).start();
     followSites();
     const search = new FolderSearch(this.#dispatch);
-    setInterval(() => search.follow(this.#board()), 1000);
+    setInterval(() => {
+      search.follow(this.#board());
+      loadUninvited(this.#board(), this.#dispatch);
+    }, 1000);
   }
 
   #followSeat() {

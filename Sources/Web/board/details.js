@@ -76,7 +76,8 @@ function declinedItem(name, dispatch) {
 }
 
 /** @param {Folder} folder */
-function folderText({ path, mode, state, fileCount }) {
+function folderText({ path, mode, state, unnamed, fileCount }) {
+  if (unnamed) return t("{path}: its file .byline is empty or damaged", { path });
   if (state === "unavailable") return t("{path}: not found", { path });
   return mode === "share"
     ? tn("{path}: a share with {count} file", "{path}: a share with {count} files", fileCount, { path })

@@ -68,7 +68,7 @@ export class FolderChooser {
   #show({ wanted, candidates, lacksExtension }) {
     const { dismissed } = this.#board;
     const folders = this.#board.folders ?? [];
-    const lost = folders.filter(({ state }) => state === "unavailable");
+    const lost = folders.filter(({ state, unnamed }) => state === "unavailable" && !unnamed);
     const missing = wanted.filter((name) => !lost.some((folder) => folder.name === name));
     const isAwaited = wanted.length > 0 && candidates.length === 0;
     const lead = [

@@ -1,7 +1,7 @@
 // What a row says about its article: a list of short facts, each of which is a message.
 
 import { t, tn } from "./language.js";
-import { isWorkingOn } from "./state.js";
+import { hasTyped, isWorkingOn } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Handover, Waiter } from "../redux/byline-redux.js" */
@@ -132,9 +132,7 @@ function colleagueState(lock, board) {
   }
   if (lock.activity === "idle" && lock.lastActive)
     return t("{name}, idle since {time}", { name, time: words.time(lock.lastActive) });
-  if (isWorkingOn(lock, board)) {
-    const hasTyped = ["unsaved", "saved"].includes(lock.changes?.state ?? "");
-    return hasTyped ? t("{name}, writing now", { name }) : t("{name} has it open", { name });
-  }
+  if (isWorkingOn(lock, board))
+    return hasTyped(lock) ? t("{name}, writing now", { name }) : t("{name} has it open", { name });
   return t("{name}, since {time}", { name, time: words.time(lock.since) });
 }

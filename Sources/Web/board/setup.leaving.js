@@ -11,15 +11,18 @@ import * as words from "./words.js";
  * @property {string[]} articles
  * @property {string[]} unsaved
  * @property {string[]} guests
+ * @property {string[]} guestArticles
  */
 
 /** @param {Membership} membership */
-export function leftBehind({ member, colleagues, articles, guests }) {
+export function leftBehind({ member, colleagues, articles, guests, guestArticles }) {
   const hasColleagues = Boolean(member) && colleagues > 0;
   return [
     hasColleagues && t("Colleagues are not protected from one another until all of them have moved."),
     articles.length > 0 && t("Your articles are released: {articles}.", { articles: words.someArticles(articles) }),
     guests.length > 0 && t("Your guests lose their access: {names}.", { names: words.list(guests) }),
+    guestArticles.length > 0 &&
+      t("Your guests' articles become free: {articles}.", { articles: words.someArticles(guestArticles) }),
     t("Invitations and links between your machines stay behind. The history is kept in a file."),
   ].filter(Boolean);
 }

@@ -17,11 +17,13 @@ import { Newsroom } from "./newsroom.js";
  * @property {string} path
  * @property {string} mode
  * @property {"watched" | "partial" | "unavailable"} [state]
+ * @property {boolean} [unnamed] whether it is unavailable because its name file is empty or damaged
  * @property {number} fileCount
  * @property {{article: string, modified: string, fullName?: string}[]} files
  * @property {Marker[]} openOutside
  * @property {Conflict[]} [conflicts]
  */
+/** @typedef {{colleagues: {editor: string, device: string}[], guests: string[]}} Uninvited */
 /** @typedef {{title?: string | null, desk?: string | null, by: Holder, at: string, isSaved: boolean}} Past */
 /**
  * @typedef {object} Page
@@ -39,6 +41,7 @@ import { Newsroom } from "./newsroom.js";
  * @property {string[] | null} documents all files; null while the folders' lists lack some
  * @property {Map<string, Past>} past who had each article last
  * @property {Map<string, {to: Holder, until: number}>} yields the articles that must be saved now
+ * @property {Uninvited | null} uninvited the members of her former newsroom who were missing when she moved
  * @property {boolean} isCaughtUp
  * @property {boolean} isTouring whether the editor has just added a first folder
  */
@@ -78,6 +81,7 @@ const initialPage = () => ({
   past: new Map(),
   yields: new Map(),
   dismissed: JSON.parse(localStorage.getItem("dismissed") ?? "[]"),
+  uninvited: JSON.parse(localStorage.getItem("uninvited") ?? "null"),
   isCaughtUp: false,
   isTouring: false,
 });
@@ -114,6 +118,8 @@ export function pageReducer(page = initialPage(), { type, payload, meta }) {
       return { ...page, documents: payload };
     case "board/dismissed":
       return { ...page, dismissed: [...page.dismissed, payload].slice(-100) };
+    case "board/uninvitedChanged":
+      return { ...page, uninvited: payload };
     case "board/toured":
       return { ...page, isTouring: payload };
     case "board/historyLoaded":
@@ -174,6 +180,12 @@ export function isWorkingOn(lock, { daemon, members }) {
   const isPresent = !daemon.cutOff && holder?.state === "here" && !holder.away && !lock.away;
   return isPresent && lock.state !== "orphaned" && lock.activity === "active" && Boolean(lock.changes);
 }
+
+/**
+ * Whether the holder is known to have changed the article. Otherwise she may only have it open.
+ * @type {(lock: Lock) => boolean}
+ */
+export const hasTyped = ({ changes }) => changes?.state === "unsaved" || changes?.state === "saved";
 
 /** @type {(board: Board) => Conflict[]} */
 export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => folder.conflicts ?? []);

@@ -18,6 +18,7 @@ const remedies = {
   colleaguesMoved: { label: t("Join another newsroom"), verb: "rejoin", isDismissible: true },
   watcherStopped: { label: t("Start"), verb: "start" },
   folderUnavailable: { label: t("Find it…"), verb: "choose" },
+  folderUnnamed: { label: t("Choose it again"), verb: "repair" },
   folderMissing: { label: t("Choose…"), verb: "choose" },
 };
 const examine = { label: t("Find out why"), verb: "examine" };

@@ -47,7 +47,7 @@ extension LabSuite {
                     } else {
                         let command = try TypedCommand(step, code: code, on: host)
                         try await command.expectBeginning()
-                        if step.command == "byline invite" { code = try command.lastWord }
+                        if step.command == "byline invite" { code = try command.invitationCode }
                         typed.append(command)
                         if step.command.hasPrefix("vim ") {
                             try await eventually("it is claimed") { try !host.locks().isEmpty }

@@ -20,5 +20,14 @@ extension LabSuite {
         {
             try await Lab.play("renamed", of: "new_newsroom", emptyHosts: 2)
         }
+
+        @Test func `a home that is a mount point keeps its daemon and the invitation`() async throws
+        {
+            try await Lab.play("mounted", of: "new_newsroom", emptyHosts: 2)
+        }
+
+        @Test func `a host who moves is told of her guest and the guest's article`() async throws {
+            try await Lab.play("hosting", of: "new_newsroom", emptyHosts: 1)
+        }
     }
 }

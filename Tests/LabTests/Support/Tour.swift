@@ -91,10 +91,10 @@ struct TypedCommand {
         return true
     }
 
-    /// The last word of the output.
-    var lastWord: String {
+    /// The code that `byline invite` has printed: the last line that is one word.
+    var invitationCode: String {
         get throws {
-            try Command.text(of: output).split(whereSeparator: \.isWhitespace).last
+            try Command.text(of: output).split(separator: "\n").last(where: { !$0.contains(" ") })
                 .map(String.init) ?? ""
         }
     }

@@ -13,7 +13,7 @@ extension LabSuite {
             try await Lab.play("last_majority", of: "board", policy: "quorum")
         }
 
-        @Test(arguments: ["moved", "late", "parent", "typed"])
+        @Test(arguments: ["moved", "late", "parent", "typed", "unnamed"])
         func `the board shows a missing or wrong folder, and the editor can correct it there`(
             scenario: String
         ) async throws {

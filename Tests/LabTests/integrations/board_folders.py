@@ -75,6 +75,27 @@ def moved(ada, grace):
     assert paths_of(ada) == [str(new)]
 
 
+def unnamed(ada, grace):
+    """A power cut has emptied the file with the folder's name."""
+    use_own_home(ada)
+    ada.watch_folder()
+    page = Page.on(ada)
+    page.sees(GREEN)
+    name_file = ada.folder / ".byline"
+    name_file.write_text("")
+    page.sees(AMBER, "Articles", "empty or damaged")
+    page.click("#details > summary")
+    page.sees("#folders", "empty or damaged")
+    page.check("folder-unnamed")
+    page.click("#examine")
+    page.sees(".finding", "empty or damaged")
+    assert "cannot be reached" not in page.run("() => document.body.textContent")
+    page.key("Escape")
+    page.click("#status-action")
+    sees_watched(ada.folder, page, grace)
+    assert name_file.read_text() == "Articles\n"
+
+
 def declining(page):
     page.click("dialog [data-verb=decline]")
     page.sees(GREEN)
@@ -192,4 +213,4 @@ def typed(ada, grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (moved, late, parent, typed)})
+    main({scenario.__name__: scenario for scenario in (moved, unnamed, late, parent, typed)})

@@ -341,6 +341,10 @@ def found_again(grace):
     page.click("#recovery [type=submit]")
     page.sees("#newsroom", "Courier")
     assert grace.status()["policy"] == "quorum"
+    page.sees(".card", "Still to be invited", "Ada on")
+    page.reload()
+    page.sees(".card", "Still to be invited", "Ada on")
+    page.check("still-to-invite")
 
 
 def fresh_start(*machines):
@@ -368,6 +372,7 @@ def fresh_start(*machines):
     page.click("#join")
     page.sees("#newsroom", "Courier")
     grace.page.sees("[data-editor=Ada][data-here=true]")
+    grace.page.sees_no(".card[data-key=uninvited]")
 
 
 if __name__ == "__main__":

@@ -4,12 +4,14 @@ import csv
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
 import time
 
 from first_run import ARTICLE, Desktop
+from guests import GATEWAY
 from harness import eventually, lab, main, start, steadily
 
 
@@ -88,7 +90,9 @@ def found_new_newsroom(grace, ada):
     command = ("init", "Courier", "--policy", "quorum")
     assert "--replace" in grace.refusal(*command)
     question = grace.refusal(*command, "--replace")
-    assert all(part in question for part in ("Gazette", "leader", "not protected", "--yes")), question
+    facts = [line for line in question.splitlines() if line.startswith("  - ")]
+    assert all(any(part in fact for fact in facts) for part in ("Gazette", "leader", "not protected")), facts
+    assert "--yes" in question and not any(";" in fact for fact in facts), question
     grace.byline("unsaved", "leader")
     assert "unsaved changes in leader" in grace.refusal(*command, "--replace", "--yes")
     grace.byline("unsaved", "leader", "--clear")
@@ -98,10 +102,18 @@ def found_new_newsroom(grace, ada):
     founded = grace.byline(*command, "--replace", "--yes")
     assert (founded["editor"], founded["device"]) == ("Grace", "Grace's laptop"), founded
     assert grace.status()["policy"] == "quorum"
+    missing = founded["uninvited"]["colleagues"]
+    assert [one["editor"] for one in missing] == ["Ada", "Linus", "Noor"], missing
     history = list(csv.reader(pathlib.Path(founded["former"], "history.csv").read_text().splitlines()))
     assert any("leader" in row and "Grace" in row for row in history), history
     eventually("her old lock is released", lambda: len(ada.byline("locks")) == 1)
     assert grace.claim("leader") > old_token
+
+
+def hear_of_move_among_colleagues(ada):
+    """Ada still hears Linus, so the move is only mentioned."""
+    eventually("it is mentioned", lambda: "says that it has moved" in ada.run("byline", "status").stdout)
+    assert not ada.is_warned()
 
 
 def follow_with_open_document(linus, grace):
@@ -114,7 +126,9 @@ def follow_with_open_document(linus, grace):
     assert linus.holders() == {ARTICLE: "Linus", "weather": "Linus"}
 
     linus.become_service()
-    linus.byline("join", grace.invite(), "--replace", "--yes")
+    joined = linus.run("byline", "join", grace.invite(), "--replace", "--yes", check=True).stdout
+    listed = re.findall(r"^  - (\w+) on ", joined.partition("Still to be invited")[2], re.MULTILINE)
+    assert listed == ["Ada", "Noor"], joined
     grace.sees_holders({ARTICLE: "Linus", "leader": "Grace"})
     assert linus.claim("weather") > old_token
 
@@ -153,6 +167,9 @@ def return_from_holiday(noor, grace):
     eventually("she is warned", noor.is_warned)
     overview = noor.run("byline").stdout
     assert "may have moved" in overview and "Courier" not in overview, overview
+    for command in ("claim", "why"):
+        answer = noor.run("byline", command, "letters", check=True)
+        assert "may have moved" in answer.stdout + answer.stderr, answer
     noor.byline("notices", "--dismiss-move")
     assert not noor.is_warned()
     noor.stop_daemon()
@@ -166,6 +183,7 @@ def move(*machines):
     ada, grace, linus, noor = map(Member, machines)
     recovery = found_old_newsroom(ada, grace, linus, noor)
     found_new_newsroom(grace, ada)
+    hear_of_move_among_colleagues(ada)
     follow_with_open_document(linus, grace)
     former = follow_with_stopped_daemon(ada, grace)
     try_old_secrets(ada, grace, former, recovery)
@@ -206,5 +224,42 @@ def renamed(*machines):
     eventually("she is warned", ada.is_warned)
 
 
+def mounted(*machines):
+    """Files cannot be moved out of a home that is a mount point."""
+    ada, grace = map(Member, machines)
+    ada.found()
+    home = grace.home / ".local/state/byline"
+    home.mkdir(parents=True, mode=0o700)
+    grace.run("mount", "--bind", home, home, check=True)
+    grace.byline("init", "Courier", "--name", "Grace")
+    grace.start_daemon()
+    before, code = grace.status(), ada.invite()
+    assert "mount point" in grace.refusal("join", code, "--replace", "--yes")
+    assert all(grace.status()[field] == before[field] for field in ("pid", "newsroom"))
+    assert list(ada.roles()) == ["Ada"]
+    grace.byline("join", code, "--name", "Grace", "--home", grace.home / "other")
+
+
+def hosting(*machines):
+    """A host who moves is told of her guest's article, and to invite the guest again."""
+    ada = Member(machines[0])
+    ada.found()
+    ada.run("byline", "seats", "enable", "--url", GATEWAY, check=True)
+    eventually("the gateway runs", lambda: ada.byline("seats", "list").get("pid"))
+    code = ada.byline("seats", "add", "Mia")["url"].partition("#code=")[2]
+
+    def post(path, body, *options):
+        answer = ada.run("curl", "-ksS", "--json", json.dumps(body), *options, GATEWAY + path, check=True)
+        return json.loads(answer.stdout)
+
+    token = post("/v1/board/token", {"code": code})["token"]
+    post("/v1/locks/mayor/claim", {}, "--oauth2-bearer", token)
+    ada.sees_holders({"mayor": "Mia"})
+    command = ("init", "Courier", "--replace")
+    eventually("her article is named", lambda: "become free: mayor" in ada.refusal(*command))
+    assert "Mia, as a guest" in ada.run("byline", *command, "--yes", check=True).stdout
+
+
 if __name__ == "__main__":
-    main({"move": move, "interrupted": interrupted, "renamed": renamed}, is_founded=False)
+    scenarios = (move, interrupted, renamed, mounted, hosting)
+    main({scenario.__name__: scenario for scenario in scenarios}, is_founded=False)

@@ -1,5 +1,6 @@
 """The tarball's installer, in prefixes of its own. machine/ tests it with systemd."""
 
+import json
 import os
 import pathlib
 import shutil
@@ -7,6 +8,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -86,6 +88,12 @@ class Installer(Scratch):
         self.assertEqual(files_in(prefix), installed)
         self.install("--prefix", prefix, "--uninstall", PATH=path)
         self.assertEqual(files_in(prefix), {"bin/other"})
+
+    def test_the_extension_for_vs_code_has_the_programs_version_and_the_translations(self):
+        with zipfile.ZipFile(self.tree / "files/share/byline/byline.vsix") as package:
+            manifest = json.loads(package.read("extension/package.json"))
+            self.assertIn("messages", json.loads(package.read("extension/languages/de.json")))
+        self.assertEqual(manifest["version"], run(self.tree / "files/bin/byline", "--version").stdout.strip())
 
     def test_it_labels_what_it_has_installed(self):
         restorecon = self.scratch / "restorecon"

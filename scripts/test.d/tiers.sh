@@ -32,7 +32,8 @@ is_among() { [[ " ${*:2} " == *" $1 "* ]]; }
 
 # These suites load every core, or LibreOffice must save in them within the 5 s of a hand-over.
 runs_alone() {
-    is_among "${1#*/}" Contract ManyTabs FileServer OfficeHandover OfficeOnSMB OfficeSafety OfficeVariants Package
+    is_among "${1#*/}" Contract ManyTabs FileServer OfficeHandover OfficeOnSMB OfficeSafety OfficeVariants Package \
+        VSCode
 }
 
 mostly_waits() {

@@ -14,7 +14,7 @@ packages_of() {
                     prometheus libreoffice-impress nginx-light
                 ;;
 
-            Desktop) packages_of browser windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 ;;
+            Desktop) packages_of browser windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 procps ;;
             Doctor) echo e2fsprogs faketime iptables libreoffice-common wireguard-go wireguard-tools ;;
             Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;
@@ -84,6 +84,7 @@ install_tier_tools() {
     fi
     if is_among Desktop "$@"; then
         install_tools 'editor Helix' need_conda_packages .build/editors helix=25.07.1
+        install_tools 'editor VS Code' need_conda_packages .build/code-server code-server=4.114.0
     fi
     if is_among Folders "$@"; then
         install_tools 'newer Syncthing' need_conda_packages .build/syncthing syncthing=2.0.15

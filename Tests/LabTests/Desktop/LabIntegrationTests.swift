@@ -50,6 +50,17 @@ extension LabSuite {
         }
     }
 
+    /// code-server with the packaged extension, in Chromium.
+    @Suite(.enabled(if: Lab.hasCodeServer, "needs the code-server that scripts/test installs"))
+    struct VSCode {
+        @Test(arguments: ["two_editors", "outages"])
+        func `VS Code claims at the first key, and is read-only while a colleague has the file`(
+            scenario: String
+        ) async throws {
+            try await Lab.play(scenario, of: "vscode", seconds: 600)
+        }
+    }
+
     /// `byline mcp` and `byline guard`.
     @Suite(.enabled(if: Lab.hasMCPClient, "needs PyPI's mcp, which scripts/test installs"))
     struct Agents {
@@ -76,6 +87,9 @@ extension Lab {
     fileprivate static let python = "\(Command.root.path)/.build/python/bin/python"
 
     fileprivate static let hasMCPClient = (try? Command.run(python, "-c", "import mcp")) != nil
+
+    fileprivate static let hasCodeServer = FileManager.default.fileExists(
+        atPath: "\(Command.root.path)/.build/code-server/bin/code-server")
 
     fileprivate static let hasCodeEditors =
         hasEditors

@@ -1,0 +1,151 @@
+// Shows the documents' states: the active one in the status bar, and each new bar as a notification.
+/// <reference path="types.d.ts" />
+
+const path = require("node:path");
+const vscode = require("vscode");
+const { activeURI } = require("./tabs.js");
+const { isolated, plain, t } = require("./text.js");
+
+const ERROR = 1;
+const WARNING = 2;
+const INFORMATION = 3;
+/**
+ * A notification cannot be withdrawn, so most bars must last this long first. For example, Grace's text is
+ * stale after each of Ada's saves, until VS Code has reloaded it.
+ */
+const SETTLE_MS = 2000;
+const IMMEDIATE_CODES = ["held", "asked"];
+
+/** @type {(severity: number, message: string, ...titles: string[]) => Promise<string | undefined>} */
+function showMessage(severity, message, ...titles) {
+  const { window } = vscode;
+  // Without a button, VS Code cuts a notification off after its first line.
+  const buttons = titles.length > 0 ? titles : [t("OK")];
+  if (severity === ERROR) return window.showErrorMessage(plain(message), ...buttons);
+  if (severity === WARNING) return window.showWarningMessage(plain(message), ...buttons);
+  return window.showInformationMessage(plain(message), ...buttons);
+}
+
+/**
+ * A bar is new when this changes. Some bars change their message with each of the holder's saves.
+ * @type {(uri: string, state: State, bar: Bar) => string}
+ */
+function identity(uri, { since }, { code, message, actions }) {
+  const subject = ["held", "stale"].includes(code) ? since : message;
+  return JSON.stringify([uri, code, subject, actions]);
+}
+
+/**
+ * The other bars wait. A restored window may have many colleagues' files in its tabs, and a stale text does
+ * no harm while it is read-only.
+ * @type {(uri: string, state: State, bar: Bar) => boolean}
+ */
+function mattersNow(uri, { mode }, { code }) {
+  if (code === "asked" || code === "lost") return true;
+  if (code === "stale" && mode === "readOnly") return false;
+  return uri === activeURI();
+}
+
+/** @type {(one: Action, other: Action) => boolean} */
+const isSame = (one, other) => one.command === other.command && `${one.arguments}` === `${other.arguments}`;
+
+/** @param {State} state */
+function allActions({ actions, bars }) {
+  const all = [...actions, ...bars.flatMap((bar) => bar.actions)];
+  return all.filter((action, index) => all.findIndex((other) => isSame(action, other)) === index);
+}
+
+class Display {
+  /** @type {Map<string, State>} */
+  #states = new Map();
+  /** @type {Map<string, "settling" | "due" | "shown">} the current bars, by identity */
+  #progress = new Map();
+  /** @type {Map<string, ReturnType<typeof setTimeout>>} those of the settling bars */
+  #timers = new Map();
+  item = vscode.window.createStatusBarItem("byline", vscode.StatusBarAlignment.Left);
+
+  /** @param {(action: Action) => void} perform */
+  constructor(perform) {
+    this.perform = perform;
+    this.item.name = "Byline";
+    this.item.command = "byline.showActions";
+  }
+
+  /** @param {Map<string, State>} states by URI */
+  show(states) {
+    this.#states = states;
+    this.#showStatus();
+    const earlier = this.#progress;
+    this.#progress = new Map();
+    for (const [uri, state] of states) {
+      for (const bar of state.bars) {
+        const key = identity(uri, state, bar);
+        let progress = earlier.get(key) ?? this.#begin(key, bar);
+        if (progress === "due" && mattersNow(uri, state, bar)) {
+          progress = "shown";
+          this.#notify(uri, bar);
+        }
+        this.#progress.set(key, progress);
+      }
+    }
+  }
+
+  /** Lets the editor choose among the active file's actions. */
+  async showActions() {
+    const uri = activeURI() ?? "";
+    const state = this.#states.get(uri);
+    if (!state) return;
+    const messages = state.bars.map((bar) => bar.message).join(" ");
+    const items = allActions(state).map((action) => ({ label: plain(action.title), action }));
+    if (items.length === 0) return void showMessage(INFORMATION, messages || `Byline: ${state.summary}`);
+    const options = { title: plain(state.summary), placeHolder: messages };
+    this.#choose(uri, (await vscode.window.showQuickPick(items, options))?.action);
+  }
+
+  /** @type {(key: string, bar: Bar) => "settling" | "due"} */
+  #begin(key, bar) {
+    if (IMMEDIATE_CODES.includes(bar.code)) return "due";
+    clearTimeout(this.#timers.get(key));
+    const settle = () => {
+      this.#timers.delete(key);
+      if (this.#progress.has(key)) this.#progress.set(key, "due");
+      this.show(this.#states);
+    };
+    this.#timers.set(key, setTimeout(settle, SETTLE_MS));
+    return "settling";
+  }
+
+  #showStatus() {
+    const state = this.#states.get(activeURI() ?? "");
+    if (!state) return this.item.hide();
+    const severity = Math.min(...state.bars.map((bar) => bar.severity));
+    const color = { [ERROR]: "errorBackground", [WARNING]: "warningBackground" }[severity];
+    this.item.text = `Byline: ${plain(state.summary)}`;
+    // Unlike a MarkdownString, a string is shown as it is.
+    this.item.tooltip = state.bars.map((bar) => bar.message).join("\n") || undefined;
+    this.item.backgroundColor = color && new vscode.ThemeColor(`statusBarItem.${color}`);
+    this.item.show();
+  }
+
+  /** @type {(uri: string, bar: Bar) => Promise<void>} */
+  async #notify(uri, { severity, message, actions }) {
+    const name = isolated(path.basename(vscode.Uri.parse(uri).fsPath));
+    const titles = actions.map((action) => plain(action.title));
+    const title = await showMessage(severity, `${name}: ${message}`, ...titles);
+    this.#choose(uri, actions[titles.indexOf(title ?? "")]);
+  }
+
+  /**
+   * A button may outlive its reason. "Take over" must not act on a later holder, nor "Give" on an old request.
+   * @type {(uri: string, action: Action | undefined) => void}
+   */
+  #choose(uri, action) {
+    if (!action) return;
+    const state = this.#states.get(uri);
+    const isOffered = state && allActions(state).some((other) => isSame(action, other));
+    if (isOffered || action.command === "byline.saveCopy") return this.perform(action);
+    showMessage(INFORMATION, t("That choice is out of date. The status bar has the current ones."));
+  }
+}
+
+module.exports = { Display, showMessage, ERROR, WARNING };

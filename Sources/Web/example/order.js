@@ -51,7 +51,8 @@ export function followOrder(byline, store) {
   byline.listen((action) => {
     // Each connection begins with `synced`, and then repeats the window: the day's old actions. One load covers them.
     const isNewChange = isOrderChange(action) && !matchers.isFromWindow(action);
-    if (isNewChange || events.synced.match(action)) load();
+    // So do the actions that a daemon which has just started gets before `caughtUp`.
+    if (isNewChange || events.synced.match(action) || events.caughtUp.match(action)) load();
   });
   load();
 }

@@ -554,7 +554,7 @@ export interface SignInOptions {
  */
 export function signIn(options?: SignInOptions): Promise<Credentials>;
 
-// The types of 0.11.0 and 0.12.0 contradict each other in a few places. These forms need a change.
+// The types of some releases contradict each other in a few places. These forms need a change.
 //
 // Written for 0.11.0:
 // - A literal typed as the result of a creator, such as `ReturnType<typeof stopEditingArticle>`:
@@ -567,3 +567,7 @@ export function signIn(options?: SignInOptions): Promise<Credentials>;
 //
 // Written for 0.12.0:
 // - `matchers` assigned to a type of your own that requires `isByline`: use `typeof matchers`.
+//
+// Written for 0.14.0:
+// - `events[name].match(action)` with any key of `events`: assign `events[name]` to an
+//   `EventCreator` first.

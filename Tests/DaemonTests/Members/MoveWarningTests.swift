@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test func `a machine that hears a colleague only mentions the move`() async throws {
-        let office = try await TestOffice("Noor", "Linus")
+        let office = try await TestOffice("Ada", "Linus")
         announceMove(to: office.ada)
         #expect(try await office.ada.claim("lead").warning == nil)
         await office.advance(by: .seconds(5))

@@ -201,7 +201,7 @@ extension LabSuite {
             #expect(old.allSatisfy(shown.locks.contains), "\(host)")
             #expect(
                 history.tenures.filter { $0.article != added } == shown.history.tenures, "\(host)")
-            #expect(notices == shown.notices, "\(host)")
+            #expect(notices == shown.notices.filter { $0.notice != nil }, "\(host)")
         }
 
         /// The three old machines meet, and each holder may save under its old token.

@@ -80,7 +80,8 @@ struct ReleasedHomes {
     }
 
     struct Notice: Decodable, Equatable {
-        let notice: String
+        /// Nil for an alert about a file, which does not outlast a restart.
+        let notice: String?
         let event: String
         let article: String
         let at: String

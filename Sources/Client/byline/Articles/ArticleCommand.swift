@@ -90,3 +90,7 @@ extension ConflictsCommand: ArticleCommand {
         ArticleHints(typed: [resolved].compactMap(\.self), home: daemon.home)
     }
 }
+
+extension GuardCommand: ArticleCommand {
+    var hints: ArticleHints { ArticleHints(typed: [path].compactMap(\.self), home: home) }
+}

@@ -26,7 +26,9 @@ extension Membership {
 
     private var stillToInvite: [String] {
         guard let uninvited else { return [] }
-        let names = uninvited.colleagues.map { "\($0.editor) on \($0.device)" } + uninvited.guests.map { "\($0), as a guest" }
+        let names =
+            uninvited.colleagues.map { "\($0.editor) on \($0.device)" }
+            + uninvited.guests.map { "\($0), as a guest" }
         return ["Still to be invited from the old newsroom:"] + names.map { "  - " + $0 } + [""]
     }
 }

@@ -339,7 +339,7 @@ extension Views {
     /// Cy's laptop sleeps at home. Ada is first in and claims his article, and Bo brings Cy's lock.
     func absence(of winner: Holder, holding article: ArticleID, in words: Wording) -> String? {
         guard let lock = state.locking.claims.lock(of: article)?.claim,
-            "\(lock.member)" == winner.member, !state.peers.detector.isHere(lock.member)
+            "\(lock.member)" == winner.member, !state.peers.hears(lock.member)
         else { return nil }
         let name = ["name": words.name(winner)]
         let absence = words.t("The machine of {name} is not here.", name)

@@ -25,7 +25,7 @@ extension ClaimLayer {
         else { return }
         let isKnown = before?.id == claim.id && before?.isHeld == false
         let hasNewSave = claim.reportsOwnSave && before?.reportsOwnSave == false
-        guard !isKnown || hasNewSave else { return }
+        guard !isKnown || hasNewSave && !isJudged(claim) else { return }
         overlaps.news[claim.article, default: .init()].releases.append(claim)
     }
 
@@ -34,7 +34,28 @@ extension ClaimLayer {
         guard !needsMajority, save.id.member != member, heldArticles.contains(save.article) else {
             return
         }
+        if let last = lockTable.claim(of: save.article, by: save.id.member),
+            save.id.lamport >= last.origin.lamport, isJudged(last)
+        {
+            return
+        }
         overlaps.news[save.article, default: .init()].saves.append(save)
+    }
+
+    /// Returns whether a save that is reported late can add nothing to a release that is known.
+    /// Either she was told when that release arrived, or it came before her claim. That needs no
+    /// clocks, whose smallest difference would turn an ordinary hand-over into an overlap.
+    private func isJudged(_ known: Claim) -> Bool {
+        guard !known.isHeld, let mine = lockTable.claim(of: known.article, by: member) else {
+            return false
+        }
+        let couldSave = known.loss == nil && !known.isMarked
+        return wasGiven(known, to: mine) || couldSave && !mine.hasPassed(known)
+    }
+
+    private func wasGiven(_ release: Claim, to lock: Claim) -> Bool {
+        release.offer?.member == lock.member && release.term < lock.origin.term
+            && !lock.hasPassed(release)
     }
 
     /// Recalls of whom an earlier run has told her. It judged each save when it recorded it.
@@ -107,7 +128,7 @@ extension ClaimLayer {
 
     /// Returns whether a colleague saved during a tenure. A save is dated when it is reported, so
     /// one does not count whose own tenure had ended before, as in an ordinary hand-over.
-    func isDated(_ save: Save, after lock: Claim) -> Bool {
+    private func isDated(_ save: Save, after lock: Claim) -> Bool {
         let saver = save.id.member
         guard saver != lock.member, peers.localTime(save.revision.at, of: saver) > lock.began else {
             return false
@@ -115,6 +136,6 @@ extension ClaimLayer {
         guard let last = lockTable.claim(of: save.article, by: saver),
             save.id.lamport >= last.origin.lamport
         else { return true }
-        return !wasReleased(last, before: lock)
+        return !wasReleased(last, before: lock) && !wasGiven(last, to: lock)
     }
 }

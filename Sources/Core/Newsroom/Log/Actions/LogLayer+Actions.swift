@@ -60,7 +60,7 @@ extension LogLayer {
         guard !out.authors.isEmpty else { return }
         for author in out.authors.sorted() {
             guard let log = replica.namespaces[author]?.current else { continue }
-            let (clock, isHere) = (clock(of: author), peers.detector.isHere(author))
+            let (clock, isHere) = (clock(of: author), peers.hears(author))
             for action in actionWindow.takeReady(of: author, in: log, by: clock, isHere: isHere) {
                 out.add(.notify(.action(action)))
             }

@@ -100,6 +100,14 @@ extension PeerLayer {
         return detector.markDown(of: other, roster, saysGoodbye: saysGoodbye, at: moment)
     }
 
+    /// Returns whether a member has just given a sign of life. After a start or a wake, one who
+    /// was here before still counts as here for a while.
+    package func hears(_ other: MemberID) -> Bool {
+        guard other != member else { return true }
+        guard detector.isHere(other), let heard = detector.peers[other]?.heard else { return false }
+        return moment - heard < roster.goneAfter
+    }
+
     /// Records a member's sign of life.
     package mutating func hear(_ other: MemberID, at heard: Moment, isAtStake: Bool)
         -> FailureDetector.Changes

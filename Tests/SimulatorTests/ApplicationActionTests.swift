@@ -210,6 +210,7 @@ import Testing
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         cluster.stop(2)
+        cluster.run(.seconds(1))
         for index in [0, 1] {
             emit([index], cluster, by: index)
             cluster.run(.seconds(2))

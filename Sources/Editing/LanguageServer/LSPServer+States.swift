@@ -89,9 +89,11 @@ extension LSPServer {
         deadline.cancel()
     }
 
-    /// Ends the session that an earlier server has left, once this buffer holds the lock itself.
+    /// Ends the session that an earlier server has left, once this buffer holds the lock itself, or
+    /// its unsaved text is gone.
     func resumeLock(of file: OpenFile) async {
-        guard file.mayResume, file.isOpen, file.document.claim.isHeld else { return }
+        let isTextGone = file.wasLeftUnsaved && !file.isDirty
+        guard file.mayResume, file.document.claim.isHeld || isTextGone else { return }
         file.mayResume = false
         _ = try? await client.endSession(Self.lastingSession(of: file.document.article))
     }
@@ -111,8 +113,10 @@ extension OpenFile {
     }
 
     func takeLeftBase() -> Base? {
-        defer { runner.services.notes.store(nil, of: document.article, in: Self.leftWriter) }
-        return runner.services.notes.base(of: document.article, in: Self.leftWriter)
+        let base = runner.services.notes.base(of: document.article, in: Self.leftWriter)
+        runner.services.notes.store(nil, of: document.article, in: Self.leftWriter)
+        if base != nil { wasLeftUnsaved = true }
+        return base
     }
 }
 

@@ -31,6 +31,8 @@ final class OpenFile {
     private(set) var keptAt: Timestamp?
     /// Whether an earlier server may still hold its lock for it.
     var mayResume = true
+    /// Whether an earlier server has ended with unsaved text in this buffer.
+    var wasLeftUnsaved = false
     /// The passes in which the daemon has answered.
     var livePasses = 0
 
@@ -76,7 +78,8 @@ final class OpenFile {
             reported.revision = bytes.revision
         }
         if case .opened = event {
-            reported.storedBase = runner.storedBase ?? (showsState ? takeLeftBase() : nil)
+            let left = showsState ? takeLeftBase() : nil
+            reported.storedBase = runner.storedBase ?? left
         }
         runner.receiveEvents()
         runner.observe(.buffer(event, reported, signs))

@@ -7,7 +7,9 @@ extension LockView {
         guard !document.isDaemonAway else {
             return [dangerBar, waitingBar, absenceBar].compactMap(\.self)
         }
-        return [dangerBar ?? outdatedBufferBar, holderBar, waitingBar, claimBar, handoverBar]
+        let danger = dangerBar
+        let outdated = danger?.code == .stale ? nil : outdatedBufferBar
+        return [danger, outdated, holderBar, waitingBar, claimBar, handoverBar]
             .compactMap(\.self)
             + askers.map(bar)
     }
@@ -77,7 +79,8 @@ extension LockView {
                 document.age(of: $0) < DocumentLimits.flicker
             }
             guard isRecent != true else { return nil }
-            let advice = words.t("Reload the file before you edit it.")
+            // The bar about her lost lock says what to do with unsaved text.
+            let advice = isDirty ? nil : words.t("Reload the file before you edit it.")
             return Message(.stale, .warning, words.join([changeText, advice]))
         }
         guard document.buffer?.isBaseGuessed == true,

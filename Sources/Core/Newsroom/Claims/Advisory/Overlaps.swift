@@ -34,11 +34,7 @@ extension ClaimLayer {
         guard !needsMajority, save.id.member != member, heldArticles.contains(save.article) else {
             return
         }
-        if let last = lockTable.claim(of: save.article, by: save.id.member),
-            save.id.lamport >= last.origin.lamport, isJudged(last)
-        {
-            return
-        }
+        if let tenure = tenure(of: save), isJudged(tenure) { return }
         overlaps.news[save.article, default: .init()].saves.append(save)
     }
 
@@ -133,9 +129,14 @@ extension ClaimLayer {
         guard saver != lock.member, peers.localTime(save.revision.at, of: saver) > lock.began else {
             return false
         }
-        guard let last = lockTable.claim(of: save.article, by: saver),
-            save.id.lamport >= last.origin.lamport
-        else { return true }
-        return !wasReleased(last, before: lock) && !wasGiven(last, to: lock)
+        guard let tenure = tenure(of: save) else { return true }
+        return !wasReleased(tenure, before: lock) && !wasGiven(tenure, to: lock)
+    }
+
+    /// Returns the saver's last known claim, if she made the save in its tenure.
+    private func tenure(of save: Save) -> Claim? {
+        guard let last = lockTable.claim(of: save.article, by: save.id.member) else { return nil }
+        let term = save.position.term
+        return last.origin.term <= term && term <= last.term ? last : nil
     }
 }

@@ -138,7 +138,8 @@ import Testing
             }
         }
         let query = HistoryQuery(article: "budget", at: Timestamp("2025-11-23T12:30:00Z"))
-        #expect(try calls.flatMap { try $0.historyQueries() } == [query, query])
+        let asked = calls.filter { $0.request.path == "/v1/history" }
+        #expect(try asked.flatMap { try $0.historyQueries() } == [query, query])
     }
 
     @Test func `--json and --csv print every tenure`() async throws {

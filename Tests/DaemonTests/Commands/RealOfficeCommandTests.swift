@@ -133,7 +133,7 @@ import Testing
             try await $0.alert(
                 FileAlert(.fileChanged, article: report, text: "your save was overwritten"))
         }
-        for command in ["", "notices", "conflicts"] {
+        for command in ["", "conflicts", "notices"] {
             try await ada.byline(command, saying: "save was overwritten")
         }
         try await ada.byline("remove host-4 --yes")

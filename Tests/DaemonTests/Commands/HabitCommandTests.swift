@@ -75,6 +75,12 @@ import Testing
         #expect(said.status == status && said.errors.contains(hint), "\(said)")
     }
 
+    @Test func `a name without its quotes is not taken for a code`() async throws {
+        let words = ["join", "--name", "Grace", "Okafor"]
+        let said = try await Command.run(words, home: TestServer.freshHome())
+        #expect(said.status == 64 && said.errors.contains(#"`--name "Grace Okafor"`"#), "\(said)")
+    }
+
     @Test func `daemon status shows the daemon's state`() async throws {
         let ada = try await TestOffice("Ada").ada
         try await ada.byline("daemon status", saying: "running, \(Version.current), pid", "unit")

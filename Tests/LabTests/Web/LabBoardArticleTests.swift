@@ -43,8 +43,12 @@ extension LabSuite.BoardPage {
     @Test("the board shows events without sending any request")
     func silence() async throws {
         try await withBoard { lab, browser, _ in
-            try await eventually("the history is loaded") {
-                try browser.requests().contains { $0.contains("/v1/history?since=") }
+            var atStart: [String] = []
+            try await eventually("the page has loaded all that it needs at its start") {
+                atStart += try browser.requests()
+                return ["/v1/history?since=", "/v1/machine/uninvited"].allSatisfy { path in
+                    atStart.contains { $0.contains(path) }
+                }
             }
             for article in ["budget", "front-page", "weather"] {
                 try lab[2].succeed("claim", article)

@@ -119,7 +119,7 @@ struct JoinCommand: AsyncParsableCommand {
         switch code {
         case "-"?: return try InviteCodeInput.find(in: PastedText.readAll())
         case let code?:
-            if NameOptions.quotingAdvice?.hasSuffix(" \(code)\"") == true {
+            if NameOptions.wordsOfName.dropFirst().last == code {
                 throw Failure(.usage, NameOptions.quotingAdvice)
             }
             Output.error(

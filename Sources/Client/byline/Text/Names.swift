@@ -16,10 +16,15 @@ struct NameOptions: ParsableArguments {
             "This machine's name. Default: its host name.", valueName: "name"))
     var device: String?
 
-    /// What to do if the words after `--name` look like one name without quotes; otherwise nil.
+    /// The words after `--name` that may be parts of one name.
+    static var wordsOfName: [String] {
+        let following = CommandLine.arguments.drop { $0 != "--name" }.dropFirst()
+        return Array(following.prefix { !$0.hasPrefix("-") && !$0.contains(where: \.isNumber) })
+    }
+
+    /// What to do if they look like one name without quotes; otherwise nil.
     static var quotingAdvice: String? {
-        let words = CommandLine.arguments.drop { $0 != "--name" }.dropFirst()
-            .prefix { !$0.hasPrefix("-") && !$0.contains(where: \.isNumber) }
+        let words = wordsOfName
         guard words.count > 1 else { return nil }
         let name = words.joined(separator: " ").withoutControls
         return "a name of several words needs quotes: `--name \"\(name)\"`"

@@ -799,7 +799,7 @@ paths:
       description: |
         Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
         from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: integer, format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`. Since 0.16.0' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`. Since 0.16.0' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The notices that had not been marked as seen before, content: { application/json: { schema: { type: object, required: [seen], properties: { seen: { type: array, items: { type: string } } } } } } }

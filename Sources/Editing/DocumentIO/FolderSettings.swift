@@ -69,6 +69,12 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         return settings
     }
 
+    /// Returns a home's folders by their stored names, without asking their disks. It is empty if
+    /// the settings cannot be read.
+    package static func storedFolders(of home: HomeLocation) -> [Folder] {
+        ((try? load(from: home))?.folders ?? []).compactMap(\.storedFolder)
+    }
+
     /// Stores them. The file is removed with the last folder, so that no watcher starts.
     public func save(in home: HomeLocation) throws(FolderError) {
         let path = home.folderSettings

@@ -38,8 +38,7 @@ extension LSPServer {
         let newsroom = mirror.view
         let locks = newsroom.snapshot.heldArticles.sorted().compactMap(newsroom.lock)
         guard !locks.isEmpty else { return [] }
-        let added = ((try? FolderSettings.load(from: home))?.folders ?? []).compactMap(
-            \.storedFolder)
+        let added = FolderSettings.storedFolders(of: home)
         let all = added + workspace + documents.values.map(\.runner.file.folder)
         let folders = Dictionary(all.map { ($0.root, $0) }) { first, _ in first }
         let words = newsroom.wording(about: "", in: language)

@@ -11,7 +11,7 @@ const process = require("node:process");
 /** The pause before the next start doubles from the first to the longest. */
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 30_000;
-/** A server that has run this long was not crashing, so the pauses begin anew. */
+/** A server that has run this long was not crashing, so the backoff starts again. */
 const STABLE_MS = 60_000;
 
 /**

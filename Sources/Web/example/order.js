@@ -51,7 +51,7 @@ export function followOrder(byline, store) {
   byline.listen((action) => {
     // Each connection begins with `synced`, and then repeats the window: the day's old actions. One load covers them.
     const isNewChange = isOrderChange(action) && !matchers.isFromWindow(action);
-    // So do the actions that a daemon which has just started gets before `caughtUp`.
+    // A daemon that has just started marks new actions as old too, until `caughtUp`.
     if (isNewChange || events.synced.match(action) || events.caughtUp.match(action)) load();
   });
   load();

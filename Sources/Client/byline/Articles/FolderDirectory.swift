@@ -13,8 +13,7 @@ struct FolderDirectory {
         let found = unlessHung { () -> [String] in
             guard FileStamp(argument, followingLinks: true)?.isDirectory == true else { return [] }
             let path = Path.resolved(argument)
-            let added = ((try? FolderSettings.load(from: home))?.folders ?? []).compactMap(
-                \.storedFolder)
+            let added = FolderSettings.storedFolders(of: home)
             let below = added.filter { Path.relative($0.root, to: path) != nil }.map(\.name)
             let inside = (try? Folder.containing(path)).map {
                 $0.name + path.dropFirst($0.root.count)

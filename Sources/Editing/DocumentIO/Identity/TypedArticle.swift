@@ -13,8 +13,7 @@ package struct TypedArticle: Sendable {
 
     /// Returns nil if the argument names a file, is no valid id, or is on a server that is away.
     package init?(_ argument: String, in home: HomeLocation) {
-        let added = ((try? FolderSettings.load(from: home))?.folders ?? []).compactMap(
-            \.storedFolder)
+        let added = FolderSettings.storedFolders(of: home)
         let named = added.filter { $0.remainder(of: argument) != nil }
         let places = [Path.lexical("."), Path.lexical(argument)] + named.map(\.root)
         let found = Self.unlessSlow(on: places.map { Mount(of: $0) }) {

@@ -77,7 +77,7 @@ public struct People: Sendable {
 
     /// Returns all current and former members that match `word`, sorted. It can be an editor name,
     /// a device name, a displayed name, a key or a key prefix. If nothing matches exactly, a name
-    /// matches as it is read, in any case, failing that by some of its words, and at last without
+    /// is compared ignoring case and invisible characters, then by some of its words, then without
     /// its accents.
     public func everybody(called word: String) throws(NameError) -> [MemberID] {
         var named = named(word)

@@ -95,6 +95,13 @@ import Testing
         #expect(said.status == 0 && said.errors.isEmpty, "\(said)")
     }
 
+    @Test(arguments: ["edit", "view"])
+    func `a command does not inherit the connection of the hint`(verb: String) async throws {
+        let said = try await run("\(verb) regatta.md -- ls -l /proc/self/fd")
+        #expect(said.errors.contains(regatta) && said.output.contains("/dev/null"), "\(said)")
+        #expect(!said.output.contains("socket:"), "\(said)")
+    }
+
     @Test func `the holder is reminded of her own article`() async throws {
         try await grace.hold(regatta)
         for line in ["release regatta.md", "give regatta.md Ada"] {

@@ -51,6 +51,8 @@ struct ArticleHints {
 
     /// The command itself reports a daemon that does not answer.
     private static func locks(at home: HomeLocation) async -> [Lock] {
+        // `edit` and `view` must not pass this connection on to their command.
+        InheritedDescriptors()
         let client = DaemonClient(socketPath: home.socket)
         return await within(CommandLimits.hintAnswer) { (try? await client.locks()) ?? [] } ?? []
     }

@@ -6,9 +6,13 @@ internal import Glibc
 struct InheritedDescriptors {
     private let descriptors: Set<Int32>
 
-    /// Records the descriptors that are open now.
+    private static let first = open
+
+    /// Records the descriptors that were open at the first call. Make that call before the process
+    /// connects to the daemon.
+    @discardableResult
     init() {
-        descriptors = InheritedDescriptors.open
+        descriptors = Self.first
     }
 
     /// Marks all other descriptors close-on-exec.

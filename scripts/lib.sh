@@ -153,9 +153,11 @@ show_progress() {
 
 # built_programs: builds the programs that ship, and prints their directory. This is an ordinary release
 # build with Swift's libraries linked in. It has its own scratch path because the tests need other options.
+# A static link exports every public symbol by default. Nothing looks them up, and crash reports are resolved
+# with the symbol table.
 built_programs() {
-    local product options=("${release[@]}" --static-swift-stdlib --package-path "$root"
-        --scratch-path "$root/.build/programs")
+    local product options=("${release[@]}" --static-swift-stdlib -Xlinker --no-export-dynamic
+        --package-path "$root" --scratch-path "$root/.build/programs")
     say 'building the programs: the first time, that takes half an hour or more on two cores'
     for product in bylined byline; do
         (set -o pipefail && swiftpm build "${options[@]}" --product "$product" 2>&1 | show_progress "$product") \

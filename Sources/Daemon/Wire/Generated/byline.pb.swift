@@ -17,7 +17,7 @@
 /// - A member is identified by its member key, an Ed25519 public key of 32 bytes.
 /// - A stamp (`lamport`) is a value of a Lamport clock, at most 2^53 - 1.
 /// - A time is an int64 of milliseconds since 1970, by the wall clock of the machine that set it.
-///   Wall clocks never decide who holds a lock.
+///   For a lock, wall clocks decide only whether a release came before a claim.
 /// - An optional string or bytes field is empty if it has no value.
 /// - "Sorted" means in ascending order.
 /// - "+" concatenates bytes. Quoted labels are ASCII, and numbers are big-endian with 8 bytes unless

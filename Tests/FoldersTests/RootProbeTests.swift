@@ -16,6 +16,21 @@ import Testing
         }
     }
 
+    @Test(arguments: [(false, true, true), (true, false, true), (false, false, false)])
+    func `a missing name file is the cause only if the folder cannot be a mount point`(
+        isOnNetwork: Bool, isCopy: Bool, isUnnamed: Bool
+    ) async throws {
+        let scratch = try Scratch()
+        let probe = RootProbe(root: scratch.root, isOnNetwork: isOnNetwork, isCopy: isCopy)
+        let empty = await probe.read(within: .seconds(60))
+        let absence = #expect(throws: RootProbe.Outage.self) { try empty.get() }
+        #expect(absence?.isUnnamed == false)
+        try scratch.write("story.md", "Text")
+        let filled = await probe.read(within: .seconds(60))
+        let outage = #expect(throws: RootProbe.Outage.self) { try filled.get() }
+        #expect(outage?.isUnnamed == isUnnamed)
+    }
+
     @Test func `a blocking file server counts as an outage until it responds`() async throws {
         let scratch = try Scratch()
         try scratch.write(".byline", "Articles")

@@ -1285,7 +1285,7 @@ components:
         path: { type: string }
         mode: { type: string, examples: [share, copy] }
         state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
-        unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` has no valid name. Since 0.16.0' }
+        unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` is missing or has no valid name. Since 0.16.0' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }

@@ -77,7 +77,7 @@ function declinedItem(name, dispatch) {
 
 /** @param {Folder} folder */
 function folderText({ path, mode, state, unnamed, fileCount }) {
-  if (unnamed) return t("{path}: its file .byline is empty or damaged", { path });
+  if (unnamed) return t("{path}: its file .byline is missing, empty or damaged", { path });
   if (state === "unavailable") return t("{path}: not found", { path });
   return mode === "share"
     ? tn("{path}: a share with {count} file", "{path}: a share with {count} files", fileCount, { path })

@@ -17,7 +17,7 @@ import { Newsroom } from "./newsroom.js";
  * @property {string} path
  * @property {string} mode
  * @property {"watched" | "partial" | "unavailable"} [state]
- * @property {boolean} [unnamed] whether it is unavailable because its name file is empty or damaged
+ * @property {boolean} [unnamed] whether it is unavailable because its name file is missing, empty or damaged
  * @property {number} fileCount
  * @property {{article: string, modified: string, fullName?: string}[]} files
  * @property {Marker[]} openOutside

@@ -119,7 +119,7 @@ public struct FolderReport: Codable, Hashable, Sendable {
     public var conflicts: [Conflict]?
     /// How much of it is protected; nil before 0.11.0.
     public var state: FolderState?
-    /// True if it is unavailable because its `.byline` has no valid name.
+    /// True if it is unavailable because its `.byline` is missing or has no valid name.
     public var unnamed: Bool?
 
     /// Creates the report of an empty folder.

@@ -52,8 +52,8 @@ extension Wording {
         case .folderUnnamed where article.isEmpty: fact(.folderProblem)
         case .folderUnnamed:
             t(
-                "The file .byline of your folder {folder} is empty or damaged, so its articles are "
-                    + "not protected.", folder)
+                "The file .byline of your folder {folder} is missing, empty or damaged, so its "
+                    + "articles are not protected.", folder)
         case .adminsMissing:
             t("No admin has been in for a long time, so nobody can add colleagues.")
         case .equivocation: t("This machine has sent messages that contradict each other.")

@@ -216,7 +216,9 @@ public final class FolderWatcher {
         let known = outages[entry.path].map(\.isHung) ?? true ? probes[entry.path] : nil
         let probe =
             known
-            ?? RootProbe(root: entry.path, isOnNetwork: Mount(of: entry.path).isOnNetwork)
+            ?? RootProbe(
+                root: entry.path, isOnNetwork: Mount(of: entry.path).isOnNetwork,
+                isCopy: entry.mode == .copy)
         probes[entry.path] = probe
         switch await probe.read() {
         case .failure(let outage): outages[entry.path] = outage

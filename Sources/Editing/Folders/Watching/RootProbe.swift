@@ -14,12 +14,13 @@ final class RootProbe: Sendable {
         let description: String
         /// Whether calls on it would block.
         var isHung = false
-        /// Whether its `.byline` can be read, but has no valid name.
+        /// Whether the folder is there, but its `.byline` is missing or has no valid name.
         var isUnnamed = false
     }
 
     private let root: String
     private let isOnNetwork: Bool
+    private let isCopy: Bool
     private let queue = DispatchQueue(label: "byline.probe")
     /// Since when the server's answer is awaited, and the last answer.
     private let state = Mutex(
@@ -30,10 +31,11 @@ final class RootProbe: Sendable {
 
     /// - Parameter contact: a call that no cache answers; false if the server is away.
     init(
-        root: String, isOnNetwork: Bool,
+        root: String, isOnNetwork: Bool, isCopy: Bool = false,
         contact: @escaping @Sendable (String) -> Bool = Files.askForFreeSpace
     ) {
-        (self.root, self.isOnNetwork, self.contact) = (root, isOnNetwork, contact)
+        (self.root, self.isOnNetwork, self.isCopy) = (root, isOnNetwork, isCopy)
+        self.contact = contact
     }
 
     /// A call that is still blocked is not repeated, and not waited for again.
@@ -90,6 +92,9 @@ final class RootProbe: Sendable {
                 + "or run `byline folder add \(root.quotedForShell)`"
             : "\(root) is unavailable or has lost its file .byline, so nothing is claimed there; "
                 + "mount it, or add it again"
-        return .failure(Outage(description: text))
+        // Files in a share's local directory may be strays in its mount point. To name that
+        // directory again would show green, while colleagues work on the server.
+        let mayBeMountPoint = !isCopy && !isOnNetwork
+        return .failure(Outage(description: text, isUnnamed: hasFiles && !mayBeMountPoint))
     }
 }

@@ -95,6 +95,15 @@ import Testing
         #expect(said.status == 0 && said.errors.isEmpty, "\(said)")
     }
 
+    @Test(arguments: [".", ".."])
+    func `a claim of a directory suggests a pattern only if that names files`(directory: String)
+        async throws
+    {
+        let said = try await run("claim '\(desk.root)/\(directory)'")
+        #expect(said.errors.contains("locks none of its files"), "\(said)")
+        #expect(said.errors.contains("/*") == (directory == "."), "\(said)")
+    }
+
     @Test(arguments: ["edit", "view"])
     func `a command does not inherit the connection of the hint`(verb: String) async throws {
         let said = try await run("\(verb) regatta.md -- ls -l /proc/self/fd")

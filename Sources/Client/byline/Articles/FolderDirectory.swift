@@ -8,20 +8,24 @@ struct FolderDirectory {
     private let typed: String
     /// The beginnings of the ids of its files.
     private let prefixes: [String]
+    private let isInFolder: Bool
 
     init?(_ argument: String, in home: HomeLocation) {
-        let found = unlessHung { () -> [String] in
-            guard FileStamp(argument, followingLinks: true)?.isDirectory == true else { return [] }
+        let found = unlessHung { () -> (below: [String], inside: String?)? in
+            guard FileStamp(argument, followingLinks: true)?.isDirectory == true else { return nil }
             let path = Path.resolved(argument)
             let added = FolderSettings.storedFolders(of: home)
             let below = added.filter { Path.relative($0.root, to: path) != nil }.map(\.name)
             let inside = (try? Folder.containing(path)).map {
                 $0.name + path.dropFirst($0.root.count)
             }
-            return below + [inside].compactMap(\.self)
+            return (below, inside)
         }
-        guard let found, !found.isEmpty else { return nil }
-        (typed, prefixes) = (argument, found.map { $0.normalFormC + "/" })
+        guard case let (below, inside)?? = found, !below.isEmpty || inside != nil else {
+            return nil
+        }
+        (typed, isInFolder) = (argument, inside != nil)
+        prefixes = (below + [inside].compactMap(\.self)).map { $0.normalFormC + "/" }
     }
 
     func contains(_ article: String) -> Bool { prefixes.contains(where: article.hasPrefix) }
@@ -33,7 +37,9 @@ struct FolderDirectory {
             "\(holder) holds \(Phrases.articles(locks.map(\.article))); "
         }
         let files = typed.quotedForShell + (typed.hasSuffix("/") ? "*" : "/*")
+        // Above a folder, that pattern would name only more directories.
+        let advice = isInFolder ? "run `byline claim \(files)`" : "name each of them"
         return "\(typed) is a directory, and this claim locks none of its files; "
-            + holders.sorted().joined() + "to claim the files, run `byline claim \(files)`"
+            + holders.sorted().joined() + "to claim the files, \(advice)"
     }
 }

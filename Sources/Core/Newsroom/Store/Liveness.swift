@@ -50,6 +50,9 @@ extension NewsroomState {
             if let newRun { proveAlive(other, beacon.instance, at: newRun, &out) }
             guard peers.accept(beacon, from: endpoint, on: source, ago: ago, isRecent: isRecent)
             else { return false }
+            if peers.beaconMeasuresClock(isRecent: isRecent) {
+                log.followClockMeasurement(of: other, &out)
+            }
             if beacon.isGoodbye {
                 followPeerDown(peers.markDown(of: other, saysGoodbye: true), &out)
             } else {

@@ -29,7 +29,7 @@ extension NewsroomState {
         if membershipState != .stopping {
             if let clockStep {
                 locking.followClockStep(clockStep, &out)
-                log.correctActionAges(wasClockSet: true, &out)
+                log.followClockStep(&out)
             }
             if slept > NewsroomLimits.goneAfter {
                 resume(after: slept, &out)
@@ -123,7 +123,6 @@ extension NewsroomState {
         peers.dialDue(&out)
         // Expire first, so that expired actions are not rewritten above the tombstone floor.
         log.expireActions(&out)
-        log.correctActionAges(&out)
         locking.collectTombstones(&out)
         removeStrandedSeats(&out)
         let needsRotation = locking.claims.log.peers.membership.facts.needsRotation

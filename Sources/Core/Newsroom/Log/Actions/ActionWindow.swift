@@ -20,8 +20,10 @@ public struct ActionWindow: Hashable, Sendable {
     private var cursors: [MemberID: LamportStamp] = [:]
     /// The stamp of the last action that open streams have got, by author.
     private var streamed: [MemberID: LamportStamp] = [:]
-    /// The colleagues whose actions were dated before their clocks had been measured.
-    var unmeasured: Set<MemberID> = []
+    /// The colleagues whose actions are dated again when their clocks are next measured. Either
+    /// there was no measurement, or an action seemed expired when it arrived. A laptop that wakes
+    /// with a wrong clock still has the measurement from before its sleep.
+    var doubted: Set<MemberID> = []
     /// The received actions that have not been delivered yet, by author.
     private var inboxes: [MemberID: ActionInbox] = [:]
 
@@ -81,7 +83,7 @@ public struct ActionWindow: Hashable, Sendable {
     mutating func enqueue(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
             (inboxes[author], delivered[author]) = (nil, nil)
-            unmeasured.remove(author)
+            doubted.remove(author)
             return false
         }
         let cursor = cursors[author] ?? .zero
@@ -118,6 +120,7 @@ public struct ActionWindow: Hashable, Sendable {
             delivered[author, default: RecentActions()].append(action, at: since)
             let isOld = clock.now.monotonic - since > NewsroomLimits.actionAge
             if isHere || !isOld { ready.append(action) }
+            if isOld || clock.lead == nil { doubted.insert(author) }
         }
         delivered[author]?.trim()
         if let last = ready.last { streamed[author] = last.id.lamport }

@@ -1,4 +1,4 @@
-internal import Replication
+package import Replication
 
 extension LogLayer {
     /// Writes this member's action to disk. It is answered and published (`publishAction`) only
@@ -60,23 +60,28 @@ extension LogLayer {
         guard !out.authors.isEmpty else { return }
         for author in out.authors.sorted() {
             guard let log = replica.namespaces[author]?.current else { continue }
-            let (clock, isHere) = (clock(of: author), peers.hears(author))
-            for action in actionWindow.takeReady(of: author, in: log, by: clock, isHere: isHere) {
-                out.add(.notify(.action(action)))
-            }
-            if clock.lead == nil, author != member { actionWindow.unmeasured.insert(author) }
+            let ready = actionWindow.takeReady(
+                of: author, in: log, by: clock(of: author), isHere: peers.hears(author))
+            for action in ready { out.add(.notify(.action(action))) }
+            if author == member { actionWindow.doubted.remove(author) }
         }
     }
 
-    /// Corrects the age of actions once their author's clock has been measured, or when this
-    /// machine's clock has been set before that.
-    package mutating func correctActionAges(wasClockSet: Bool = false, _ out: inout Outbox) {
-        for author in actionWindow.unmeasured.sorted() {
-            let clock = clock(of: author)
-            guard clock.lead != nil || wasClockSet else { continue }
-            if clock.lead != nil { actionWindow.unmeasured.remove(author) }
-            for action in actionWindow.date(author, by: clock) { out.add(.notify(.action(action))) }
-        }
+    /// Corrects the age of an author's actions, if her clock was in doubt when they arrived.
+    package mutating func followClockMeasurement(of author: MemberID, _ out: inout Outbox) {
+        guard actionWindow.doubted.contains(author), clock(of: author).lead != nil else { return }
+        actionWindow.doubted.remove(author)
+        dateActions(of: author, &out)
+    }
+
+    /// Corrects the doubtful ages of actions after this machine's clock has been set.
+    package mutating func followClockStep(_ out: inout Outbox) {
+        for author in actionWindow.doubted.sorted() { dateActions(of: author, &out) }
+    }
+
+    private mutating func dateActions(of author: MemberID, _ out: inout Outbox) {
+        let missed = actionWindow.date(author, by: clock(of: author))
+        for action in missed { out.add(.notify(.action(action))) }
     }
 
     private func clock(of author: MemberID) -> AuthorClock {

@@ -53,12 +53,9 @@ extension PeerLayer {
         _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, ago: Span, isRecent: Bool
     ) -> Bool {
         let host = beacon.twin == nil ? nil : endpoint?.reportedHost
-        // A beacon that has waited in a socket during a sleep would show that sleep as a skew.
-        let mayHaveWaited =
-            !isRecent && moment - detector.listeningSince < NewsroomLimits.beaconPeriod
         let lead =
-            mayHaveWaited
-            ? measuredClockLead(of: beacon.member) : beacon.clockLead(over: now.wall, ago: ago)
+            beaconMeasuresClock(isRecent: isRecent)
+            ? beacon.clockLead(over: now.wall, ago: ago) : measuredClockLead(of: beacon.member)
         guard detector.take(beacon, lead: lead, host: host, over: source, at: moment) else {
             node.drop(.staleBeacon)
             return false
@@ -66,6 +63,11 @@ extension PeerLayer {
         node.advanceClock(beacon.lamport, from: beacon.member)
         takeRank()
         return true
+    }
+
+    /// A beacon that has waited in a socket during a sleep would show that sleep as a skew.
+    package func beaconMeasuresClock(isRecent: Bool) -> Bool {
+        isRecent || moment - detector.listeningSince >= NewsroomLimits.beaconPeriod
     }
 
     /// Returns whether a beacon is already known or stale, and so need not be verified.

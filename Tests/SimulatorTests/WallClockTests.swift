@@ -27,4 +27,21 @@ import Testing
         cluster.run(.seconds(3))
         #expect(cluster[1].state.peers.membersWithClockSkew.isEmpty)
     }
+
+    @Test func `an old beacon that a colleague relays does not measure a clock`() throws {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(2))
+        let ada = cluster[0].member
+        cluster.partition([0, 1], [2])
+        cluster.run(.seconds(3))
+        let old = try #require(cluster[1].state.peers.detector.currentBeacon(of: ada))
+        cluster.suspend(0)
+        cluster.run(.seconds(170))
+        cluster.heal()
+        cluster.run(.seconds(30))
+        let link = try #require(cluster[2].state.peers.linkTable.direct(to: cluster[1].member))
+        cluster.dispatch(.message(link, .heardBeacons([old], ago: .zero)), to: 2)
+        #expect(cluster[2].state.peers.detector.currentBeacon(of: ada) == old)
+        #expect(cluster[2].state.peers.clockLead(of: ada) == nil)
+    }
 }

@@ -50,8 +50,8 @@ extension NewsroomState {
             if let newRun { proveAlive(other, beacon.instance, at: newRun, &out) }
             guard peers.accept(beacon, from: endpoint, on: source, ago: ago, isRecent: isRecent)
             else { return false }
-            if peers.beaconMeasuresClock(isRecent: isRecent) {
-                log.followClockMeasurement(of: other, &out)
+            if peers.beaconMeasuresClock(on: source, isRecent: isRecent) {
+                log.followClockLead(peers.measuredClockLead(of: other), of: other, &out)
             }
             if beacon.isGoodbye {
                 followPeerDown(peers.markDown(of: other, saysGoodbye: true), &out)
@@ -97,6 +97,8 @@ extension NewsroomState {
             return
         }
         proveAlive(link.member, hello.instance, at: moment, &out)
+        // The sync may bring her later actions, which must not overtake those that seemed expired.
+        log.followClockLead(hello.wall?.lead(over: now.wall), of: link.member, &out)
         // A handshake proves that both directions work.
         peers.recordAcknowledgement(by: link.member, sent: link.since, received: moment)
         locking.mutableClaims.acknowledgeAgain(to: id, &out)

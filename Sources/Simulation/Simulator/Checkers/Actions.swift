@@ -71,11 +71,7 @@ final class Actions: Checker {
                 let got = Set(delivered[ear] ?? [])
                 // A node that was away receives only the newest window of actions.
                 let window = emitted[author.member]?.suffix(NewsroomLimits.actionWindow)
-                // Until a node has heard the author, its own wrong clock can make an action look
-                // expired. Once a later one has been delivered, the earlier one cannot follow.
-                let hadWrongClock = wrongClocks.contains(host.index) || host.clock.wallOffset != 0
-                let excused = hadWrongClock ? got.min() ?? .zero : .zero
-                let missed = window?.first { !got.contains($0.lamport) && $0.lamport > excused }
+                let missed = window?.first { !got.contains($0.lamport) }
                 if let missed {
                     simulation.fail(
                         .actions,

@@ -68,20 +68,22 @@ extension LogLayer {
     }
 
     /// Corrects the age of an author's actions, if her clock was in doubt when they arrived.
-    package mutating func followClockMeasurement(of author: MemberID, _ out: inout Outbox) {
-        guard actionWindow.doubted.contains(author), clock(of: author).lead != nil else { return }
-        actionWindow.doubted.remove(author)
-        dateActions(of: author, &out)
+    package mutating func followClockLead(_ lead: Span?, of author: MemberID, _ out: inout Outbox) {
+        guard let lead, actionWindow.doubted.remove(author) != nil else { return }
+        dateActions(of: author, by: AuthorClock(now: now, lead: lead), &out)
     }
 
     /// Corrects the doubtful ages of actions after this machine's clock has been set.
     package mutating func followClockStep(_ out: inout Outbox) {
-        for author in actionWindow.doubted.sorted() { dateActions(of: author, &out) }
+        for author in actionWindow.doubted.sorted() {
+            dateActions(of: author, by: clock(of: author), &out)
+        }
     }
 
-    private mutating func dateActions(of author: MemberID, _ out: inout Outbox) {
-        let missed = actionWindow.date(author, by: clock(of: author))
-        for action in missed { out.add(.notify(.action(action))) }
+    private mutating func dateActions(
+        of author: MemberID, by clock: AuthorClock, _ out: inout Outbox
+    ) {
+        for action in actionWindow.date(author, by: clock) { out.add(.notify(.action(action))) }
     }
 
     private func clock(of author: MemberID) -> AuthorClock {

@@ -54,7 +54,7 @@ extension PeerLayer {
     ) -> Bool {
         let host = beacon.twin == nil ? nil : endpoint?.reportedHost
         let lead =
-            beaconMeasuresClock(isRecent: isRecent)
+            beaconMeasuresClock(on: source, isRecent: isRecent)
             ? beacon.clockLead(over: now.wall, ago: ago) : measuredClockLead(of: beacon.member)
         guard detector.take(beacon, lead: lead, host: host, over: source, at: moment) else {
             node.drop(.staleBeacon)
@@ -65,9 +65,11 @@ extension PeerLayer {
         return true
     }
 
-    /// A beacon that has waited in a socket during a sleep would show that sleep as a skew.
-    package func beaconMeasuresClock(isRecent: Bool) -> Bool {
-        isRecent || moment - detector.listeningSince >= NewsroomLimits.beaconPeriod
+    /// An old beacon would show its age as a skew. One that is not known to be recent may have
+    /// waited in a socket during a sleep, or a colleague may have relayed it from yesterday.
+    package func beaconMeasuresClock(on source: LinkID?, isRecent: Bool) -> Bool {
+        let mayHaveWaited = moment - detector.listeningSince < NewsroomLimits.beaconPeriod
+        return isRecent || source == nil && !mayHaveWaited
     }
 
     /// Returns whether a beacon is already known or stale, and so need not be verified.

@@ -82,7 +82,8 @@ public struct ActionWindow: Hashable, Sendable {
     /// delivery.
     mutating func enqueue(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
-            (inboxes[author], delivered[author]) = (nil, nil)
+            // Her actions arrive again if her removal lapses. New pages must then get them.
+            (inboxes[author], delivered[author], cursors[author]) = (nil, nil, nil)
             doubted.remove(author)
             return false
         }
@@ -119,7 +120,8 @@ public struct ActionWindow: Hashable, Sendable {
             let since = clock.emission(of: action)
             delivered[author, default: RecentActions()].append(action, at: since)
             let isOld = clock.now.monotonic - since > NewsroomLimits.actionAge
-            if isHere || !isOld { ready.append(action) }
+            let isNew = action.id.lamport > streamed[author] ?? .zero
+            if isNew, isHere || !isOld { ready.append(action) }
             if isOld || clock.lead == nil { doubted.insert(author) }
         }
         delivered[author]?.trim()

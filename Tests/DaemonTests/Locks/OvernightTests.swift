@@ -7,7 +7,7 @@ import Testing
     private let articles = ["closed", "reopened", "open"]
 
     /// The first machine keeps three articles overnight. The second cannot know, and saves them.
-    /// If there is a third, the second leaves before the first returns, which learns from the third.
+    /// A third, if there is one, tells the first, because the second has left by then.
     private func saveBehindHerBack(in office: TestOffice) async throws {
         let (late, early) = (office.machines[0], office.machines[1])
         for machine in office.machines.dropFirst() { await machine.shutDown() }

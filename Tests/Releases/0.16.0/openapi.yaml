@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.15.0
+  version: 0.16.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.15.0`.
+      version, as in `bylined/0.16.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.
@@ -505,11 +505,20 @@ paths:
   /v1/machine/dismiss-move:
     post:
       tags: [Documents and this machine]
-      summary: Dismisses the warning `colleaguesMoved` for 90 days.
+      summary: Dismisses the warnings `colleaguesMoved` and `moveAnnounced` for 90 days.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: Dismissed, content: { application/json: { schema: { type: object } } } }
+  /v1/machine/uninvited:
+    post:
+      tags: [Documents and this machine]
+      summary: Lists the members of the former newsroom who were not in this one when this machine moved. It does so once.
+      description: Since 0.16.0.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: Both lists are empty from the second request on, content: { application/json: { schema: { type: object, required: [colleagues, guests], properties: { colleagues: { type: array, items: { type: object, required: [editor, device], properties: { editor: { type: string }, device: { type: string } } } }, guests: { type: array, items: { type: string } } } } } } }
   /v1/batch/claim:
     post:
       tags: [Locks]
@@ -790,7 +799,7 @@ paths:
       description: |
         Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
         from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`. Since 0.16.0' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The notices that had not been marked as seen before, content: { application/json: { schema: { type: object, required: [seen], properties: { seen: { type: array, items: { type: string } } } } } } }
@@ -1190,7 +1199,7 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, colleaguesMoved, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, colleaguesMoved, moveAnnounced, folderUnnamed, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
@@ -1254,7 +1263,7 @@ components:
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message. Since 0.11.0' }
     AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent. Since 0.11.0' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody. Since 0.16.0' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
     LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
@@ -1263,6 +1272,8 @@ components:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
         openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest, since 0.11.0: her own alerts, until she has seen them' }
+        unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Since 0.16.0' }
+        lastAlert: { type: integer, description: 'The number of the newest alert, for `POST /v1/notices/seen`. Since 0.16.0' }
         declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest. Since 0.11.0' }
         openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest. Since 0.11.0' }
         protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of her host. She is protected if both this and `protection` in her seat''s DaemonSummary say so' }
@@ -1274,6 +1285,7 @@ components:
         path: { type: string }
         mode: { type: string, examples: [share, copy] }
         state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
+        unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` is missing or has no valid name. Since 0.16.0' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }
@@ -1502,7 +1514,7 @@ components:
         editorText: { $ref: '#/components/schemas/EditorText' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         lock: { $ref: '#/components/schemas/Lock' }
-        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, stayedConnected, heldFirst, majority] }
+        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, stayedConnected, heldFirst, outlasted, majority] }
         lost: { type: array, items: { type: object, required: [holder, claim, term], properties: { holder: { $ref: '#/components/schemas/Holder' }, claim: { type: string }, term: { type: integer }, reason: { type: string } } } }
         check: { type: string, examples: [current, stale, free, pending, unverified], description: The outcome of a check without token and revision }
         maySave: { type: boolean }

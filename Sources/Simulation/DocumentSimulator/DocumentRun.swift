@@ -78,13 +78,17 @@ package struct DocumentRun: Sendable {
     /// The invariants that were not checked to the end.
     package let exemptions: [DocumentInvariant]
     package let violation: (invariant: DocumentInvariant, text: String)?
+    /// The hash of every document's effects, with their times and machines; nil unless requested.
+    package let hash: UInt64?
 
     /// Plays the steps, lets the office come to rest, and checks the invariants.
     package init(
-        _ scenario: Scenario, bug: DocumentInvariant? = nil, trace: ((String) -> Void)? = nil
+        _ scenario: Scenario, bug: DocumentInvariant? = nil, hashesEffects: Bool = false,
+        trace: ((String) -> Void)? = nil
     ) {
         let office = Office(scenario, bug: bug, trace: trace)
         defer { office.end() }
+        if hashesEffects { office.effects = Mixer() }
         for step in scenario.steps where office.violation == nil {
             office.run(.milliseconds(step.milliseconds))
             office.machines[step.machine].perform(step.act)
@@ -95,6 +99,7 @@ package struct DocumentRun: Sendable {
         violation = office.violation
         offers = office.record.offers
         exemptions = office.exemptions
+        hash = office.effects?.value
     }
 
     /// Removes steps for as long as the scenario violates the same invariant.

@@ -30,6 +30,9 @@ struct DocumentsCommand: ParsableCommand {
     @Flag(name: .long, help: "Play editors who work apart, and count the merges that are offered.")
     var conflicts = false
 
+    @Flag(name: .long, help: "Print a hash of each seed's effects, to check a refactoring.")
+    var hashes = false
+
     @Flag(name: .long, help: "Search for the planted bugs.")
     var planted = false
 
@@ -63,7 +66,9 @@ struct DocumentsCommand: ParsableCommand {
     private func play(_ seed: UInt64) -> DocumentRun {
         var scenario = conflicts ? Scenario(conflictSeed: seed) : Scenario(seed: seed)
         if shrink { scenario = DocumentRun.shrink(scenario) }
-        let run = DocumentRun(scenario, trace: trace ? { Output.lines([$0]) } : nil)
+        let run = DocumentRun(
+            scenario, hashesEffects: hashes, trace: trace ? { Output.lines([$0]) } : nil)
+        if let hash = run.hash { Output.lines(["seed \(seed): hash \(String(hash, radix: 16))"]) }
         guard let (invariant, text) = run.violation else { return run }
         Output.lines(
             ["seed \(seed): \(invariant.rawValue) \(text)"] + (shrink ? ["\(scenario)"] : []))

@@ -81,6 +81,8 @@ final class SimulatedClient {
     }
 
     private func perform(_ effect: Documents.Effect) -> Documents.Observation? {
+        let source = (office.now, machine.index, name)
+        office.effects?.mix(contentsOf: (source, effect))
         switch effect {
         case .read: return .read(read())
         case .keep(.buffer, .unsaved)

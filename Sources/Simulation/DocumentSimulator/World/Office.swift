@@ -17,6 +17,8 @@ final class Office {
     var pushed = Texts.template
     var isOpenInWord = false
     private(set) var violation: (invariant: DocumentInvariant, text: String)?
+    /// The hash of the documents' effects so far; nil unless the run computes it.
+    var effects: Mixer?
     private var counter = 0
     private let trace: ((String) -> Void)?
 

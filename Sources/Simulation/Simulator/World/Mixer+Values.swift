@@ -3,7 +3,7 @@ internal import Replication
 extension Mixer {
     /// Mixes in any value by its contents. The names of types, modules and properties do not count,
     /// so the hash survives a refactoring. The names of enum cases do.
-    mutating func mix(contentsOf value: Any) {
+    package mutating func mix(contentsOf value: Any) {
         // A comparison of types is much faster than a cast that fails.
         let kind = type(of: value)
         if kind == [UInt8].self, let bytes = value as? [UInt8] { return mix(bytes) }

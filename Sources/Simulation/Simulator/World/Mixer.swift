@@ -2,10 +2,10 @@ internal import Replication
 
 /// A fast 64-bit hash of integers and bytes. Unlike Swift's `Hasher`, it gives the same result in
 /// every process. The mixing step is wyhash's folded 128-bit product.
-struct Mixer {
-    private(set) var value: UInt64
+package struct Mixer {
+    package private(set) var value: UInt64
 
-    init(seed: UInt64 = 0) { value = seed ^ 0xa076_1d64_78bd_642f }
+    package init(seed: UInt64 = 0) { value = seed ^ 0xa076_1d64_78bd_642f }
 
     mutating func mix(_ word: UInt64) {
         let product = (value ^ word).multipliedFullWidth(by: 0xe703_7ed1_a0b4_28db)

@@ -107,11 +107,15 @@ struct Byline: AsyncParsableCommand {
         do {
             if let help = TopLevelHelp.text(for: .current) { return try Output.write(help + "\n") }
             var command = try await parse(TypedArguments.current)
-            await (command as? any ArticleCommand)?.hints.print()
-            if var asynchronous = command as? any AsyncParsableCommand {
-                try await asynchronous.run()
-            } else {
-                try command.run()
+            do {
+                if var asynchronous = command as? any AsyncParsableCommand {
+                    try await asynchronous.run()
+                } else {
+                    try command.run()
+                }
+            } catch let error where ArticleHints.mayExplain(error) {
+                await (command as? any ArticleCommand)?.hints.print()
+                throw error
             }
         } catch let failure as Failure {
             end(failure)

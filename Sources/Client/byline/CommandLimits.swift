@@ -20,7 +20,7 @@ enum CommandLimits {
     /// The similar articles that a hint names.
     static let similarArticles = 3
     /// How long a hint waits for the daemon's locks.
-    static let hintAnswer = Duration.seconds(5)
+    static let hintAnswer = Duration.seconds(1)
     /// The articles of one member that `who` lists on a terminal.
     static let listedArticles = 8
     /// The minimum interval between redraws of `byline watch`.

@@ -4,8 +4,10 @@ package enum FolderLimits {
     package static let searchedDirectories = 2_000
     /// The files and directories among which a command looks for the file that was meant.
     static let searchedEntries = 30_000
-    /// How long that search may take on a file server. A hint is not worth a wait.
-    static let hintSearch = Duration.milliseconds(200)
+    /// How long that search may take. A hint is not worth a wait.
+    static let hintSearch = Duration.milliseconds(500)
+    /// The longest path that Linux accepts: `PATH_MAX`, without the final zero.
+    static let pathBytes = 4_095
     /// The maximum number of folders on one machine, which is as many as a member may announce.
     package static let folders = 16
     /// The maximum bytes in a folder's name. Most of an article's id is left for the path.

@@ -56,7 +56,10 @@ import Testing
             "restore": "abc",
         ]
         var tried: [String] = []
-        for command in commands.subcommands ?? [] {
+        // The claims of the other commands would give `history` something to show.
+        let all = commands.subcommands ?? []
+        let history = all.filter { $0.commandName == "history" }
+        for command in history + all.filter({ $0.commandName != "history" }) {
             let name = command.commandName
             let argument = command.arguments?.first {
                 ["article", "file", "path"].contains($0.valueName)
@@ -75,18 +78,19 @@ import Testing
     }
 
     @Test(arguments: [("regatta.md", ".."), ("regatta", "sport"), ("regatta.md", ".")])
-    func `a claim that locks no file succeeds, and gives the command that does`(
+    func `a claim that misses the file succeeds, and gives the command for it`(
         typed: String, directory: String
     ) async throws {
         let said = try await run("claim \(typed) --note noon", in: directory)
         #expect(said.status == 0 && said.output.hasPrefix("You hold"), "\(said)")
-        #expect(said.errors.contains("locks no file"), "\(said)")
+        let namesNewFile = directory == "."
+        #expect(said.errors.contains("locks no file") == !namesNewFile, "\(said)")
         #expect(said.errors.contains("`byline claim \(regatta) --note noon`"), "\(said)")
     }
 
     @Test(arguments: [
         ("regatta.md", "sport"), ("sport/regatta.md", "."), ("Articles/sport/regatta.md", ".."),
-        ("weather", "."), ("news/regatta.md", ".."),
+        ("weather", "."), ("news/regatta.md", ".."), ("./regatta.md", "."), ("../regatta.md", "sport"),
     ])
     func `the file itself and an unrelated id get no hint`(typed: String, directory: String)
         async throws
@@ -125,7 +129,61 @@ import Testing
         try await grace.hold(regatta)
         await office.advance(by: .seconds(1))
         let said = try await run("locks \(typed)", in: directory)
-        #expect(said.status == 0 && said.output.contains(regatta), "\(said)")
+        #expect(said.status == 0 && (said.output + said.errors).contains(regatta), "\(said)")
+        let isListed = directory == ".."
+        #expect(said.output.contains(regatta) == isListed, "\(said)")
+    }
+
+    @Test(arguments: ["claim regatta.md", "claim regatta.md --wait", "edit regatta.md -- true"])
+    func `a claim warns once of a colleague's lock`(line: String) async throws {
+        try await grace.hold(regatta)
+        await office.advance(by: .seconds(1))
+        let said = try await run(line)
+        #expect(said.errors.ranges(of: "Grace").count == 1, "\(said)")
+    }
+
+    /// Returns the requests that a command makes, and how often it reads the directory `sport`.
+    private func cost(of line: String) async throws -> (requests: [String], reads: Int) {
+        let events = inotify_init1(Int32(IN_NONBLOCK | IN_CLOEXEC))
+        defer { close(events) }
+        // The kernel merges equal events that follow each other.
+        inotify_add_watch(events, desk.root + "/sport", UInt32(IN_OPEN | IN_CLOSE_NOWRITE))
+        let requests = try #require(ada.run?.requests)
+        _ = requests.take()
+        _ = try await run(line)
+        var buffer = [UInt8](repeating: 0, count: 4_096)
+        let bytes = max(0, read(events, &buffer, buffer.count))
+        return (requests.take(), bytes / (2 * MemoryLayout<inotify_event>.size))
+    }
+
+    @Test(arguments: [
+        "check regatta", "check regatta --revision 1", "saved regatta", "unsaved regatta",
+        "release regatta", "why regatta",
+    ])
+    func `a command about her own article makes one request, and reads no folder`(line: String)
+        async throws
+    {
+        try await ada.hold("regatta")
+        for revision in ["1", "2"] { try await ada.saved("regatta") { $0.revision = revision } }
+        let cost = try await cost(of: line)
+        #expect(cost.requests.count == 1 && cost.reads == 0, "\(cost)")
+    }
+
+    @Test func `several arguments share one search and one list of locks`() async throws {
+        let cost = try await cost(of: "claim regatta budget weather")
+        #expect(cost.requests.count { $0 == "GET /v1/locks" } == 1 && cost.reads == 1, "\(cost)")
+    }
+
+    @Test func `a daemon that does not answer is the command's only error`() async throws {
+        await ada.stop()
+        let said = try await run("check regatta")
+        #expect(said.status == 5 && !said.errors.contains(regatta), "\(said)")
+    }
+
+    @Test(arguments: ["check", "claim", "locks", "versions", "diff", "guard", "folder id"])
+    func `a path that is longer than the system allows is refused`(command: String) async throws {
+        let said = try await run("\(command) \"./$(yes a/ | head -60000 | tr -d '\\n')x.md\"")
+        #expect(said.status != 0 && said.errors.contains("the system allows 4095"), "\(said)")
     }
 
     @Test func `locks says of one file that it is open outside Byline`() async throws {

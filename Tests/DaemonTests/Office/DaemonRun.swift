@@ -23,6 +23,8 @@ final class DaemonRun: @unchecked Sendable {
     let journal: Journal
     /// Reads everything that the daemon has published since its start.
     let cursor: EventHub.Cursor
+    /// The routes that clients have called, in order.
+    let requests = Requests()
     private let transport: MemoryTransport
     private let server: Task<Void, any Error>
     private var visible = Refresher.VisibleState()
@@ -54,7 +56,8 @@ final class DaemonRun: @unchecked Sendable {
             portWarnings: { [weak machine] in machine?.networkWarnings.withLock { $0 } ?? [] })
         let (listening, signal) = AsyncThrowingStream<Void, any Error>.makeStream()
         let api = LocalServer(
-            socketPath: location.socket, board: machine.board, routes: newsroom.routes,
+            socketPath: location.socket, board: machine.board, 
+            routes: newsroom.routes.map(requests.recording),
             logger: logger, eventLoop: network.loop
         ) { signal.finish() }
         server = Task {
@@ -76,6 +79,21 @@ final class DaemonRun: @unchecked Sendable {
         await newsroom.node.stop()
         try? disk.repository.close()
         journal.close()
+    }
+}
+
+final class Requests: Sendable {
+    private let names = Mutex<[String]>([])
+
+    func take() -> [String] { names.withLock { exchange(&$0, with: []) } }
+
+    fileprivate func recording(_ route: Route) -> Route {
+        var recorded = route
+        recorded.answer = { [self] call, promise in
+            names.withLock { $0.append(route.name) }
+            try route.answer(call, promise)
+        }
+        return recorded
     }
 }
 

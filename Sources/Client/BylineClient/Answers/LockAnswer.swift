@@ -98,6 +98,8 @@ public struct LockAnswer: StatusReply {
     /// A warning about a successful request: the caller's copy is not the last revision, or a
     /// colleague holds an article with a similar id.
     public var warning: String?
+    /// The similar ids that ``warning`` names; nil if it names none, and before 0.17.0.
+    public var similarLocks: [String]?
     /// The caller's position in line, starting at 1, while it waits.
     public let place: Int?
     /// The member whose turn is next: the article was given or released to, or is reserved for,
@@ -142,7 +144,7 @@ public struct LockAnswer: StatusReply {
 
     private enum EncodingKeys: String, CodingKey {
         case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
-        case article, textTime, ifUnanswered, editorText
+        case article, textTime, ifUnanswered, editorText, similarLocks
     }
 
     /// Encodes the response, including ``message``, with `null` for a missing lock.
@@ -155,6 +157,7 @@ public struct LockAnswer: StatusReply {
         try container.encodeIfPresent(textTime, forKey: .textTime)
         try container.encodeIfPresent(refusal, forKey: .refusal)
         try container.encodeIfPresent(warning, forKey: .warning)
+        try container.encodeIfPresent(similarLocks, forKey: .similarLocks)
         try container.encodeIfPresent(place, forKey: .place)
         try container.encodeIfPresent(next, forKey: .next)
         try container.encodeIfPresent(question, forKey: .question)

@@ -1,5 +1,5 @@
-/// A command with an article among its arguments. Its hints are printed before it runs, so that no
-/// answer about a mistyped article reads like an all-clear. `locks` prints them with its answer.
+/// A command with an article among its arguments. Its hints are printed if it fails. The command
+/// itself prints them if it succeeds with an answer that could mislead, and before it waits.
 protocol ArticleCommand {
     var hints: ArticleHints { get }
 }
@@ -39,7 +39,7 @@ extension EditCommand: ArticleCommand {
 
 extension WhyCommand: ArticleCommand {
     var hints: ArticleHints {
-        ArticleHints(typed: [argument.article], home: daemon.home, use: .explains)
+        ArticleHints(typed: [argument.article], home: daemon.home, use: .needsOnlyFiles)
     }
 }
 
@@ -65,32 +65,47 @@ extension UndoCommand: ArticleCommand {
     var hints: ArticleHints { ArticleHints(typed: [article].compactMap(\.self), home: daemon.home) }
 }
 
-extension VersionsCommand: ArticleCommand {
-    var hints: ArticleHints { ArticleHints(typed: [file.file], home: daemon.home) }
+/// A command about a file's texts, for which a similar lock without a file does not matter.
+protocol FileCommand: ArticleCommand {
+    var typedFile: String? { get }
+    var home: HomeOption { get }
 }
 
-extension RestoreCommand: ArticleCommand {
-    var hints: ArticleHints { ArticleHints(typed: [file.file], home: daemon.home) }
-}
-
-extension MergeCommand: ArticleCommand {
-    var hints: ArticleHints { ArticleHints(typed: [file.file], home: daemon.home) }
-}
-
-extension DiffCommand: ArticleCommand {
-    var hints: ArticleHints { ArticleHints(typed: [texts.file.file], home: daemon.home) }
-}
-
-extension CompareCommand: ArticleCommand {
-    var hints: ArticleHints { ArticleHints(typed: resolver ? [] : [texts.file.file], home: home) }
-}
-
-extension ConflictsCommand: ArticleCommand {
+extension FileCommand {
     var hints: ArticleHints {
-        ArticleHints(typed: [resolved].compactMap(\.self), home: daemon.home)
+        ArticleHints(typed: [typedFile].compactMap(\.self), home: home, use: .needsOnlyFiles)
     }
 }
 
-extension GuardCommand: ArticleCommand {
-    var hints: ArticleHints { ArticleHints(typed: [path].compactMap(\.self), home: home) }
+extension VersionsCommand: FileCommand {
+    var typedFile: String? { file.file }
+    var home: HomeOption { daemon.home }
+}
+
+extension RestoreCommand: FileCommand {
+    var typedFile: String? { file.file }
+    var home: HomeOption { daemon.home }
+}
+
+extension MergeCommand: FileCommand {
+    var typedFile: String? { file.file }
+    var home: HomeOption { daemon.home }
+}
+
+extension DiffCommand: FileCommand {
+    var typedFile: String? { texts.file.file }
+    var home: HomeOption { daemon.home }
+}
+
+extension CompareCommand: FileCommand {
+    var typedFile: String? { resolver ? nil : texts.file.file }
+}
+
+extension ConflictsCommand: FileCommand {
+    var typedFile: String? { resolved }
+    var home: HomeOption { daemon.home }
+}
+
+extension GuardCommand: FileCommand {
+    var typedFile: String? { path }
 }

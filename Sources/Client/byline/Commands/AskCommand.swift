@@ -64,6 +64,7 @@ struct AskCommand: AsyncParsableCommand {
         }
         let answer = try await daemon.home.ask { client in
             let asked = try await client.perform(.ask, article, question)
+            if asked.lock?.holder.isSelf != true { await hints.print() }
             if asked.outcome == .free, await UsageHints.isMember(argument.article, through: client)
             {
                 Output.error(

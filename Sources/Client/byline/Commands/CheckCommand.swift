@@ -66,7 +66,7 @@ struct CheckCommand: AsyncParsableCommand {
         }
         if daemon.json { try Output.json(answer) }
         guard answer.outcome == .current else {
-            throw Failure(Self.status(answer.outcome), answer.text)
+            throw Failure(Self.status(answer.outcome), answer.text, about: answer.lock)
         }
         if let warning = answer.warning { Output.error("byline: warning: \(warning)") }
         // No final period: scripts read the token from the last word.

@@ -90,8 +90,9 @@ struct ClaimCommand: AsyncParsableCommand {
             $0.agent = claim.agent.name
         }
         try await daemon.home.ask { client in
-            try await client.claimAll(request).settled(
-                within: DurationArgument.acks.duration, through: client)
+            let first = try await client.claimAll(request)
+            await hints.print(after: first.answers)
+            return try await first.settled(within: DurationArgument.acks.duration, through: client)
         }.print(json: daemon.json)
     }
 
@@ -113,12 +114,15 @@ struct ClaimCommand: AsyncParsableCommand {
         let answer = try await daemon.home.ask { client in
             if let wait {
                 return try await ArticleWait(
-                    article: article, request: request, client: client, hasAnswered: false
+                    article: article, request: request, client: client, hasAnswered: false,
+                    hints: hints
                 ).runInOwnSession(within: wait.duration)
             }
+            let first = try await client.perform(.claim, article, request)
+            await hints.print(after: [first])
             return try await ArticleWait.settled(
-                client.perform(.claim, article, request), having: request.revision,
-                within: DurationArgument.acks.duration, through: client)
+                first, having: request.revision, within: DurationArgument.acks.duration,
+                through: client)
         }
         try answer.print(json: daemon.json)
     }

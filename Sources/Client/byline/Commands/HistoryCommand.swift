@@ -78,6 +78,7 @@ struct HistoryCommand: AsyncParsableCommand {
     func run() async throws {
         let query = try query(now: Clock.now())
         let history = try await daemon.home.ask { try await $0.history(query) }
+        if history.tenures.isEmpty { await hints.print() }
         if history.isCut, csv || daemon.json {
             let export = try HistoryExport(isCSV: csv)
             if try await daemon.home.ask({ try await export.write(query, through: $0) }) { return }

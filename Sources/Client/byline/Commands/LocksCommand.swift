@@ -53,20 +53,16 @@ struct LocksCommand: AsyncParsableCommand {
             .filter { isInPath($0.article) }
         let locks = try await ofChosenEditor(atPath)
         let removal = locks.contains(where: \.holder.isSelf) ? nil : await daemon.removalMessage()
-        let unmatched = atPath.isEmpty ? [path].compactMap(\.self) : []
-        let hints = ArticleHints(typed: unmatched, home: daemon.home, use: .lists)
-        if daemon.json {
-            await hints.print()
-            return try Output.json(locks)
+        if let path, atPath.isEmpty {
+            await ArticleHints(typed: [path], home: daemon.home, use: .needsOnlyLocks).print()
         }
+        if daemon.json { return try Output.json(locks) }
         if let removal { return try Output.lines([removal]) }
         let isOfAnybody = desk == nil && !mine && editor == nil
         let outside = isOfAnybody ? await openOutside(where: isInPath) : []
         guard !locks.isEmpty else {
             let subject = path != nil || mine || editor != nil ? "No such article" : "No article"
-            let similar = await hints.texts().map { $0 + "." }
-            return try Output.lines(
-                ["\(subject)\(Phrases.ofDesk(desk)) is held."] + similar + outside)
+            return try Output.lines(["\(subject)\(Phrases.ofDesk(desk)) is held."] + outside)
         }
         let now = Clock.now()
         let rows = locks.map { LockRow(lock: $0, now: now) }.map {
@@ -81,7 +77,7 @@ struct LocksCommand: AsyncParsableCommand {
         guard let home = try? daemon.home.location(), access(home.folderSettings, F_OK) == 0,
             let list = try? await DaemonClient(socketPath: home.socket).folders()
         else { return [] }
-        let typed = path.flatMap { TypedArticle($0, in: home) }
+        let typed = path.flatMap { TypedArticle.among([$0], in: home).first }
         return list.folders.flatMap(\.openOutside).filter { file in
             ([file.article] + (file.alternatives ?? [])).contains {
                 isInPath($0) || typed?.resembles($0) == true

@@ -72,7 +72,12 @@ struct TakeCommand: AsyncParsableCommand {
     /// Requests the take-over, prompting each time the daemon needs confirmation. The holder may
     /// change while the prompt is open.
     private func taken(_ article: String, through client: DaemonClient) async throws -> LockAnswer {
+        // The request itself may wait for the holder's save.
+        if try await client.lock(of: article)?.changes?.state.isUnsaved == true {
+            await hints.print()
+        }
         var answer = try await take(article, from: nil, through: client)
+        await hints.print(after: [answer])
         while answer.refusal == .needsConfirmation, let lock = answer.lock,
             isatty(STDIN_FILENO) == 1
         {

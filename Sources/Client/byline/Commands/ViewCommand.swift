@@ -34,6 +34,7 @@ struct ViewCommand: AsyncParsableCommand {
         // Make `byline` calls inside the command use the same daemon.
         if let home = home.home { setenv("BYLINE_HOME", home, 1) }
         let code = try await home.ask { client in
+            if try await client.lock(of: article)?.holder.isSelf != true { await hints.print() }
             // Trap signals before the view is published, so that an interrupt always ends it
             // cleanly.
             let signals =

@@ -21,6 +21,7 @@ struct WhyCommand: AsyncParsableCommand {
     func run() async throws {
         let article = try argument.id(in: daemon.home)
         let explanation = try await daemon.home.ask { try await $0.explain(article) }
+        if explanation.lock?.holder.isSelf != true { await hints.print() }
         if daemon.json { return try Output.json(explanation) }
         try Output.lines(explanation.localSentences.map(\.asSentence))
     }

@@ -12,6 +12,8 @@ struct ArticleWait: Sendable {
     let client: DaemonClient
     /// Whether the daemon has already responded to this command. If so, an outage is retried.
     var hasAnswered = true
+    /// Printed after the daemon's first answer.
+    var hints: ArticleHints?
 
     /// Waits up to `limit` for a pending claim's acks (policy `quorum`) and returns the result.
     /// Returns `answer` unchanged if it is not pending.
@@ -67,6 +69,7 @@ struct ArticleWait: Sendable {
             request.seconds = end.map { max(0, ContinuousClock.now.duration(to: $0) / .seconds(1)) }
             return try await client.waiting(for: article, request)
         } each: { answer in
+            await hints?.print(after: [answer])
             guard answer.more == true else { return answer }
             // Acks take milliseconds: only an editor who waits in line wants progress messages.
             if request.acksOnly != true {

@@ -38,8 +38,11 @@ struct Failure: Error {
     let code: String
     /// Whether the message is on standard error already.
     var isPrinted = false
+    /// Whether she holds the article, so that she has not mistyped it.
+    let isAboutOwnLock: Bool
 
-    init(_ status: ExitStatus, _ message: String?, code: String? = nil) {
+    init(_ status: ExitStatus, _ message: String?, code: String? = nil, about lock: Lock? = nil) {
+        isAboutOwnLock = lock?.holder.isSelf == true
         self.status = status
         self.message = message
         self.code = code ?? status.errorCode

@@ -13,7 +13,7 @@ extension EditCommand {
         return try await SessionKeeper(client: client, agent: agent).run {
             session, news, hearing in
             let wasHeld = (try? await client.lock(of: article))?.holder.isSelf == true
-            let answer = try await obtain(article, in: session, through: client)
+            let answer = try await obtain(article, in: session, through: client, wasHeld: wasHeld)
             guard answer.outcome == .held, let lock = answer.lock else {
                 return notObtained(answer)
             }
@@ -63,12 +63,13 @@ extension EditCommand {
     }
 
     private func obtain(
-        _ article: String, in session: String, through client: DaemonClient
+        _ article: String, in session: String, through client: DaemonClient, wasHeld: Bool
     ) async throws -> LockAnswer {
         var request = claim.request
         request.session = session
         request.confirmed = true
         let answer = try await client.perform(.claim, article, request)
+        if !wasHeld { await hints.print(after: [answer]) }
         // A wait is resent automatically after each daemon restart, so it is not a confirmation.
         request.confirmed = nil
         guard answer.outcome == .pending || answer.outcome == .refused && !noWait else {

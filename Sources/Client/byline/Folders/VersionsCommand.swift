@@ -4,7 +4,7 @@ internal import DocumentIO
 internal import Documents
 internal import EditorActions
 
-struct VersionsCommand: ParsableCommand {
+struct VersionsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "versions",
         abstract: "List the kept copies of a file on this machine.",
@@ -22,9 +22,10 @@ struct VersionsCommand: ParsableCommand {
     @OptionGroup var file: FileArgument
     @OptionGroup var daemon: DaemonOptions
 
-    func run() throws {
+    func run() async throws {
         let kept = try KeptVersions(of: file.file, in: daemon.home.location())
         let versions = kept.all
+        if versions.isEmpty { await hints.print() }
         if daemon.json { return try Output.json(versions) }
         guard !versions.isEmpty else {
             return try Output.lines(["This machine has kept no version of \(kept.article)."])

@@ -74,10 +74,19 @@ struct GuardCommand: AsyncParsableCommand {
     private func claim() async throws -> String? {
         let hook = stdin ? try HookInput(json: readStandardInput()) : nil
         try hook?.refuseSearch(in: try? home.location())
-        let files = try (path.map { [$0] } ?? hook?.paths ?? []).compactMap {
-            try FolderFile.hooked(at: $0, in: try? home.location())
+        let files: [FolderFile]
+        do {
+            files = try (path.map { [$0] } ?? hook?.paths ?? []).compactMap {
+                try FolderFile.hooked(at: $0, in: try? home.location())
+            }
+        } catch {
+            await hints.print()
+            throw error
         }
-        guard !files.isEmpty else { return nil }
+        guard !files.isEmpty else {
+            await hints.print()
+            return nil
+        }
         return try await home.ask { client in
             try await FileGuard(
                 client: client, home: home.location(), agent: AgentOption.name(agent), hook: hook

@@ -6,13 +6,9 @@ internal import Glibc
 struct InheritedDescriptors {
     private let descriptors: Set<Int32>
 
-    private static let first = open
-
-    /// Records the descriptors that were open at the first call. Make that call before the process
-    /// connects to the daemon.
-    @discardableResult
+    /// Records the descriptors that are open now.
     init() {
-        descriptors = Self.first
+        descriptors = Self.open
     }
 
     /// Marks all other descriptors close-on-exec.

@@ -12,7 +12,7 @@ extension LockAnswer {
         if json { try Output.json(self, orElse: remedy) }
         if let warning { Output.error("byline: warning: \(warning)") }
         guard outcome.isSuccess else {
-            throw Failure(outcome == .pending ? .pending : .notHeld, Hints.text(self))
+            throw Failure(outcome == .pending ? .pending : .notHeld, Hints.text(self), about: lock)
         }
         if !json { try Output.lines(lines, orElse: remedy) }
     }

@@ -53,7 +53,7 @@ public struct Route: Sendable {
     let path: [String]
     package let callers: Callers
     /// The handler, called on the API's event loop. It either throws or completes the promise.
-    let answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
+    var answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
 
     /// Creates a route that responds with the result of `body` as JSON. An ``APIError`` sets its
     /// own status.

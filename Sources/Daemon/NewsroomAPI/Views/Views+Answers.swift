@@ -15,6 +15,8 @@ extension Views {
         var warnings: [String?] = []
         if answer.warning != nil, let id = command.requirements.article {
             warnings = self.warnings(about: id, having: revision, in: words)
+            let similar = colleaguesClaims(similarTo: id).map { "\($0.article)" }
+            if !similar.isEmpty { answer.similarLocks = similar }
         }
         answer.editorText = words.text(of: answer, warnings: warnings)
         return answer

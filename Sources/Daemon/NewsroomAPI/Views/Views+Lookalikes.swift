@@ -23,10 +23,15 @@ extension Views {
         }
     }
 
+    /// The colleagues' claims that ``similarLocksWarning(for:in:)`` names.
+    func colleaguesClaims(similarTo article: ArticleID) -> ArraySlice<Claim> {
+        similarClaims(to: article).filter { $0.member != state.member }.prefix(
+            NewsroomAPILimits.namedMembers)
+    }
+
     /// Warns that colleagues hold or claim ids similar to the article's; nil if none does.
     func similarLocksWarning(for article: ArticleID, in words: Wording) -> String? {
-        let locks = similarClaims(to: article).filter { $0.member != state.member }.prefix(
-            NewsroomAPILimits.namedMembers)
+        let locks = colleaguesClaims(similarTo: article)
         guard !locks.isEmpty else { return nil }
         let own = ["article": "\(article)"]
         let advice = words.t(

@@ -9,6 +9,7 @@ extension FolderFile {
     public static func named(
         _ argument: String, in home: HomeLocation
     ) throws(FolderError) -> FolderFile? {
+        try Path.checkLength(of: argument)
         let entries = (try? FolderSettings.load(from: home))?.folders ?? []
         let result = unlessHung {
             Result { () throws(FolderError) in
@@ -38,6 +39,7 @@ extension FolderFile {
     ///
     /// - Throws: also if its server does not answer.
     public static func reachable(at path: String) throws(FolderError) -> FolderFile? {
+        try Path.checkLength(of: path)
         let result = unlessHung { () -> Result<FolderFile?, FolderError>? in
             let directory = Path.split(Path.lexical(path)).directory
             guard Files.askForFreeSpace(directory) else { return nil }

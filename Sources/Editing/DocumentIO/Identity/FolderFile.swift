@@ -35,6 +35,7 @@ public struct FolderFile: Hashable, Sendable {
 
     /// The file at a path, with symbolic links resolved; nil outside a folder.
     public static func at(_ path: String) throws(FolderError) -> FolderFile? {
+        try Path.checkLength(of: path)
         fillCache(for: path)
         let resolved = Path.resolved(path)
         guard let folder = try Folder.containing(Path.split(resolved).directory),
@@ -50,6 +51,7 @@ public struct FolderFile: Hashable, Sendable {
     ///
     /// - Throws: if the folder's name cannot be read, or a symbolic link leads out of the folder.
     package static func named(_ argument: String) throws(FolderError) -> FolderFile? {
+        try Path.checkLength(of: argument)
         fillCache(for: argument)
         let stamp = FileStamp(argument, followingLinks: true)
         guard stamp?.isFile ?? looksLikePath(argument) else { return nil }
@@ -71,7 +73,7 @@ public struct FolderFile: Hashable, Sendable {
         isClearlyPath(argument) || Path.split(argument).name.fileExtension.first?.isLetter == true
     }
 
-    private static func isClearlyPath(_ argument: String) -> Bool {
+    static func isClearlyPath(_ argument: String) -> Bool {
         ["/", "./", "../"].contains(where: argument.hasPrefix)
     }
 

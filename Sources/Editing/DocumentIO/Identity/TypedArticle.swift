@@ -6,33 +6,47 @@ internal import Documents
 /// The board calls `Articles/sport/regatta.md` just `regatta.md`. If Ada types that in another
 /// directory, or `regatta` beside the file, it is an id of its own, whose lock protects no file.
 package struct TypedArticle: Sendable {
+    package let argument: String
     /// The id that the argument stands for.
     package let id: String
+    /// Whether that is the id of a file in a folder, which does not exist yet.
+    package let isInFolder: Bool
+    /// The ids of the files whose paths end like the argument.
+    package private(set) var similarFiles: Set<String> = []
     private let parts: [[UInt8]]
-    private let folders: [Folder]
 
-    /// Returns nil if the argument names a file, is no valid id, or is on a server that is away.
-    package init?(_ argument: String, in home: HomeLocation) {
-        let added = FolderSettings.storedFolders(of: home)
-        let named = added.filter { $0.remainder(of: argument) != nil }
-        let places = [Path.lexical("."), Path.lexical(argument)] + named.map(\.root)
-        let found = Self.unlessSlow(on: places.map { Mount(of: $0) }) {
-            () -> (id: String, folders: [Folder])? in
+    /// Returns the arguments that may have meant another article. That excludes an existing file,
+    /// an invalid id, and a path that begins with `/`, `./` or `../`. It returns nothing if a disk
+    /// or a file server is slow.
+    ///
+    /// - Parameter findsFiles: whether to search the folders for ``similarFiles``.
+    package static func among(
+        _ arguments: [String], in home: HomeLocation, findsFiles: Bool = false
+    ) -> [Self] {
+        let unclear = arguments.filter { !FolderFile.isClearlyPath($0) }
+        guard !unclear.isEmpty else { return [] }
+        let found = unlessHung(after: FolderLimits.hintSearch) { () -> [Self] in
             let here = try? Folder.containing(Path.resolved("."))
-            let folders = added.filter { $0.root != here?.root } + [here].compactMap(\.self)
-            let file =
-                (try? FolderFile.named(argument))
-                ?? folders.lazy.compactMap { folder in
-                    folder.remainder(of: argument).map {
-                        FolderFile(folder: folder, relativePath: $0)
-                    }
-                }.first
-            guard file?.stamp?.isFile != true else { return nil }
-            return (file?.article ?? (try? ArticleName.normalized(argument))).map { ($0, folders) }
+            let added = FolderSettings.storedFolders(of: home).filter { $0.root != here?.root }
+            let folders = added + [here].compactMap(\.self)
+            let articles = unclear.compactMap { Self($0, in: folders) }
+            guard findsFiles, !articles.isEmpty else { return articles }
+            return search(folders, for: articles) ?? articles
         }
-        let parts = Self.parts(of: argument)
-        guard let found, !parts.isEmpty else { return nil }
-        (id, folders, self.parts) = (found.id, found.folders, parts)
+        return found ?? []
+    }
+
+    private init?(_ argument: String, in folders: [Folder]) {
+        let namedByID = folders.lazy.compactMap { folder in
+            folder.remainder(of: argument).map { FolderFile(folder: folder, relativePath: $0) }
+        }
+        let file = (try? FolderFile.named(argument)) ?? namedByID.first
+        guard let id = file?.article ?? (try? ArticleName.normalized(argument)) else { return nil }
+        self.argument = argument
+        self.id = id
+        isInFolder = file != nil
+        parts = Self.parts(of: argument)
+        guard !parts.isEmpty, file?.stamp?.isFile != true else { return nil }
     }
 
     /// Whether another id contains the argument as whole path components, apart from letter case,
@@ -42,15 +56,11 @@ package struct TypedArticle: Sendable {
         return article != id && (others.firstRange(of: parts) != nil || ends(others))
     }
 
-    /// Returns the ids of the files whose paths end like the argument, sorted. It is empty if the
-    /// search was cut short, because the file that she means might then be missing.
-    package func similarFiles() -> [String] {
-        let mounts = folders.map { Mount(covering: $0.root) }
-        return Self.unlessSlow(on: mounts) { search() }?.filter { $0 != id }.sorted() ?? []
-    }
-
-    private func search() -> Set<String>? {
-        var (found, room) = (Set<String>(), FolderLimits.searchedEntries)
+    /// Returns the articles with their similar files; nil if the search was cut short, because the
+    /// file that she means might then be missing.
+    private static func search(_ folders: [Folder], for articles: [Self]) -> [Self]? {
+        var articles = articles
+        var room = FolderLimits.searchedEntries
         var unread = folders.map { (folder: $0, directory: "") }
         while let (folder, directory) = unread.popLast() {
             let path = folder.absolute(directory)
@@ -61,16 +71,21 @@ package struct TypedArticle: Sendable {
             let isOtherFolder =
                 !directory.isEmpty && entries.contains { $0.name == Folder.nameFile }
             for entry in entries where !isOtherFolder && FileName.isDocument(entry.name) {
-                if entry.isDirectory {
-                    unread.append((folder, Path.join(directory, entry.name)))
-                } else if entry.isFile, isTypedName(Self.spelling(of: entry.name)) {
-                    let file = Path.join(directory, entry.name)
-                    guard ends(Self.parts(of: folder.name + "/" + file)) else { continue }
-                    found.insert(folder.article(of: file))
+                if entry.isDirectory { unread.append((folder, Path.join(directory, entry.name))) }
+                guard entry.isFile else { continue }
+                let name = spelling(of: entry.name)
+                for index in articles.indices where articles[index].isTypedName(name) {
+                    articles[index].addIfSimilar(Path.join(directory, entry.name), in: folder)
                 }
             }
         }
-        return found
+        return articles
+    }
+
+    private mutating func addIfSimilar(_ file: String, in folder: Folder) {
+        let article = folder.article(of: file)
+        guard article != id, ends(Self.parts(of: folder.name + "/" + file)) else { return }
+        similarFiles.insert(article)
     }
 
     private func ends(_ path: [[UInt8]]) -> Bool {
@@ -98,13 +113,5 @@ package struct TypedArticle: Sendable {
             default: byte
             }
         }
-    }
-
-    /// Runs file operations, and gives them only a moment if a file server is involved.
-    private static func unlessSlow<Value: Sendable>(
-        on mounts: [Mount], _ work: @escaping @Sendable () -> Value?
-    ) -> Value? {
-        guard mounts.contains(where: \.isOnNetwork) else { return work() }
-        return unlessHung(after: FolderLimits.hintSearch, work) ?? nil
     }
 }

@@ -27,9 +27,23 @@ package enum Path {
         path.between(root.utf8.last == slash ? root : root + "/", "")
     }
 
-    /// An absolute directory and all above it, the nearest first.
+    /// Refuses a path that no file can have. A long word without a slash is left to the caller.
+    package static func checkLength(of path: String) throws(FolderError) {
+        guard isTooLong(path), path.utf8.contains(slash) else { return }
+        throw FolderError(
+            "the path \(path.prefix(40))… has \(path.utf8.count) bytes, but the system allows "
+                + "\(FolderLimits.pathBytes); check the argument")
+    }
+
+    private static func isTooLong(_ path: String) -> Bool {
+        path.utf8.count > FolderLimits.pathBytes
+    }
+
+    /// An absolute directory and all above it, the nearest first. A path that is too long has none.
     package static func ancestors(from directory: String) -> [String] {
-        Array(sequence(first: directory) { $0 == "/" || $0.isEmpty ? nil : split($0).directory })
+        guard !isTooLong(directory) else { return [] }
+        return Array(
+            sequence(first: directory) { $0 == "/" || $0.isEmpty ? nil : split($0).directory })
     }
 
     /// The absolute path without `.` and `..`, found without touching a disk.
@@ -48,7 +62,7 @@ package enum Path {
             return String(cString: real)
         }
         let (directory, name) = split(path)
-        guard !path.isEmpty, directory != path else { return path }
+        guard !path.isEmpty, directory != path, !isTooLong(path) else { return path }
         let parent = resolved(directory)
         return name == ".." ? split(parent).directory : name == "." ? parent : join(parent, name)
     }

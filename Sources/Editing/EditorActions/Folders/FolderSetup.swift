@@ -60,6 +60,7 @@ package struct FolderSetup: Sendable {
 
     /// - Parameter givenName: the name that the editor has chosen for it.
     func plan(for directory: String, givenName: String? = nil) throws(FolderError) -> Plan {
+        try Path.checkLength(of: directory)
         let root = Path.resolved(directory)
         let outer = try? Folder.containing(Path.split(root).directory)
         let mistaken = outer.flatMap { isMistake($0, above: root) ? $0 : nil }

@@ -46,5 +46,24 @@ import Testing
         #expect(try await alarms(after: "linus") == 2)
         try await ada.byline("saved \(story) --revision 2")
         #expect(try await alarms(after: "linus") == 3)
+        try await ada.byline("notices", saying: "overwritten")
+        #expect(try await [alarms(after: "linus"), alarms(after: "linus")] == [4, 4])
+    }
+
+    @Test func `an overwrite is news after the holder has put her saved text back`() async throws {
+        let office = try await TestOffice("Ada", "Grace", hasRealDate: true)
+        let ada = try await TestDesk(office.ada, .copy)
+        let grace = try await TestDesk(office.grace, .copy)
+        try await office.ada.hold(story)
+        await office.watch(ada, grace, for: .seconds(8))
+        for round in 1...2 {
+            try ada.sh("echo Mine. > story.md")
+            await office.watch(ada, grace)
+            try grace.sh("echo 'Overwrite \(round).' > story.md")
+            await office.watch(ada, grace)
+            try ada.download("story.md", from: grace)
+            await office.watch(ada, grace)
+            #expect(ada.alerts.count { $0.name == .fileChanged } == round)
+        }
     }
 }

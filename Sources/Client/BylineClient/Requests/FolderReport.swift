@@ -199,6 +199,11 @@ public struct FileAlert: Codable, Hashable, Sendable {
     /// Who has overwritten the file: a member's id, `here` for this machine, or `elsewhere` if that
     /// is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody.
     public var writer: String?
+    /// With ``writer``: when the holder's text was last written to the file. An overwrite after
+    /// another such write gets an alert of its own.
+    package var holdersWrite: Timestamp?
+    /// Whether a warning ends when she has read it, because no event will tell of its end.
+    package var endsWhenRead: Bool?
     /// For a guest, whose language only the gateway knows: ``editorText`` by language.
     package var translations: [String: String]?
 

@@ -13,6 +13,7 @@ public struct EventPublisher: Sendable {
     let recent = RecentEvents()
     let rateLimiter = EventRateLimiter()
     let mentions = Mentions()
+    let alerts = FileAlerts()
     private let known = KnownMembers()
     private let eventLoop: any EventLoop
 
@@ -46,6 +47,7 @@ public struct EventPublisher: Sendable {
         hub.publish(event)
         guard event.name != .refreshed else { return }
         mentions.record(event)
+        alerts.keepNote(of: event, in: state)
         recent.record(event, in: state)
         sinks.enqueue(event, on: eventLoop)
     }

@@ -37,7 +37,7 @@ extension LocalNewsroom {
     /// Publishes the reminders that are due.
     func remind(in state: NewsroomState) {
         for event in folders.reminders.withLock({ $0.checkOpenings(in: state) }) {
-            folders.add(event)
+            folders.alerts.add(event)
             publish(event)
         }
         let move = moveWarning(in: state)
@@ -108,11 +108,13 @@ extension LocalNewsroom {
                 $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }
             folders.reminders.withLock { $0.hasOpenedDocument = true }
-            let now = state.now.monotonic
-            if let writer = alert.writer, folders.update(with: event, by: writer, at: now) {
-                return event
+            let overwrite = alert.writer.map {
+                FileAlerts.Overwrite(
+                    writer: String($0.prefix(64)), at: state.now.monotonic,
+                    holdersWrite: alert.holdersWrite)
             }
-            folders.add(event, overwrite: alert.writer.map { (String($0.prefix(64)), now) })
+            if let overwrite, folders.alerts.update(with: event, overwrite) { return event }
+            folders.alerts.add(event, overwrite: overwrite, endsWhenRead: alert.endsWhenRead == true)
             publish(event)
             return event
         }

@@ -54,7 +54,7 @@ extension LocalNewsroom {
 
     func markSeen(_ request: SeenRequest) async throws(APIError) -> SeenNotices {
         let ids = try request.notices.map(noticeID)
-        request.alertsThrough.map(folders.markAlertsSeen)
+        request.alertsThrough.map(folders.alerts.markSeen)
         let seen = try await ask(.see(ids)) { reply, _ -> [StampID] in
             guard case .seen(let ids) = reply else { return [] }
             return ids

@@ -46,7 +46,7 @@ public struct LocalNewsroom: Sendable {
         self.board = board
         self.history = history
         self.home = home
-        folders = FolderRegistry(home: home)
+        folders = FolderRegistry(home: home, alerts: events.alerts)
         self.discovery = discovery
         self.portWarnings = portWarnings
     }

@@ -16,6 +16,8 @@ extension DocumentRunner {
             var shown = FileAlert(alert.event, article: article, text: text, session: session)
             shown.editorText = alert.text(about: article, services.wording(article))
             shown.writer = alert.writer
+            shown.holdersWrite = document.holdersWrite
+            if alert.asksToReload { shown.endsWhenRead = true }
             if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true
             {
                 shown.conflict = true

@@ -53,6 +53,14 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
+    /// Whether only a reload ends the alert's cause. Byline cannot see that in most programs.
+    package var asksToReload: Bool {
+        switch self {
+        case .outdated, .saveBlocked: true
+        default: false
+        }
+    }
+
     /// The ``FileAlert/writer`` of an overwrite; nil for any other alert.
     package var writer: String? {
         switch self {

@@ -27,6 +27,8 @@ struct Notices: Sendable {
     /// Colleagues' notices that they saved over a newer text. They wait here until it is known
     /// whether that text was this editor's.
     private(set) var staleSaves: [(ChangeNotice, by: Holder)] = []
+    /// When the holder's text was last written to the file.
+    var holdersWrite: Timestamp?
 
     func has(_ topic: Topic) -> Bool { topics.contains(topic) }
 

@@ -32,6 +32,7 @@ extension Document {
         }
         markUnreadWrite(isMissed: facts.origin != .local && facts.verdict != .ownSave)
         accept(nil)
+        if facts.isHoldersText { watch.notices.holdersWrite = Timestamp(since1970: now.wall) }
         if facts.isReported, isMine { markAnnounced() }
         watch.writes.markText(isOwn: facts.verdict == .ownSave)
         warnOfSaveUnderOldName(isOwnSave: watch.writes.isOwnText || facts.isLastRevision)

@@ -55,6 +55,8 @@ extension Document {
 
     /// The colleague's lock for which Byline creates markers, so that local programs warn of it.
     package var shownLock: Lock? { file.stamp == nil ? nil : watch.lock.shown.lock }
+    /// When the holder's text was last written to the file. The next overwrite is news again.
+    package var holdersWrite: Timestamp? { watch.notices.holdersWrite }
     package var formerArticle: String? { watch.own.formerArticle }
 
     /// The programs that the watcher still tracks, and whether each has the document open.

@@ -57,6 +57,12 @@ struct WriteFacts: Hashable, Sendable {
 
     var isSaveByOwnProgram: Bool { verdict == .ownSave && isByOwnProgram == true }
 
+    /// Whether the file now has the holder's text, new or as she had saved it before.
+    var isHoldersText: Bool {
+        let isNewSave = holder == .me && verdict == .ownSave
+        return isLastRevision || isNewSave
+    }
+
     var verdict: Verdict {
         if isLastRevision { return .expected }
         let isFromElsewhere = origin == .remote || isReported

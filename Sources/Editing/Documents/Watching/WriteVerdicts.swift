@@ -17,6 +17,7 @@ extension Document {
         // After a save by the holder, forget the reported overwrites, so that a repetition of the
         // same overwrite raises a new alert.
         if facts.isLastRevision { watch.notices.forgetChanges() }
+        if facts.isHoldersText { watch.notices.holdersWrite = Timestamp(since1970: now.wall) }
         let isRecordedOwnSave = facts.isLastRevision && lastSave?.by.isSelf == true
         warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
         switch facts.verdict {

@@ -23,23 +23,30 @@ package struct Save: Codable, Hashable, Sendable {
     var isStored = false
 }
 
+/// The result of ``TrackedFile/placeSave(mayShareAgentsLock:)``.
+enum SavePlacement: Equatable {
+    case done, waiting
+    /// The save was made without the lock, and this notice of it has gone to the holder.
+    case broadcast(ChangeNotice)
+}
+
 /// Records saves, whether made under the lock, just after it ended, or without it.
-extension Document {
+extension TrackedFile {
     /// - Parameter claimID: the claim under which the save was made; nil if there was none.
     mutating func queueSave(
         of revision: String?, from base: String?, under claimID: String?, isKept: Bool,
         isByProgram: Bool = true
     ) {
-        var save = Save(
+        let save = Save(
             revision: revision, base: claim.save?.base ?? reportedBase(base), claim: claimID,
-            bytes: revision == nil ? file.stamp?.size : nil,
+            bytes: revision == nil ? stamp?.size : nil,
             time: Timestamp(since1970: now.wall).milliseconds, isByProgram: isByProgram,
             isKept: isKept)
-        save.isAnnounced = claim.save?.isAnnounced == true
-        let wasStored = claim.save?.isStored == true
-        claim.save = save
         history.restart = nil
-        if wasStored { storeSave() }
+        if let earlier = exchange(&claim.save, with: save) {
+            claim.save?.isAnnounced = earlier.isAnnounced
+            if earlier.isStored { storeSave() }
+        }
         if isByProgram, newsroom.obstacle == nil { claim.request() }
     }
 
@@ -52,7 +59,10 @@ extension Document {
     }
 
     /// Stores, reports or drops the queued save while the session holds no confirmed lock.
-    mutating func placeSave() -> Progress {
+    ///
+    /// - Parameter mayShareAgentsLock: whether the save can be recorded under a local agent's lock,
+    ///   unless that is exclusive.
+    mutating func placeSave(mayShareAgentsLock: Bool) -> SavePlacement {
         let hasConfirmedLock = claim.isConfirmed && newsroom.isLive
         guard let save = claim.save, !hasConfirmedLock else { return .done }
         let age = now.wall - .milliseconds(save.time)
@@ -60,14 +70,20 @@ extension Document {
         if !newsroom.isLive || age > DocumentLimits.flicker { storeSave() }
         guard newsroom.isLive, !claim.isHeld else { return .done }
         if save.claim != nil {
-            return claim.nextReport > now.monotonic ? .done : send(.save(save, remaining: nil))
+            guard claim.nextReport <= now.monotonic else { return .done }
+            _ = send(.save(save, remaining: nil))
+            return .waiting
         }
-        if let lock = newsroom.obstacle { return announce(save, under: lock, age: age) }
+        if let lock = newsroom.obstacle {
+            let sharesLock = lock.holder.isSelf && mayShareAgentsLock && !claim.isExcluded
+            if save.isRevert == true { return forgetSave() }
+            return sharesLock ? .done : announce(save, under: lock, age: age)
+        }
         guard save.isStored else { return .done }
         // Drop the save if another process has recorded it. Otherwise the next claim records it,
         // and the daemons notify both editors if a colleague has saved from the same base.
         guard lookUp() == .done else { return .waiting }
-        let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
+        let isRecorded = recordedSaves.contains { $0.revision == save.revision }
         // If the editor has undone the last save, her revision is already in the history, but it is
         // still a new save.
         let undoesLastSave = lastSave?.revision == save.base && save.base != save.revision
@@ -75,13 +91,9 @@ extension Document {
         return .done
     }
 
-    private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Progress {
-        guard save.isRevert != true else { return forgetSave() }
+    private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> SavePlacement {
         if lock.holder.isSelf {
-            // A local agent holds the lock. Unless its claim is exclusive, the watcher can still
-            // share it and record the save.
-            guard claim.isExcluded || buffer != nil else { return .done }
-            // Drop the save: recording it later would supersede the agent's saves.
+            // Drop the save: recording it later would supersede the local agent's saves.
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))
             return forgetSave()
         }
@@ -107,10 +119,10 @@ extension Document {
         notice.bytes = save.bytes
         notice.byEditor = true
         notice.base = base
-        watch.notices.markReported(.change(notice.outcome))
         emit(.broadcast(notice))
         claim.setNeeded(false)
-        return forgetSave()
+        forgetSave()
+        return .broadcast(notice)
     }
 
     /// Whether a notice of this save without the lock would reach the article's current holder.
@@ -142,7 +154,7 @@ extension Document {
 
     private mutating func storeSave() {
         // A save without a revision cannot be compared with anything later.
-        guard claim.save?.isStored == false, claim.save?.revision != nil else { return }
+        guard let save = claim.save, !save.isStored, save.revision != nil else { return }
         claim.save?.isStored = true
         emit(.storeSave(claim.save))
     }
@@ -152,8 +164,8 @@ extension Document {
     }
 
     @discardableResult
-    private mutating func forgetSave() -> Progress {
-        if claim.save.take()?.isStored == true { emit(.storeSave(nil)) }
+    private mutating func forgetSave() -> SavePlacement {
+        if let save = claim.save.take(), save.isStored { emit(.storeSave(nil)) }
         return .done
     }
 }

@@ -42,6 +42,8 @@ package struct SessionClaim: Sendable {
         var joins = false
         /// False if the program's saves are blocked, so that there is no reason to claim.
         var mayClaim = true
+        /// Whether the program reports its own saves, which the lock's context must show.
+        var reportsSaves = false
     }
 
     var session = Session.none
@@ -111,10 +113,23 @@ package struct SessionClaim: Sendable {
         owesYieldAnswer = false
     }
 
+    mutating func markLost() { interruption = .lost }
+
     mutating func end(_ ended: Interruption) { if interruption == ended { interruption = .none } }
 }
 
-extension Document {
+/// What has happened to a document's claim, apart from the answers to its own requests.
+enum ClaimChange {
+    /// The lock is about to move, and the program should save first.
+    case yield(to: Holder?)
+    /// The session expired while the daemon was away, and somebody else has the article now.
+    case lapsed
+    case lost(cause: String)
+    /// The editor has released the article, or given it away, in another program.
+    case released
+}
+
+extension TrackedFile {
     mutating func openSession() {
         guard claim.session == .none else { return }
         claim.session = .connecting
@@ -147,7 +162,7 @@ extension Document {
     }
 
     private func needsClaim(_ demand: SessionClaim.Demand) -> Bool {
-        if claim.isHeld { return needsToClaimAgain }
+        if claim.isHeld { return needsToClaimAgain(demand) }
         let isWantedByProgram = claim.isRequested && demand.mayClaim
         // A save made under an earlier claim can be recorded without claiming again.
         let hasSaveWithoutClaim = claim.save != nil && claim.save?.claim == nil
@@ -160,13 +175,14 @@ extension Document {
     }
 
     /// Whether to repeat the claim that the session already has.
-    private var needsToClaimAgain: Bool {
+    private func needsToClaimAgain(_ demand: SessionClaim.Demand) -> Bool {
         if claim.isPending { return true }
         // If the watcher claimed at the same moment, the lock carries the watcher's data. Claim
         // again, so that the lock shows that this program reports its own saves.
-        let hasWatchersData = lock?.claim == claim.held?.claim && lock?.isInferred == true
-        if buffer != nil, hasWatchersData { return true }
-        return claim.intent == .explicit && lock?.state == .unverified
+        guard let lock else { return false }
+        let hasWatchersData = lock.claim == claim.held?.claim && lock.isInferred
+        if demand.reportsSaves, hasWatchersData { return true }
+        return claim.intent == .explicit && lock.state == .unverified
     }
 
     /// Reports a save, a change of the unsaved flag, or that the program cannot save before a
@@ -187,7 +203,7 @@ extension Document {
 
     // MARK: Observations
 
-    mutating func updateClaimFromLock() {
+    mutating func updateClaimFromLock() -> ClaimChange? {
         let hearsHolder = newsroom.isConnected && newsroom.isHolderHere
         let hearsHolderOrHost = hearsHolder || newsroom.holdersHost != nil
         if newsroom.isLive, hearsHolderOrHost {
@@ -195,7 +211,7 @@ extension Document {
         } else {
             claim.inTouchSince = nil
         }
-        guard newsroom.isLive else { return }
+        guard newsroom.isLive else { return nil }
         if let lock, lock.isEditorsOwn {
             if case .pending(let own) = claim.hold { claim.hold = .held(own) }
             // The editor has regained the lock by other means, such as `byline undo`.
@@ -204,20 +220,22 @@ extension Document {
                 claim.setNeeded(true)
             }
         }
-        guard newsroom.obstacle != nil else { return claim.isExcluded = false }
-        if !claim.isHeld { claim.spendRequest() }
-        if claim.interruption == .lapsed {
-            watch.notices.schedule(.holder)
-            lose(because: "it ended while the daemon was not running")
+        guard newsroom.obstacle != nil else {
+            claim.isExcluded = false
+            return nil
         }
+        if !claim.isHeld { claim.spendRequest() }
+        guard claim.interruption == .lapsed else { return nil }
+        endTenure()
+        return .lapsed
     }
 
-    mutating func handleSessionEvent(_ event: SessionEvent) {
+    mutating func handleSessionEvent(_ event: SessionEvent) -> ClaimChange? {
         switch event {
         case .connected(let hasArticle):
             claim.session = .open
             claim.reported = nil
-            guard !hasArticle else { return }
+            guard !hasArticle else { return nil }
             // The session expired while disconnected. Claim the article again if it was held.
             if claim.isHeld {
                 claim.setNeeded(true)
@@ -225,28 +243,20 @@ extension Document {
             }
             claim.drop()
             claim.leaveLine()
-        case .disconnected: claim.session = .connecting
-        case .yield(let heir):
-            guard !isWindow else { return yieldWindow() }
-            // Byline cannot make this program save, so it keeps the unsaved text and warns the
-            // editor.
-            guard buffer != nil else { return }
-            claim.owesYieldAnswer = true
-            if keepUnsavedText() { alert(.yielding(to: heir)) }
+            return nil
+        case .disconnected:
+            claim.session = .connecting
+            return nil
+        case .yield(let heir): return .yield(to: heir)
         case .lost(let token, let cause):
             // The daemon repeats old loss events after a reconnect, so ignore those of earlier
             // claims.
-            let currentToken = claim.held?.token ?? 0
-            if token >= currentToken { lose(because: cause) }
+            guard token >= claim.held?.token ?? 0 else { return nil }
+            endTenure()
+            return .lost(cause: cause)
         case .released:
             endTenure()
-            // After `byline give`, the colleague's lock may have been seen before this event.
-            if newsroom.colleaguesLock != nil,
-                watch.own.hasUnsavedChanges(at: now.monotonic)
-            {
-                watch.notices.schedule(.holder)
-            }
-            if keepUnsavedText() { alert(.released) }
+            return .released
         }
     }
 
@@ -255,23 +265,6 @@ extension Document {
         claim.drop()
         claim.intent = .none
         claim.end(.lapsed)
-    }
-
-    private mutating func lose(because cause: String) {
-        endTenure()
-        // The watcher raises no alert for a lost lock, because the daemon notifies the desktop.
-        guard buffer != nil else {
-            if newsroom.obstacle == nil {
-                watch.notices.markReported(.loss)
-            } else {
-                watch.notices.forget(.loss)
-            }
-            return
-        }
-        let isCleanWindow = isWindow && buffer?.isDirty != true
-        claim.interruption = isCleanWindow ? .none : .lost
-        keepUnsavedText()
-        alert(.lost(cause: cause))
     }
 
     mutating func handleChoice(_ choice: Choice) {
@@ -284,7 +277,7 @@ extension Document {
         case .takeOver(let answer, let rival):
             claim.unreachableClaim = answer.refusal == .cutOff ? rival : nil
             handleChoice(.answer(answer))
-        case .edit: chooseToEdit()
+        case .edit: claim.request()
         case .leaveLine: claim.leaveLine()
         case .release: claim.intent = .none
         }

@@ -141,7 +141,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
     }
 }
 
-extension Document {
+extension TrackedFile {
     /// Returns the conflict text for a revision, with the details of its recorded save if there is
     /// one.
     ///
@@ -152,7 +152,7 @@ extension Document {
         _ revision: String?, by author: TextAuthor? = nil, from base: String? = nil,
         origin: TextOrigin? = nil
     ) -> ConflictText {
-        let saves = (revisions?.saves ?? []) + [lock?.lastRevision].compactMap(\.self)
+        let saves = recordedSaves + [lock?.lastRevision].compactMap(\.self)
         var text = ConflictText(revision, madeFrom: base, among: saves)
         text.author = text.author ?? author
         text.origin = origin

@@ -36,10 +36,10 @@ struct ListedCopy: Codable, Hashable, Sendable {
     }
 }
 
-extension Document {
+extension TrackedFile {
     /// The base that a program's text would have if the program loaded the file now.
-    package var currentBase: Base {
-        Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(file.stamp, at: now))
+    var currentBase: Base {
+        Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(stamp, at: now))
     }
 
     /// Returns the recorded merge whose result has this revision, if there is one.
@@ -50,7 +50,7 @@ extension Document {
     /// Returns the recorded save with this revision, if it contains somebody else's changes. That
     /// is true of a colleague's save, an agent's save, and a merge by this editor.
     func othersSave(of revision: String?) -> Revision? {
-        let saves = (revisions?.saves ?? []) + [lastSave].compactMap(\.self)
+        let saves = recordedSaves + [lastSave].compactMap(\.self)
         guard let save = saves.last(where: { $0.revision == revision }) else { return nil }
         guard save.by.isThisEditor else { return save }
         let isMerge = merge(into: revision) != nil

@@ -12,14 +12,21 @@ struct SaveHistory: Sendable {
     var restart: (base: String, last: String)?
 }
 
-extension Document {
+extension TrackedFile {
     var revisions: RevisionList? { history.records?.revisions }
 
-    package var lastSave: Revision? { revisions?.last }
+    var lastSave: Revision? { revisions?.last }
+    var recordedSaves: [Revision] { revisions?.saves ?? [] }
+
+    /// Whether the article's history has this revision.
+    func isKnown(_ revision: String?) -> Bool {
+        guard let revision, let revisions else { return false }
+        return revisions.known.contains(revision)
+    }
 
     /// A colleague's save that has not reached this copy of the file. Always nil on a share, where
     /// everybody has the same file.
-    package var missingSave: Revision? {
+    var missingSave: Revision? {
         guard setup.isCopy else { return nil }
         return missingGuestSave ?? saveThatMayArrive
     }
@@ -27,7 +34,7 @@ extension Document {
     /// A guest's save that this copy may lack. A guest's saves have no revision, so the copy counts
     /// as old if it has not changed since she claimed the article.
     private var missingGuestSave: Revision? {
-        guard let save = revisions?.guestSave, revision != nil, let stamp = file.stamp,
+        guard let save = revisions?.guestSave, revision != nil, let stamp,
             stamp.modified < save.since.since1970 - DocumentLimits.fileClockLag,
             stamp.changed < save.at.since1970,
             now.wall - save.at.since1970 < DocumentLimits.guestSave
@@ -35,10 +42,10 @@ extension Document {
         return Revision(revision: "", by: save.by, at: save.at)
     }
 
-    private var isCheckout: Bool { history.records?.checkout == file.stamp }
+    private var isCheckout: Bool { history.records?.checkout == stamp }
 
     private var saveThatMayArrive: Revision? {
-        guard let revision, let stamp = file.stamp, history.arrived != lastSave?.revision else {
+        guard let revision, let stamp, history.arrived != lastSave?.revision else {
             return nil
         }
         return revisions?.missingSave(from: revision, stamp, isCheckout: isCheckout, now: now.wall)
@@ -60,7 +67,7 @@ extension Document {
 
     mutating func compareWithHistory() {
         guard let revisions, let last = revisions.last else { return }
-        let conflicts = file.signs?.conflictFiles.map(\.revision) ?? []
+        let conflicts = conflictFiles.map(\.revision)
         let isOnThisMachine = revision == last.revision || conflicts.contains(last.revision)
         if !last.by.isSelf, history.arrived != last.revision, isOnThisMachine {
             history.arrived = last.revision
@@ -71,7 +78,7 @@ extension Document {
         // Detect an earlier text restored on purpose. The file must be unchanged since it was read,
         // because the last save may have arrived in the meantime.
         if let revision, revision != last.revision, revisions.known.contains(revision),
-            file.signs?.stamp == file.stamp, conflicts.isEmpty, !isCheckout,
+            signs?.stamp == stamp, conflicts.isEmpty, !isCheckout,
             saveThatMayArrive == nil
         {
             history.restart = (revision, last.revision)

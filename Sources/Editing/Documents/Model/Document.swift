@@ -6,8 +6,8 @@ package import BylineClient
 /// returned effects in order and passes back their results. The document reconciles actual and
 /// desired state after every observation, so a missed observation only causes a delay.
 ///
-/// After each observation, all steps run in order, and each does only unfinished work. A step that
-/// needs an answer returns `.waiting`, which ends the round.
+/// The rules are in one type for each role: ``Watcher``, ``Buffer`` and ``Writer``. Each of them
+/// has a ``TrackedFile``, with the state and the rules that all roles share.
 ///
 /// An observation is known if a program has reported it and the file confirms it, and otherwise
 /// inferred. A message names a person as the author of a change only if that person's machine knows
@@ -49,168 +49,65 @@ package struct Document: Sendable {
         }
     }
 
-    /// The kind of read or search whose result the document is waiting for.
-    enum Question: Hashable, Sendable {
-        case content, change, lastSave, newName, git
+    private enum State: Sendable {
+        case watcher(Watcher)
+        case buffer(Buffer)
+        /// In the role of a buffer, before the program has opened the file and after it has closed.
+        case noBuffer(TrackedFile)
+        case writer(Writer)
     }
 
     package let article: String
-    package var setup: Setup
-    package internal(set) var newsroom = ArticleView()
-    package internal(set) var claim = SessionClaim()
-    package internal(set) var buffer: Buffer?
-    /// How soon the next scan is needed.
-    package internal(set) var pause = DocumentLimits.idlePause
-    var now = ClockReading(monotonic: .zero, wall: .zero)
-    var file = KnownFile()
-    var history = SaveHistory()
-    var watch: Watch
-    var writer = Writer()
-    var question: Question?
-    /// The request to the daemon whose answer the document is waiting for.
-    var request: Request?
-    private var effects: [Effect] = []
+    private var state: State
 
     /// - Parameter isNew: whether the file was created while somebody held the article. Its first
     ///   content then counts as a change.
     package init(_ article: String, _ setup: Setup, isNew: Bool = false) {
         self.article = article
-        self.setup = setup
-        watch = Watch(isNew: isNew)
+        let file = TrackedFile(article: article, setup: setup)
+        state =
+            switch setup.role {
+            case .watcher: .watcher(Watcher(file, isNew: isNew))
+            case .buffer: .noBuffer(file)
+            case .writer: .writer(Writer(file: file))
+            }
     }
 
     package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
-        now = time
-        apply(observation)
-        if question == nil {
-            switch setup.role {
-            case .watcher: if request == nil { advanceWatcher() }
-            case .buffer: advanceBuffer()
-            case .writer: if request == nil { advanceWriter() }
-            }
+        if case .noBuffer(let file) = state, case .buffer = observation {
+            state = .buffer(Buffer(file: file))
         }
-        return exchange(&effects, with: [])
+        let effects: [Effect]
+        switch state {
+        case .watcher(var watcher):
+            effects = watcher.reduce(observation, at: time)
+            state = .watcher(watcher)
+        case .buffer(var buffer):
+            effects = buffer.reduce(observation, at: time)
+            state = buffer.isFinished ? .noBuffer(buffer.file) : .buffer(buffer)
+        case .noBuffer(var file):
+            file.now = time
+            file.apply(observation)
+            effects = file.takeEffects()
+            state = .noBuffer(file)
+        case .writer(var writer):
+            effects = writer.reduce(observation, at: time)
+            state = .writer(writer)
+        }
+        return effects
     }
 
-    private mutating func apply(_ observation: Observation) {
-        switch observation {
-        case .scan(let scan):
-            // The lock may already name a new save whose event has not arrived. Fetch the history
-            // again in that case.
-            if scan.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
-            newsroom = scan.newsroom
-            pause = DocumentLimits.idlePause
-            if scan.hasNews { history.isCurrent = false }
-            see(scan.file)
-            updateClaimFromLock()
-            if setup.role == .watcher {
-                watch.update(with: scan, quietTime: setup.quietTime, at: now)
-            }
-        case .buffer(let event, let text, let signs):
-            see(signs)
-            queueBufferEvent(event, text)
-        case .writer(let event, let signs):
-            see(signs)
-            queueWriterEvent(event)
-        case .session(let event): handleSessionEvent(event)
-        case .chose(let choice): handleChoice(choice)
-        case .readerFound: watch.notices.schedule(.holder)
-        case .reported(let notice, let by): handleChangeNotice(notice, by: by)
-        case .received(let transfer): receive(transfer)
-        case .recalled(let save): recall(save)
-        case .unwatched: watch.abandon()
-        case .read(let content): handleRead(content)
-        case .foundName(let name):
-            question = nil
-            watch.writes.updateChange(newName: name)
-        case .askedGit(let isCommitted):
-            question = nil
-            watch.writes.updateChange(isCheckout: isCommitted)
-        case .lookedUp(let records):
-            request = nil
-            updateHistory(records)
-        case .checked(let outcome):
-            request = nil
-            writer.check = outcome
-        case .answered(let answer): if let sent = request.take() { handleAnswer(answer, to: sent) }
+    var file: TrackedFile {
+        switch state {
+        case .watcher(let watcher): watcher.file
+        case .buffer(let buffer): buffer.file
+        case .noBuffer(let file): file
+        case .writer(let writer): writer.file
         }
     }
 
-    private mutating func handleRead(_ content: FileContent?) {
-        switch question.take() {
-        case .change?: attachToPendingChange(content)
-        case .lastSave?: keepAndQueueLastSave(content)
-        default:
-            file.content = content
-            compareWithHistory()
-        }
-    }
-
-    // MARK: Helpers for the extensions in other files
-
-    var lock: Lock? { newsroom.lock }
-    var isMine: Bool { lock?.holder.isSelf == true }
-    var isHeldByAgent: Bool { isMine && lock?.holder.agent != nil }
-    var isDaemonAway: Bool {
-        guard let absence = newsroom.absence else { return false }
-        return absence > DocumentLimits.briefAbsence
-    }
-    var isSafeToRead: Bool { setup.access == .always }
-
-    func age(of moment: Duration) -> Duration { now.monotonic - moment }
-
-    mutating func emit(_ effect: Effect) { effects.append(effect) }
-
-    mutating func alert(_ alert: Alert) { emit(.alert(alert)) }
-
-    mutating func scanAgain(within limit: Duration) { pause = min(pause, limit) }
-
-    /// Emits an effect, and suspends further steps until the caller has passed back its result.
-    mutating func ask(_ question: Question, _ effect: Effect) -> Progress {
-        self.question = question
-        emit(effect)
-        return .waiting
-    }
-
-    mutating func send(_ request: Request) -> Progress {
-        self.request = request
-        emit(.send(request))
-        return .waiting
-    }
-
-    /// Stores the content as a version, and returns whether a copy of it could be made.
-    @discardableResult
-    mutating func keep(_ content: FileContent?, because reason: VersionReason) -> Bool {
-        guard let content else { return false }
-        emit(.keep(.content(content), reason))
-        return content.problem == nil
-    }
-}
-
-/// Whether a processing step has finished, or is waiting for the result of an effect.
-enum Progress {
-    case done
-    /// The step has emitted an effect, and runs again when the result arrives.
-    case waiting
-}
-
-/// The time of an observation.
-package struct ClockReading: Hashable, Sendable {
-    /// Monotonic time from an arbitrary start, used for timeouts and ages.
-    package let monotonic: Duration
-    /// The time since 1970, as in files and locks.
-    package let wall: Duration
-
-    package init(monotonic: Duration, wall: Duration) {
-        self.monotonic = monotonic
-        self.wall = wall
-    }
-}
-
-extension Timestamp {
-    package init(since1970 time: Duration) {
-        self.init(milliseconds: Int64(exactly: (time / .milliseconds(1)).rounded(.down)) ?? 0)
-    }
-
-    package var since1970: Duration { .milliseconds(milliseconds) }
+    /// The program's buffer; nil in another role, and while the program has no text of the file.
+    package var buffer: Buffer? { if case .buffer(let buffer) = state { buffer } else { nil } }
+    var watcher: Watcher? { if case .watcher(let watcher) = state { watcher } else { nil } }
+    var writer: Writer? { if case .writer(let writer) = state { writer } else { nil } }
 }

@@ -4,7 +4,7 @@ package import BylineClient
 /// The editor may never have used a terminal, so no bar names a command or the daemon.
 extension LockView {
     package var bars: [Message] {
-        guard !document.isDaemonAway else {
+        guard !file.isDaemonAway else {
             return [dangerBar, waitingBar, absenceBar].compactMap(\.self)
         }
         let danger = dangerBar
@@ -16,7 +16,7 @@ extension LockView {
 
     /// Why the window must not save, as an English clause; nil if it may.
     package var saveRefusal: String? {
-        document.refusal { hasShortName($0) ? $0.editor : "\($0)" }?.withoutControls
+        buffer.refusal { hasShortName($0) ? $0.editor : "\($0)" }?.withoutControls
     }
 
     package var words: Wording { Wording(about: "", now: now, language: language) }
@@ -38,7 +38,7 @@ extension LockView {
     private var absenceBar: Message {
         let text = words.join([
             words.t("Byline is not running, so a colleague may be editing this document too."),
-            document.newsroom.obstacle.map { words.t("{name} had it last.", values($0.holder)) },
+            file.newsroom.obstacle.map { words.t("{name} had it last.", values($0.holder)) },
         ])
         var bar = Message(.unverified, .warning, text)
         bar.actions = [(.start, words.t("Start Byline"), nil)]
@@ -48,21 +48,21 @@ extension LockView {
     /// The error bar for unsaved changes that must not be saved to the file.
     private var dangerBar: Message? {
         let advice = words.t("Save a copy to keep your changes.")
-        let isLockedOut = document.claim.isLost || document.newsroom.obstacle != nil
+        let isLockedOut = file.claim.isLost || file.newsroom.obstacle != nil
         var bar: Message
-        if document.window?.saving == .refused, saveRefusal != nil {
+        if buffer.window?.saving == .refused, saveRefusal != nil {
             bar = Message(.refused, .error, words.join([refusalText, advice]))
         } else if isDirty, isLockedOut {
             var time = keptAt
-            if case .answered(.copied, let moment)? = document.window?.yield {
-                time = Timestamp(since1970: document.now.wall - document.age(of: moment))
+            if case .answered(.copied, let moment)? = buffer.window?.yield {
+                time = Timestamp(since1970: file.now.wall - file.age(of: moment))
             }
             let kept = time.map {
                 words.t("Byline kept your text at {time}.", ["time": words.time($0)])
             }
             let loss = words.t("Your changes are not in the file.")
             bar = Message(.lost, .error, words.join([loss, kept, advice]))
-        } else if isDirty, document.isBehindFile, !document.isSaving {
+        } else if isDirty, buffer.isBehindFile, buffer.window?.isSaving != true {
             bar = Message(.stale, .error, words.join([changeText, advice]))
         } else {
             return nil
@@ -73,18 +73,18 @@ extension LockView {
 
     /// A window reloads by itself. So does a code editor, if it notices the change.
     private var outdatedBufferBar: Message? {
-        guard !document.isWindow else { return nil }
-        if document.isBehindFile {
-            let isRecent = document.file.written.map {
-                document.age(of: $0) < DocumentLimits.flicker
+        guard buffer.window == nil else { return nil }
+        if buffer.isBehindFile {
+            let isRecent = file.written.map {
+                file.age(of: $0) < DocumentLimits.flicker
             }
             guard isRecent != true else { return nil }
             // The bar about her lost lock says what to do with unsaved text.
             let advice = isDirty ? nil : words.t("Reload the file before you edit it.")
             return Message(.stale, .warning, words.join([changeText, advice]))
         }
-        guard document.buffer?.isBaseGuessed == true,
-            let save = document.othersSave(of: document.revision)
+        guard buffer.isBaseGuessed,
+            let save = file.othersSave(of: file.revision)
         else { return nil }
         let text = words.t(
             "Your text may lack what {name} saved at {time}.",
@@ -95,7 +95,7 @@ extension LockView {
     }
 
     private var refusalText: String {
-        guard let holder = document.blockingHolder else {
+        guard let holder = file.blockingHolder else {
             return words.t(
                 "The document was not saved, because the file may have changed since you opened it."
             )
@@ -105,7 +105,7 @@ extension LockView {
     }
 
     private var changeText: String {
-        guard let save = document.othersSave(of: document.revision) else {
+        guard let save = file.othersSave(of: file.revision) else {
             return words.t("The file may have changed since you opened it.")
         }
         let values = values(save.by, at: save.at)
@@ -114,10 +114,10 @@ extension LockView {
     }
 
     private var holderBar: Message? {
-        guard let lock = document.newsroom.obstacle else { return nil }
+        guard let lock = file.newsroom.obstacle else { return nil }
         let holder = values(lock.holder, at: lock.since, note: lock.away?.note)
-        let hasSaved = document.window?.savedForTenure == lock.since && !isDirty
-        let isUnreachable = document.claim.mayTakeOffline(lock.claim)
+        let hasSaved = buffer.window?.savedForTenure == lock.since && !isDirty
+        let isUnreachable = file.claim.mayTakeOffline(lock.claim)
         let changes = lock.changes?.state
         let sentences: [String?] = [
             hasSaved
@@ -152,16 +152,16 @@ extension LockView {
 
     /// The bar for a reason to wait other than a lock: another window, or a save on its way.
     private var waitingBar: Message? {
-        let reason = document.readOnlyReason
+        let reason = buffer.readOnlyReason
         var bar: Message
         if reason == .laterViewer {
             let text = words.t("A colleague has opened this document too. Nobody holds it.")
             bar = Message(.held, .information, text)
-        } else if let since = document.window?.markedSince,
-            document.age(of: since) > DocumentLimits.reopening
+        } else if let since = buffer.window?.markedSince,
+            file.age(of: since) > DocumentLimits.reopening
         {
             bar = Message(.held, .warning, markerText)
-        } else if let save = document.missingSave, reason != .held {
+        } else if let save = file.missingSave, reason != .held {
             bar = Message(.stale, .warning, text(ofMissing: save))
         } else {
             return nil
@@ -187,12 +187,12 @@ extension LockView {
     }
 
     private var markerText: String {
-        if let last = lock?.handover?.from, document.newsroom.viewers.contains(last.member) {
+        if let last = lock?.handover?.from, file.newsroom.viewers.contains(last.member) {
             return words.t(
                 "{name} still has this document open. You can edit it once that window is closed.",
                 values(last))
         }
-        guard let user = document.openOutside?.user else {
+        guard let user = file.openOutside?.user else {
             return words.t("This document may be open in another window, or was when that crashed.")
         }
         return words.t(
@@ -202,18 +202,18 @@ extension LockView {
 
     /// The bar for a claim of this editor that is unverified, pending or has failed.
     private var claimBar: Message? {
-        guard document.newsroom.obstacle == nil else { return nil }
+        guard file.newsroom.obstacle == nil else { return nil }
         if lock?.state == .unverified {
             return Message(
                 .unverified, .warning,
                 words.t("Not confirmed: a colleague may be editing this document too."))
         }
-        if document.claim.isPending {
+        if file.claim.isPending {
             return Message(
                 .pending, .information,
                 words.t("This document is yours once your colleagues' machines have confirmed it."))
         }
-        guard document.claim.problem != nil, document.claim.isRequested else { return nil }
+        guard file.claim.problem != nil, file.claim.isRequested else { return nil }
         let text = words.t(
             "Byline could not tell your colleagues, so a colleague may be editing this document "
                 + "too.")

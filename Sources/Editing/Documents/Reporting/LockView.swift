@@ -45,7 +45,7 @@ package struct LockView {
     /// An action that the editor can choose now, with its title and the member that it concerns.
     package typealias Offer = (action: LockAction, title: String, member: String?)
 
-    let document: Document
+    let buffer: Buffer
     /// The cause of the last loss of the lock, as a phrase for the editor.
     package var loss = ""
     /// The last holder's note.
@@ -59,15 +59,16 @@ package struct LockView {
     /// When a buffer's unsaved text was last kept as a version.
     package var keptAt: Timestamp?
 
-    package init(of document: Document) { self.document = document }
+    package init(of document: Document) { buffer = document.buffer ?? Buffer(file: document.file) }
 
-    package var lock: Lock? { document.lock }
-    package var isUnprotected: Bool { document.isDaemonAway }
+    var file: TrackedFile { buffer.file }
+    package var lock: Lock? { file.lock }
+    package var isUnprotected: Bool { file.isDaemonAway }
     /// False while the daemon is away, because nothing could then say why a buffer is read-only.
-    package var isHeldByColleague: Bool { document.blockingHolder != nil }
-    var isDirty: Bool { document.buffer?.isDirty == true }
-    var now: Timestamp { Timestamp(since1970: document.now.wall) }
-    private var article: String { document.article }
+    package var isHeldByColleague: Bool { file.blockingHolder != nil }
+    var isDirty: Bool { buffer.isDirty }
+    var now: Timestamp { Timestamp(since1970: file.now.wall) }
+    private var article: String { file.article }
 
     package var askers: [Holder] {
         guard let lock, lock.isEditorsOwn else { return [] }
@@ -79,22 +80,22 @@ package struct LockView {
     }
 
     package var diagnostics: [Message] {
-        guard !document.isDaemonAway else {
+        guard !file.isDaemonAway else {
             let text =
                 "Your lock on \(article) is unverified, because the Byline daemon is not running. "
                 + "Run `byline daemon start`."
-            guard document.claim.isHeld || isDirty else { return [] }
+            guard file.claim.isHeld || isDirty else { return [] }
             return [Message(.unverified, .warning, text)]
         }
         let note =
-            document.claim.isHeld
+            file.claim.isHeld
             ? self.note.map { Message(.note, .information, $0 + ".") } : nil
         return [lockDiagnostic, staleDiagnostic, note].compactMap(\.self) + askers.map(diagnostic)
     }
 
     private var lockDiagnostic: Message? {
-        let holding = document.newsroom.obstacle.map(describe)
-        if document.claim.isLost {
+        let holding = file.newsroom.obstacle.map(describe)
+        if file.claim.isLost {
             let text = ["The lock was lost: \(loss).", holding].compactMap(\.self)
             return Message(.lost, .error, text.joined(separator: " "))
         }
@@ -103,7 +104,7 @@ package struct LockView {
                 .held, isDirty ? .error : .warning,
                 holding + (isDirty ? " Do not save: you would overwrite their work." : ""))
         }
-        if let outside = document.openOutside, document.claim.held?.handover == nil {
+        if let outside = file.openOutside, file.claim.held?.handover == nil {
             return Message(.held, .warning, outside.warning.withoutControls + ".")
         }
         if lock?.state == .unverified {
@@ -112,12 +113,12 @@ package struct LockView {
                 "Your lock on \(article) is unverified: a colleague may have taken it. Run `byline "
                     + "why \(article.quotedForShell)` before you save.")
         }
-        if document.claim.isPending {
+        if file.claim.isPending {
             return Message(
                 .pending, .information,
                 "Your claim of \(article) is pending until a majority acknowledges it.")
         }
-        guard let problem = document.claim.problem, document.claim.isRequested else { return nil }
+        guard let problem = file.claim.problem, file.claim.isRequested else { return nil }
         return Message(.unprotected, .error, "You do not hold \(article): \(problem).")
     }
 
@@ -135,17 +136,17 @@ package struct LockView {
 
     private var staleDiagnostic: Message? {
         let text: String
-        if let save = document.missingSave {
+        if let save = file.missingSave {
             text =
                 "\(save.by) saved a newer version at \(save.at.minute(now: now)), which "
                 + "\(save.absence). Wait for it, then reload the file."
-        } else if document.isBehindFile {
-            let save = document.othersSave(of: document.revision)
+        } else if buffer.isBehindFile {
+            let save = file.othersSave(of: file.revision)
             text =
                 (save.map { "\($0.by) saved a newer version at \($0.at.minute(now: now))" }
                     ?? "the file has changed on disk") + ". Reload the file before you edit it."
-        } else if document.buffer?.isBaseGuessed == true,
-            let save = document.othersSave(of: document.revision)
+        } else if buffer.isBaseGuessed,
+            let save = file.othersSave(of: file.revision)
         {
             return Message(
                 .stale, .warning,
@@ -167,7 +168,7 @@ package struct LockView {
 
     /// The actions that the editor can choose for the current lock.
     package var actions: [Offer] {
-        guard let lock, !document.isDaemonAway else { return [] }
+        guard let lock, !file.isDaemonAway else { return [] }
         guard !lock.isEditorsOwn else {
             let unsaved = isDirty ? ", without saving" : ""
             let minutes = DocumentLimits.laterMinutes
@@ -179,7 +180,7 @@ package struct LockView {
                 ]
             } + [(.release, "Release \(article)\(unsaved)", nil)]
         }
-        let risk = document.claim.mayTakeOffline(lock.claim) ? ", who may still be editing" : ""
+        let risk = file.claim.mayTakeOffline(lock.claim) ? ", who may still be editing" : ""
         let title = "Take over from \(lock.holder)\(risk)"
         let take = (LockAction.take, title, lock.holder.member as String?)
         // An editor does not queue behind a local agent.

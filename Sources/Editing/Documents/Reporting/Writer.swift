@@ -28,61 +28,71 @@ package enum Permission: Hashable, Sendable {
     case openOutside(FolderReport.OpenOutside)
 }
 
-struct Writer: Sendable {
-    var due: WriterEvent?
+/// The role of an agent or a command, which reports its writes. The calling code manages the lock.
+struct Writer: DocumentRole {
+    var file: TrackedFile
+    private var due: WriterEvent?
     /// Whether the file has been read for the event in ``due``.
-    var hasRead = false
-    var check: CheckOutcome?
+    private var hasRead = false
+    private var check: CheckOutcome?
     /// The state of the file when the writer read it; nil if no read was reported.
-    var copy: Base?
-}
+    private var copy: Base?
 
-extension Document {
-    /// The base to report with a writer's save.
-    package var writersBase: String? { reportedBase(writer.copy?.revision) }
+    init(file: TrackedFile) { self.file = file }
 
-    mutating func queueWriterEvent(_ event: WriterEvent) {
-        writer.due = event
-        writer.hasRead = false
-        writer.check = nil
-        history.isCurrent = false
+    var reportedBase: String? { file.reportedBase(copy?.revision) }
+
+    mutating func apply(_ observation: Observation) {
+        switch observation {
+        case .writer(let event, let signs):
+            file.signs = signs
+            file.history.isCurrent = false
+            due = event
+            hasRead = false
+            check = nil
+        case .checked(let outcome):
+            file.request = nil
+            check = outcome
+        default: file.apply(observation)
+        }
     }
 
-    mutating func advanceWriter() {
-        guard let event = writer.due, read(for: event) == .done, lookUp() == .done else { return }
+    mutating func advance() {
+        guard file.request == nil else { return }
+        guard let event = due, read(for: event) == .done, file.lookUp() == .done else { return }
         switch event {
         case .claimed:
             takeCopy()
-            emit(.permit(obstacleToWriting ?? .granted))
+            file.emit(.permit(obstacleToWriting ?? .granted))
         case .asksToWrite(let claim, let revision):
             guard answer(under: claim, revision: revision) == .done else { return }
         case .hookAsks(let claim):
             takeCopy()
             guard answer(under: claim, revision: nil) == .done else { return }
-            emit(.storeBase(writer.copy))
-        case .inherits(let base): writer.copy = writer.copy ?? base
+            file.emit(.storeBase(copy))
+        case .inherits(let base): copy = copy ?? base
         case .saved:
-            keep(file.content, because: .saved)
+            file.keep(file.content, because: .saved)
             takeCopy()
-            history.restart = nil
+            file.history.restart = nil
         case .commandStarts:
-            keep(file.content, because: .opened)
+            file.keep(file.content, because: .opened)
             takeCopy()
         case .commandEnded: recordCommandsSave()
         }
-        writer.due = nil
+        due = nil
     }
 
     private mutating func answer(under claim: String, revision: String?) -> Progress {
-        guard let check = writer.check else {
-            return send(.check(claim: claim, revision: revision))
+        guard let check else {
+            return file.send(.check(claim: claim, revision: revision))
         }
-        emit(.permit(permission(after: check)))
+        file.emit(.permit(permission(after: check)))
         return .done
     }
 
     private mutating func read(for event: WriterEvent) -> Progress {
-        guard !exchange(&writer.hasRead, with: true) else { return .done }
+        guard !exchange(&hasRead, with: true) else { return .done }
         file.stamp = file.signs?.stamp
         file.content = nil
         let isIdle =
@@ -91,27 +101,27 @@ extension Document {
             case .saved(let isIdle), .commandStarts(let isIdle), .commandEnded(let isIdle): isIdle
             }
         guard file.stamp != nil else { return .done }
-        let isSafeNow = isIdle && setup.access == .whenIdle
-        guard isSafeToRead || isSafeNow else { return .done }
-        return ask(.content, .read(isIdle: isIdle))
+        let isSafeNow = isIdle && file.setup.access == .whenIdle
+        guard file.isSafeToRead || isSafeNow else { return .done }
+        return file.ask(.content, .read(isIdle: isIdle))
     }
 
     private mutating func takeCopy() {
-        writer.copy = Base(revision: revision, listed: ListedCopy(file.stamp, at: now))
+        copy = Base(revision: revision, listed: ListedCopy(file.stamp, at: now))
     }
 
     private var obstacleToWriting: Permission? {
-        openOutside.map(Permission.openOutside) ?? missingSave.map(Permission.lacks)
+        file.openOutside.map(Permission.openOutside) ?? file.missingSave.map(Permission.lacks)
     }
 
     private mutating func permission(after check: CheckOutcome) -> Permission {
         guard check == .current else { return .unconfirmed(check) }
-        guard revisions != nil, file.signs != nil else { return .unconfirmed(.unverified) }
+        guard file.revisions != nil, file.signs != nil else { return .unconfirmed(.unverified) }
         if let obstacleToWriting { return obstacleToWriting }
-        writer.copy?.listed?.follow(file.stamp, at: now)
-        guard let copy = writer.copy else { return .changed }
+        copy?.listed?.follow(file.stamp, at: file.now)
+        guard let copy else { return .changed }
         let hasChanged =
-            isSafeToRead
+            file.isSafeToRead
             ? copy.revision != revision : copy.listed?.isReplaced(by: file.stamp) != false
         return hasChanged ? .changed : .granted
     }
@@ -119,19 +129,19 @@ extension Document {
     /// Records the save that the command of `byline edit` has made. The watcher may not see it in
     /// time, because the lock ends with the command.
     private mutating func recordCommandsSave() {
-        guard let copy = writer.copy else { return }
-        let comparesRevisions = copy.revision != nil || isSafeToRead
+        guard let copy else { return }
+        let comparesRevisions = copy.revision != nil || file.isSafeToRead
         if let revision, comparesRevisions {
             // Ignore an unchanged file, and a known revision that a sync tool may have delivered.
-            guard revision != copy.revision, revisions?.known.contains(revision) == false else {
+            guard revision != copy.revision, file.revisions?.known.contains(revision) == false else {
                 return
             }
         } else if copy.listed?.isReplaced(by: file.stamp) == false {
             return
         }
-        let isHeld = history.records?.lock?.holder.isSelf == true
-        keep(file.content, because: isHeld ? .saved : .conflicting)
+        let isHeld = file.history.records?.lock?.holder.isSelf == true
+        file.keep(file.content, because: isHeld ? .saved : .conflicting)
         let time = Timestamp(since1970: now.wall).milliseconds
-        _ = send(.save(Save(revision: revision, base: writersBase, time: time), remaining: nil))
+        _ = file.send(.save(Save(revision: revision, base: reportedBase, time: time), remaining: nil))
     }
 }

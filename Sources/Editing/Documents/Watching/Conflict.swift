@@ -47,31 +47,31 @@ package struct Conflict: Hashable, Sendable {
     }
 }
 
-extension Document {
+extension Watcher {
     /// Tells the editor of each conflict that involves this editor's text or an open file.
     mutating func reportConflicts() -> Progress {
         let files = file.signs?.conflictFiles ?? []
-        watch.notices.forgetConflictFiles(except: files.map(\.name))
+        notices.forgetConflictFiles(except: files.map(\.name))
         guard !files.isEmpty else {
-            watch.writes.replaceConflicts(with: [])
+            writes.replaceConflicts(with: [])
             return .done
         }
-        guard watch.writes.change == nil, newsroom.isLive else { return .done }
-        guard lookUp() == .done else { return .waiting }
+        guard writes.change == nil, newsroom.isLive else { return .done }
+        guard file.lookUp() == .done else { return .waiting }
         let competing = files.filter { other in
             let otherRevision = other.revision ?? ""
             return file.stamp != nil && otherRevision != revision
         }
-        let earlier = watch.writes.replaceConflicts(with: competing.map(conflict))
-        for conflict in watch.writes.conflicts where !earlier.contains(conflict) {
-            emit(.storeConflict(conflict.texts))
+        let earlier = writes.replaceConflicts(with: competing.map(conflict))
+        for conflict in writes.conflicts where !earlier.contains(conflict) {
+            file.emit(.storeConflict(conflict.texts))
         }
-        for conflict in watch.writes.conflicts
+        for conflict in writes.conflicts
         where concernsEditor(conflict) {
             let isMerged =
                 file.signs?.mergedRevisions.contains(conflict.file.revision ?? "") == true
-            if !isMerged, watch.notices.markReported(.conflictFile(conflict.file.name)) {
-                alert(.conflict(conflict))
+            if !isMerged, notices.markReported(.conflictFile(conflict.file.name)) {
+                file.alert(.conflict(conflict))
             }
         }
         return .done
@@ -80,14 +80,14 @@ extension Document {
     private func concernsEditor(_ conflict: Conflict) -> Bool {
         let authors = [conflict.displaced, conflict.current]
         let mayBeAuthor = authors.contains(.unknown) && file.signs?.mayHaveUnseenSave == true
-        return authors.contains(.thisEditor) || mayBeAuthor || !watch.own.programs.isEmpty
+        return authors.contains(.thisEditor) || mayBeAuthor || !own.programs.isEmpty
     }
 
     private func conflict(with other: ConflictFile) -> Conflict {
         let displaced = author(of: other.revision)
         let current = author(of: revision)
         var texts = [revision, other.revision].map {
-            ConflictText($0, among: revisions?.saves ?? [])
+            ConflictText($0, among: file.revisions?.saves ?? [])
         }
         texts[0].author = current.stored
         texts[0].isBesideFile = true
@@ -101,7 +101,7 @@ extension Document {
     private func author(of revision: String?) -> Conflict.Author {
         guard let revision else { return .unknown }
         if file.signs?.ownRevisions.contains(revision) == true { return .thisEditor }
-        guard let save = revisions?.saves?.first(where: { $0.revision == revision }) else {
+        guard let save = file.revisions?.saves?.first(where: { $0.revision == revision }) else {
             return .unknown
         }
         return save.by.isSelf ? .thisEditor : .other(save.by)

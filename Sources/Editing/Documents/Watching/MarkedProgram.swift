@@ -223,7 +223,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// - Parameters:
     ///   - stamp: the file's current stamp.
     ///   - known: the file's state after the last change that the watcher has processed.
-    mutating func findBase(at stamp: FileStamp?, _ known: KnownFile) {
+    mutating func findBase(at stamp: FileStamp?, _ known: TrackedFile) {
         guard base == nil else { return }
         if let stored = signs.storedBase, stamp.map(seemsToHaveRead) != true {
             base = stored

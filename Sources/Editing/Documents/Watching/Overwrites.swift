@@ -1,24 +1,24 @@
 internal import BylineClient
 
 /// Reports a change that ignored a lock, once to each of the two editors.
-extension Document {
+extension Watcher {
     /// Alerts this editor to a change that ignored the lock. Also notifies the other watchers, if
     /// the change was made on this machine.
     mutating func raise(
         _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
         hasReporter: Bool = false
     ) {
-        guard let lock, watch.notices.markReported(.change(notice.outcome)) else { return }
+        guard let lock, notices.markReported(.change(notice.outcome)) else { return }
         if lock.holder.isSelf { markAnnounced() }
         // On a share, every watcher sees the change, so only the writer's machine broadcasts it.
-        let mayBeFromThisCopy = setup.isCopy && origin != .remote
+        let mayBeFromThisCopy = file.setup.isCopy && origin != .remote
         let isHere = origin == .local || mayBeFromThisCopy
         if isHere {
             var notice = notice
             notice.byEditor = origin == .local
-            emit(.broadcast(notice))
+            file.emit(.broadcast(notice))
         } else {
-            watch.notices.rememberUnattributed(notice.outcome)
+            notices.rememberUnattributed(notice.outcome)
         }
         let source: Alert.Source
         if lock.holder.isSelf {
@@ -26,46 +26,46 @@ extension Document {
         } else {
             source = isHere ? .thisMachine : .unknown
         }
-        alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
+        file.alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
     private func sourceUnderOwnLock(from origin: ChangeOrigin, hasReporter: Bool) -> Alert.Source {
         if origin == .remote { return .anotherMachine }
-        if let open = watch.own.programs.first { return .outside(open.program.rawValue) }
+        if let open = own.programs.first { return .outside(open.program.rawValue) }
         return hasReporter ? .outside("your editor") : .unknown
     }
 
     mutating func handleChangeNotice(_ notice: ChangeNotice, by sender: Holder) {
-        guard notice.replaced == nil else { return watch.notices.addStaleSave(notice, by: sender) }
-        let isNew = watch.notices.markReported(.change(notice.outcome))
+        guard notice.replaced == nil else { return notices.addStaleSave(notice, by: sender) }
+        let isNew = notices.markReported(.change(notice.outcome))
         // Do not alert twice if the sync tool delivered the change before this notice arrived.
-        guard let lock, lock.holder.isSelf, watch.notices.takeUnattributed() != notice.outcome
+        guard let lock, lock.holder.isSelf, notices.takeUnattributed() != notice.outcome
         else { return }
         if notice.kind == .written, !isNew { return }
-        let isKept = keep(file.content, because: .replaced)
+        let isKept = file.keep(file.content, because: .replaced)
         let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
-        storeConflict(
-            heldText(revision == notice.revision ? lock.lastRevision?.revision : revision),
-            text(
+        file.storeConflict(
+            file.heldText(revision == notice.revision ? lock.lastRevision?.revision : revision),
+            file.text(
                 notice.revision, by: notice.byEditor == true ? TextAuthor(sender) : nil,
                 from: notice.base, origin: .copy(device: sender.device)))
-        alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
+        file.alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
     /// Alerts the editor if a colleague has overwritten one of her saves with an older text.
     mutating func reportReplacements() -> Progress {
-        guard !watch.notices.staleSaves.isEmpty else { return .done }
-        guard lookUp() == .done else { return .waiting }
-        for (notice, sender) in watch.notices.takeStaleSaves() {
-            let merge = merge(into: notice.replaced)
+        guard !notices.staleSaves.isEmpty else { return .done }
+        guard file.lookUp() == .done else { return .waiting }
+        for (notice, sender) in notices.takeStaleSaves() {
+            let merge = file.merge(into: notice.replaced)
             let lost = [notice.replaced, merge?.file, merge?.other]
             guard let replaced = notice.replaced,
-                revisions?.saves?.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
+                file.revisions?.saves?.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
                     == true
             else { continue }
-            storeConflict(
-                text(replaced), text(notice.revision, by: TextAuthor(sender), from: notice.base))
-            alert(.replaced(revision: replaced, by: sender))
+            file.storeConflict(
+                file.text(replaced), file.text(notice.revision, by: TextAuthor(sender), from: notice.base))
+            file.alert(.replaced(revision: replaced, by: sender))
         }
         return .done
     }

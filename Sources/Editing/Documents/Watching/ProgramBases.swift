@@ -1,46 +1,46 @@
 internal import BylineClient
 
 /// Tracks the base revision of each program that has a marker.
-extension Document {
+extension Watcher {
     /// Treats the file's first text as a save if a program wrote it before the watcher found the
     /// program, as with Save As. The kernel may report that write one scan later.
     mutating func detectSaveAs() {
-        guard let first = watch.writes.firstStamp, first == file.stamp,
+        guard let first = writes.firstStamp, first == file.stamp,
             let stamp = file.signs?.stamp
         else { return }
         // Accept a file that was only renamed since the read, as the last step of the save.
         let hasFirstText = stamp == first || file.content?.stamp?.isRename(of: stamp) == true
         guard hasFirstText,
-            let index = watch.own.programs.firstIndex(where: \.signs.hasWritten)
+            let index = own.programs.firstIndex(where: \.signs.hasWritten)
         else { return }
         file.stamp = nil
         file.content = nil
-        watch.writes.judgeFirstText()
-        watch.own[index].beginSaveAs()
+        writes.judgeFirstText()
+        own[index].beginSaveAs()
     }
 
     mutating func storeBases() {
-        for (index, program) in watch.own.programs.enumerated() {
-            guard case (true, let base) = watch.own[index].updateStoredBase() else { continue }
-            emit(.storeBase(base.map { Base(revision: $0) }, program: program.id))
+        for (index, program) in own.programs.enumerated() {
+            guard case (true, let base) = own[index].updateStoredBase() else { continue }
+            file.emit(.storeBase(base.map { Base(revision: $0) }, program: program.id))
         }
     }
 
     /// While the editor holds the lock, warns her if her program has an older text than the file.
     mutating func warnOfOutdatedText() -> Progress {
-        guard lock?.isEditorsOwn == true, watch.writes.change == nil, !watch.own.wasReportedOn
+        guard lock?.isEditorsOwn == true, writes.change == nil, !own.wasReportedOn
         else {
             return .done
         }
-        for (index, program) in watch.own.programs.enumerated()
+        for (index, program) in own.programs.enumerated()
         where program.closed == nil && !program.isBlocked {
             let isOutdated = program.base != revision || program.hasMissedWrite
             guard isOutdated, program.announcedFile != file.stamp else { continue }
-            guard lookUp() == .done else { return .waiting }
-            let save = othersSave(of: revision)
+            guard file.lookUp() == .done else { return .waiting }
+            let save = file.othersSave(of: revision)
             guard save != nil || program.hasMissedWrite else { continue }
-            watch.own[index].markAnnounced(of: file.stamp)
-            alert(.outdated(save))
+            own[index].markAnnounced(of: file.stamp)
+            file.alert(.outdated(save))
         }
         return .done
     }
@@ -48,23 +48,23 @@ extension Document {
     /// Marks each open program as warned about the file's current text, so that
     /// ``warnOfOutdatedText()`` does not warn again.
     mutating func markAnnounced() {
-        watch.own.updatePrograms { [file] in $0.markAnnounced(of: file.stamp) }
+        own.updatePrograms { [file] in $0.markAnnounced(of: file.stamp) }
     }
 
     /// Records that git has discarded this editor's last save, so that colleagues stop waiting for
     /// that save to arrive.
     mutating func recordRevert() -> Progress {
-        guard setup.isCopy, newsroom.isLive, lock == nil, watch.writes.change == nil,
-            claim.save == nil
+        guard file.setup.isCopy, newsroom.isLive, lock == nil, writes.change == nil,
+            file.claim.save == nil
         else { return .done }
-        guard lookUp() == .done else { return .waiting }
-        guard let revision, let last = lastSave, last.revision != revision,
-            history.records?.lock == nil, history.records?.revert == file.stamp
+        guard file.lookUp() == .done else { return .waiting }
+        guard let revision, let last = file.lastSave, last.revision != revision,
+            file.history.records?.lock == nil, file.history.records?.revert == file.stamp
         else { return .done }
-        history.restart = nil
-        queueSave(of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
-        claim.save?.isRevert = true
-        scanAgain(within: DocumentLimits.busyPause)
+        file.history.restart = nil
+        file.queueSave(of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
+        file.claim.save?.isRevert = true
+        file.scanAgain(within: DocumentLimits.busyPause)
         return .done
     }
 }

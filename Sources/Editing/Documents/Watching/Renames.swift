@@ -26,10 +26,10 @@ package struct Transfer: Hashable, Sendable {
 }
 
 /// Follows renames and deletions.
-extension Document {
+extension Watcher {
     mutating func judgeDisappearance(_ change: PendingChange) -> Progress {
         if case .none = change.newName, let stamp = file.stamp {
-            return ask(.newName, .findName(stamp))
+            return file.ask(.newName, .findName(stamp))
         }
         let found = change.newName ?? nil
         let old = file.content
@@ -38,27 +38,27 @@ extension Document {
         let isHeld = isMine
         let lock = isHeld ? lock : change.newsroom.colleaguesLock
         let isSuspect = mayBeRemovedHere(change)
-        if !isHeld, lock != nil, isSuspect, setup.isCopy, change.isCheckout == nil {
-            return ask(.git, .askGit)
+        if !isHeld, lock != nil, isSuspect, file.setup.isCopy, change.isCheckout == nil {
+            return file.ask(.git, .askGit)
         }
-        guard found == nil || lookUp() == .done else { return .waiting }
+        guard found == nil || file.lookUp() == .done else { return .waiting }
         accept(nil)
-        let isKept = lock != nil && found == nil && keep(old, because: .replaced)
+        let isKept = lock != nil && found == nil && file.keep(old, because: .replaced)
         if let found { follow(to: found, stamp: stamp) }
         // Syncthing normalizes the Unicode form of names. The article is the same, but the path
         // that the program has open no longer exists.
-        guard found?.article != article else {
-            watch.writes.rememberMove(to: article, stamp)
+        guard found?.article != file.article else {
+            writes.rememberMove(to: file.article, stamp)
             return .done
         }
         guard lock != nil else { return .done }
         let notice = ChangeNotice(
-            article: article, kind: found == nil ? .deleted : .renamed, to: found?.article)
-        let mayBeByHolder = origin == .local || setup.isCopy || found?.isRespelled == true
+            article: file.article, kind: found == nil ? .deleted : .renamed, to: found?.article)
+        let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true
         let ignoresLock = isSuspect && change.isCheckout != true
         if isHeld, found != nil, mayBeByHolder {
             // A rename by the holder is announced, and raises no alarm.
-            if watch.notices.markReported(.change(notice.outcome)) { emit(.broadcast(notice)) }
+            if notices.markReported(.change(notice.outcome)) { file.emit(.broadcast(notice)) }
         } else if isHeld || ignoresLock {
             raise(notice, under: lock, from: origin, isKept: isKept)
         }
@@ -71,69 +71,69 @@ extension Document {
         switch origin {
         case .local: true
         case .remote: false
-        case .unknown: isSafeToRead && change.newsroom.isHolderWatching
+        case .unknown: file.isSafeToRead && change.newsroom.isHolderWatching
         }
     }
 
     /// Moves this editor's programs and lock to the file's new name.
     private mutating func follow(to name: NewName, stamp: FileStamp?) {
-        guard isMine || !watch.own.programs.isEmpty, name.article != article else { return }
+        guard isMine || !own.programs.isEmpty, name.article != file.article else { return }
         var transfer = Transfer(
-            name: name, programs: watch.own.programs.filter { $0.closed == nil })
-        transfer.isOwnText = watch.writes.isOwnText || name.isRespelled
+            name: name, programs: own.programs.filter { $0.closed == nil })
+        transfer.isOwnText = writes.isOwnText || name.isRespelled
         // Do not move an agent's lock: it claims the new name itself, and a claim here would block
         // it.
-        if let lock = history.records?.lock, lock.holder.isSelf, lock.agentProgram == nil {
+        if let lock = file.history.records?.lock, lock.holder.isSelf, lock.agentProgram == nil {
             if lock.lasting == true {
-                emit(.moveClaim(lock, to: name.article))
-            } else if watch.own.programs.isEmpty {
+                file.emit(.moveClaim(lock, to: name.article))
+            } else if own.programs.isEmpty {
                 // Another program's session holds the old name. The new lock ends with that lock.
-                transfer.formerArticle = watch.own.takeFormerArticle() ?? article
-                watch.writes.rememberMove(to: name.article, stamp)
+                transfer.formerArticle = own.takeFormerArticle() ?? file.article
+                writes.rememberMove(to: name.article, stamp)
             }
         }
-        watch.own.removePrograms { $0.closed == nil }
-        emit(.transfer(transfer))
+        own.removePrograms { $0.closed == nil }
+        file.emit(.transfer(transfer))
     }
 
     /// Moves a program back to the old name's document if it has saved under that name again,
     /// because it did not notice the rename.
     mutating func returnToOldNames() {
-        for program in watch.own.programs {
+        for program in own.programs {
             guard let name = program.signs.oldName, let stamp = program.signs.oldNameStamp else {
                 continue
             }
             // An unchanged file under the old name means that the rename was undone, not a new
             // save.
             let isRenamedBack = stamp.hasSizeAndTime(of: file.stamp)
-            watch.own.removePrograms { $0.id == program.id }
-            emit(
+            own.removePrograms { $0.id == program.id }
+            file.emit(
                 .transfer(
                     Transfer(
-                        name: name, programs: [program], leftBehind: isRenamedBack ? nil : article))
+                        name: name, programs: [program], leftBehind: isRenamedBack ? nil : file.article))
             )
         }
     }
 
     mutating func receive(_ transfer: Transfer) {
-        watch.own.adopt(transfer.programs)
-        watch.writes.markText(isOwn: watch.writes.isOwnText || transfer.isOwnText)
+        own.adopt(transfer.programs)
+        writes.markText(isOwn: writes.isOwnText || transfer.isOwnText)
         if let article = transfer.leftBehind {
-            watch.writes.rememberMove(to: article, nil)
-            watch.writes.addMissedReport(canRead: isSafeToRead)
+            writes.rememberMove(to: file.article, nil)
+            writes.addMissedReport(canRead: file.isSafeToRead)
         }
-        guard let former = transfer.formerArticle, former != article else { return }
-        watch.own.mirror(former)
-        claim.request()
+        guard let former = transfer.formerArticle, former != file.article else { return }
+        own.mirror(former)
+        file.claim.request()
     }
 
     /// Warns the editor if her save has recreated a renamed file under its old name.
     mutating func warnOfSaveUnderOldName(isOwnSave: Bool) {
-        guard let moved = watch.writes.takeMove(), isOwnSave,
+        guard let moved = writes.takeMove(), isOwnSave,
             file.stamp?.hasSizeAndTime(of: moved.stamp) == false
         else {
             return
         }
-        alert(.savedUnderOldName(movedTo: moved.article))
+        file.alert(.savedUnderOldName(movedTo: moved.article))
     }
 }

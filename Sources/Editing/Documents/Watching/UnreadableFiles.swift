@@ -14,33 +14,33 @@ internal import BylineClient
 ///   possibly unsaved until the editor reloads or closes the file.
 /// - A save of the same size, within `DocumentLimits.lateTime` after a program has loaded or saved
 ///   the file, does not make that program stale.
-extension Document {
+extension Watcher {
     /// Whether inotify has reported a write since the file's last change was classified.
-    var wasWrittenHere: Bool { watch.writes.activity.wasDownloaded != nil }
+    var wasWrittenHere: Bool { writes.activity.wasDownloaded != nil }
 
     mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Progress {
-        guard age(of: watch.writes.lastTouched) > DocumentLimits.settle else { return .done }
+        guard age(of: writes.lastTouched) > DocumentLimits.settle else { return .done }
         if isKnownText(stamp) {
             accept(nil)
             return .done
         }
-        let notice = ChangeNotice(article: article, kind: .written, bytes: stamp.size)
+        let notice = ChangeNotice(article: file.article, kind: .written, bytes: stamp.size)
         let facts = facts(aboutUnread: change, notice)
         if facts.verdict == .overwrite, age(of: change.at) < alarmDelay(facts) { return .done }
-        let wasOutdated = watch.own.programs.contains {
+        let wasOutdated = own.programs.contains {
             $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)
         }
         markUnreadWrite(isMissed: facts.origin != .local && facts.verdict != .ownSave)
         accept(nil)
-        if facts.isHoldersText { watch.notices.holdersWrite = Timestamp(since1970: now.wall) }
+        if facts.isHoldersText { notices.holdersWrite = Timestamp(since1970: now.wall) }
         if facts.isReported, isMine { markAnnounced() }
-        watch.writes.markText(isOwn: facts.verdict == .ownSave)
-        warnOfSaveUnderOldName(isOwnSave: watch.writes.isOwnText || facts.isLastRevision)
+        writes.markText(isOwn: facts.verdict == .ownSave)
+        warnOfSaveUnderOldName(isOwnSave: writes.isOwnText || facts.isLastRevision)
         switch facts.verdict {
         case .expected: break
         case .ownSave:
-            watch.writes.touch(at: now.monotonic)
-            if wasOutdated { reportStaleSave(over: nil, from: nil) }
+            writes.touch(at: now.monotonic)
+            if wasOutdated { file.reportStaleSave(over: nil, from: nil) }
             queueOwnSave(
                 from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
@@ -54,7 +54,7 @@ extension Document {
     /// Whether the file is assumed to have the text that it had before, although its stamp differs.
     private func isKnownText(_ stamp: FileStamp) -> Bool {
         guard !wasWrittenHere, stamp.size == file.stamp?.size else { return false }
-        let mayBeLateTime = age(of: watch.writes.lastTouched) < DocumentLimits.lateTime
+        let mayBeLateTime = age(of: writes.lastTouched) < DocumentLimits.lateTime
         return stamp.modified == file.stamp?.modified || mayBeLateTime
     }
 
@@ -67,10 +67,10 @@ extension Document {
             holder: .init(isMe: wasMine, isColleague: newsroom.obstacle != nil), origin: origin,
             holderRecordsSaves: false)
         guard isLocal else {
-            facts.isReported = watch.notices.has(.change(notice.outcome))
+            facts.isReported = notices.has(.change(notice.outcome))
             return facts
         }
-        if !watch.own.programs.isEmpty, !isHeldByAgent, facts.holder != .colleague {
+        if !own.programs.isEmpty, !file.isHeldByAgent, facts.holder != .colleague {
             facts.isByOwnProgram = true
         }
         let hasReporter = newsroom.hasReporter || change.newsroom.hasReporter
@@ -100,36 +100,36 @@ extension Document {
     /// Takes the file's current state as known when this editor gets the lock. For an unreadable
     /// file, the previous holder's last save would otherwise look like an overwrite.
     mutating func acceptPredecessorsSave() {
-        guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
+        guard !file.isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
         if signs.stamp?.size != file.stamp?.size { markUnreadWrite(isMissed: true) }
         file.stamp = signs.stamp
-        watch.writes.skipChange(at: now.monotonic)
+        writes.skipChange(at: now.monotonic)
     }
 
     private mutating func markUnreadWrite(isMissed: Bool) {
-        watch.own.updatePrograms { $0.markUnreadWrite(isMissed: isMissed) }
+        own.updatePrograms { $0.markUnreadWrite(isMissed: isMissed) }
     }
 
     /// Reads the editor's last save to keep it and record its revision. Reading is safe only after
     /// the program has exited and before the lock is released.
     mutating func keepLastSave() -> Progress {
-        guard setup.access == .whenIdle, file.signs != nil, file.stamp != nil,
-            watch.writes.isOwnText,
-            !watch.own.programs.isEmpty
+        guard file.setup.access == .whenIdle, file.signs != nil, file.stamp != nil,
+            writes.isOwnText,
+            !own.programs.isEmpty
         else { return .done }
-        guard lookUp() == .done else { return .waiting }
-        watch.writes.markText(isOwn: false)
-        guard watch.own.state != .rewritten, !watch.own.programs.contains(where: \.signs.isRunning),
-            let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held
+        guard file.lookUp() == .done else { return .waiting }
+        writes.markText(isOwn: false)
+        guard own.state != .rewritten, !own.programs.contains(where: \.signs.isRunning),
+            let lock = file.history.records?.lock, lock.isEditorsOwn, lock.state == .held
         else { return .done }
         // After a manual claim, a program unknown to the watcher may still be saving.
-        if lock.lasting == true, !watch.lock.isFromColleague { return .done }
-        return ask(.lastSave, .read(isIdle: true))
+        if lock.lasting == true, !watchedLock.isFromColleague { return .done }
+        return file.ask(.lastSave, .read(isIdle: true))
     }
 
     mutating func keepAndQueueLastSave(_ content: FileContent?) {
-        guard let content, let claim = history.records?.lock?.claim else { return }
-        let isKept = keep(content, because: .saved)
-        queueSave(of: content.revision, from: nil, under: claim, isKept: isKept, isByProgram: false)
+        guard let content, let claim = file.history.records?.lock?.claim else { return }
+        let isKept = file.keep(content, because: .saved)
+        file.queueSave(of: content.revision, from: nil, under: file.claim, isKept: isKept, isByProgram: false)
     }
 }

@@ -2,30 +2,30 @@ internal import BylineClient
 
 /// Classifies a write to the file as this editor's save, the arrival of a colleague's save, or an
 /// overwrite that ignored the lock.
-extension Document {
+extension Watcher {
     mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileStamp)
         -> Progress
     {
         if change.isByOwnProgram != true { attribute(stamp) }
         let facts = facts(about: new, stamp)
         if awaitsExplanation(of: change, facts) { return .done }
-        if mayBeCheckout(change, facts) { return ask(.git, .askGit) }
+        if mayBeCheckout(change, facts) { return file.ask(.git, .askGit) }
 
         let old = file.content
-        let bases = watch.own.programs.map(\.base)
+        let bases = own.programs.map(\.base)
         accept(new, isOwnSave: facts.isSaveByOwnProgram)
         // After a save by the holder, forget the reported overwrites, so that a repetition of the
         // same overwrite raises a new alert.
-        if facts.isLastRevision { watch.notices.forgetChanges() }
-        if facts.isHoldersText { watch.notices.holdersWrite = Timestamp(since1970: now.wall) }
-        let isRecordedOwnSave = facts.isLastRevision && lastSave?.by.isSelf == true
+        if facts.isLastRevision { notices.forgetChanges() }
+        if facts.isHoldersText { notices.holdersWrite = Timestamp(since1970: now.wall) }
+        let isRecordedOwnSave = facts.isLastRevision && file.lastSave?.by.isSelf == true
         warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
         switch facts.verdict {
         case .expected: handleExpectedWrite(over: old, facts)
         case .ownSave: handleOwnSave(over: old, from: bases, change, facts)
         case .overwrite: handleOverwrite(of: old, facts)
         }
-        compareWithHistory()
+        file.compareWithHistory()
         return .done
     }
 
@@ -40,7 +40,7 @@ extension Document {
         if facts.verdict == .expected || isKnownLocalWrite { return false }
         // The watcher follows LibreOffice only while its extension is off, so no report will come.
         // Colleagues would take the delayed save for an overwrite.
-        let isOnlyOffice = watch.own.programs.allSatisfy { $0.program == .libreOffice }
+        let isOnlyOffice = own.programs.allSatisfy { $0.program == .libreOffice }
         if facts.holder == .me, facts.isSaveByOwnProgram, isOnlyOffice { return false }
         let waited = age(of: startOfWait(for: change))
         if facts.holder == .colleague || facts.hasReporter { return waited < revisionDelay }
@@ -53,8 +53,8 @@ extension Document {
     /// The wait counts from the first write, unless the writes may be the holder's saves. For
     /// example, a script that writes every second would otherwise delay the alert forever.
     private func startOfWait(for change: PendingChange) -> Duration {
-        let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != lastSave?.revision
-        let holderWritesThisFile = isMine || !setup.isCopy
+        let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != file.lastSave?.revision
+        let holderWritesThisFile = isMine || !file.setup.isCopy
         if hasNewRecord, holderWritesThisFile { return change.at }
         return change.unexplainedSince ?? change.at
     }
@@ -62,22 +62,22 @@ extension Document {
     /// Whether to ask git if it made the write. For example, a `git pull` while a colleague holds
     /// the article looks like an overwrite.
     private func mayBeCheckout(_ change: PendingChange, _ facts: WriteFacts) -> Bool {
-        guard setup.isCopy, change.isCheckout == nil else { return false }
+        guard file.setup.isCopy, change.isCheckout == nil else { return false }
         let ignoresLock = facts.verdict == .overwrite && facts.holder == .colleague
         return ignoresLock || facts.bypassesLastKnownLock
     }
 
     /// Records whether one of the editor's programs may have made the pending change.
     private mutating func attribute(_ stamp: FileStamp) {
-        guard !watch.own.programs.isEmpty else { return }
+        guard !own.programs.isEmpty else { return }
         let time = now.monotonic
         // On a share, assume a formatter only for a local write: a colleague's may look the same.
-        let isHere = setup.isCopy || origin == .local
-        let isByOwnProgram = watch.own.programs.contains { program in
+        let isHere = file.setup.isCopy || origin == .local
+        let isByOwnProgram = own.programs.contains { program in
             let mayBeFormatter = isHere && program.hasJustSaved(before: stamp)
             return program.mayHaveSaved(stamp, at: time) || mayBeFormatter
         }
-        watch.writes.updateChange(isByOwnProgram: isByOwnProgram)
+        writes.updateChange(isByOwnProgram: isByOwnProgram)
     }
 
     // MARK: After the verdict
@@ -94,13 +94,13 @@ extension Document {
         var base = old?.revision
         if facts.isSaveByOwnProgram, case let loaded?? = bases.first { base = loaded }
         let hasStaleWindow = bases.contains { $0 != old?.revision }
-        if hasStaleWindow || newsroom.obstacle != nil { keep(old, because: .replaced) }
-        if base != old?.revision, !watch.own.wasReportedOn, let save = othersSave(of: old?.revision)
+        if hasStaleWindow || newsroom.obstacle != nil { file.keep(old, because: .replaced) }
+        if base != old?.revision, !own.wasReportedOn, let save = file.othersSave(of: old?.revision)
         {
-            reportStaleSave(over: save, from: base)
+            file.reportStaleSave(over: save, from: base)
         }
-        let isKept = keep(file.content, because: .saved)
-        let mayBeWindowsText = facts.isSaveByOwnProgram && !watch.own.wasReportedOn
+        let isKept = file.keep(file.content, because: .saved)
+        let mayBeWindowsText = facts.isSaveByOwnProgram && !own.wasReportedOn
         if !mayBeWindowsText, base == old?.revision { base = unseenOwnSave(after: old) ?? base }
         queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
     }
@@ -108,17 +108,17 @@ extension Document {
     /// Returns a save that the editor's program has recorded, and that was replaced before the
     /// watcher read it. For example, a formatter runs a moment after Neovim has saved.
     private func unseenOwnSave(after old: FileContent?) -> String? {
-        guard let lastSave, lastSave.by.isSelf, lastSave.by.isThisEditor,
-            let old, lastSave.base == old.revision,
-            let written = old.stamp?.changed, written < lastSave.at.since1970
+        guard let lastSave, file.lastSave.by.isSelf, file.lastSave.by.isThisEditor,
+            let old, file.lastSave.base == old.revision,
+            let written = old.stamp?.changed, written < file.lastSave.at.since1970
         else { return nil }
-        return lastSave.revision
+        return file.lastSave.revision
     }
 
     /// Keeps the old and the new text as versions, and alerts the editor to the overwrite.
     private mutating func handleOverwrite(of old: FileContent?, _ facts: WriteFacts) {
-        let isKept = keep(old, because: .replaced)
-        keep(file.content, because: .conflicting)
+        let isKept = file.keep(old, because: .replaced)
+        file.keep(file.content, because: .conflicting)
         if isByAnotherEditor(facts) {
             let origin: TextOrigin =
                 switch facts.origin {
@@ -126,9 +126,9 @@ extension Document {
                 case .unknown: .writtenOver
                 default: .writtenElsewhere
                 }
-            storeConflict(heldText(old?.revision), text(revision, origin: origin))
+            file.storeConflict(file.heldText(old?.revision), file.text(revision, origin: origin))
         }
-        let notice = ChangeNotice(article: article, kind: .written, revision: revision)
+        let notice = ChangeNotice(article: file.article, kind: .written, revision: revision)
         raise(
             notice, under: lock, from: facts.origin, isKept: isKept, hasReporter: facts.hasReporter)
     }
@@ -139,7 +139,7 @@ extension Document {
     /// Vim and runs `sed` on it, she is warned, but both texts are hers.
     private func isByAnotherEditor(_ facts: WriteFacts) -> Bool {
         if facts.holder == .me { return facts.origin == .remote || facts.isReported }
-        return facts.origin == .local || setup.isCopy
+        return facts.origin == .local || file.setup.isCopy
     }
 
     mutating func queueOwnSave(
@@ -147,43 +147,43 @@ extension Document {
     ) {
         let ownClaim = claimOfSave(change, isByProgram: isByProgram)
         if ownClaim != nil {
-            watch.notices.forgetChanges()
-            watch.lock.restartReservation()
+            notices.forgetChanges()
+            watchedLock.restartReservation()
         }
-        queueSave(
+        file.queueSave(
             of: revision, from: base, under: ownClaim, isKept: isKept, isByProgram: isByProgram)
     }
 
     /// Returns the claim under which this editor made a save; nil for a save without the lock.
     private func claimOfSave(_ change: PendingChange, isByProgram: Bool) -> String? {
         // A save by the editor's program while her agent holds the lock is a save without the lock.
-        if isByProgram, isHeldByAgent { return nil }
+        if isByProgram, file.isHeldByAgent { return nil }
         return isMine ? lock?.claim : change.ownClaim
     }
 
     private mutating func handleExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
-        if watch.own.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
-            watch.writes.restart(with: file.stamp)
+        if own.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
+            writes.restart(with: file.stamp)
         }
-        if facts.isReported || !facts.holderRecordsSaves || !watch.writes.conflicts.isEmpty {
-            keep(old, because: .replaced)
+        if facts.isReported || !facts.holderRecordsSaves || !writes.conflicts.isEmpty {
+            file.keep(old, because: .replaced)
         }
-        if facts.predatesHandover { keep(file.content, because: .opened) }
+        if facts.predatesHandover { file.keep(file.content, because: .opened) }
         // A colleague held the article at the last contact. Keep this unknown text, because the
         // editor may have saved it in a program that leaves no marker.
-        let isKnown = revisions?.known.contains(revision ?? "") == true
+        let isKnown = file.revisions?.known.contains(revision ?? "") == true
         if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote, !isKnown {
-            keep(file.content, because: .conflicting)
+            file.keep(file.content, because: .conflicting)
         }
-        compareWithHistory()
-        guard let awaited = watch.notices.awaitedSave?.save, revisions != nil, missingSave == nil
+        file.compareWithHistory()
+        guard let awaited = notices.awaitedSave?.save, file.revisions != nil, file.missingSave == nil
         else {
             return
         }
-        watch.notices.stopExpecting()
+        notices.stopExpecting()
         let mayBeAwaitedSave = facts.isLastRevision || facts.origin == .remote || awaited.isUnnamed
         guard mayBeAwaitedSave, !newsroom.hasReporter else { return }
-        alert(.arrived(awaited))
+        file.alert(.arrived(awaited))
         markAnnounced()
     }
 
@@ -192,7 +192,7 @@ extension Document {
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
         // Count the write as made under the lock even if that has just ended, as with `byline
         // edit`.
-        let wasMine = isMine || watch.writes.change?.ownClaim != nil
+        let wasMine = isMine || writes.change?.ownClaim != nil
         var facts = WriteFacts(
             holder: .init(isMe: wasMine, isColleague: newsroom.colleaguesLock != nil))
         facts.origin = origin
@@ -208,56 +208,56 @@ extension Document {
         // Another local program's write counts as an overwrite only while the buffer has unsaved
         // changes. Otherwise nothing is lost, and it may be a formatter.
         facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
-        let isAwaitedSave = isKnown(new) && watch.notices.awaitedSave != nil
+        let isAwaitedSave = isKnown(new) && notices.awaitedSave != nil
         // While the daemon is unreachable, raise no alarm: the program may have recorded this save.
-        let mayBeRecordedUnseen = facts.hasReporter && revisions == nil
+        let mayBeRecordedUnseen = facts.hasReporter && file.revisions == nil
         facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(stamp)
         facts.predatesHandover = predatesHandover(stamp)
         return facts
     }
 
     private var isWrittenByOwnProgram: Bool? {
-        let isByOwnProgram = watch.writes.change?.isByOwnProgram
+        let isByOwnProgram = writes.change?.isByOwnProgram
         // An agent leaves no marker, so a write that no marker explains may be the agent's save.
-        if isHeldByAgent, isByOwnProgram == false { return nil }
+        if file.isHeldByAgent, isByOwnProgram == false { return nil }
         return isByOwnProgram
     }
 
     /// Whether the last write was not a sync tool's download, where every download is recognized.
     private var isNoDownload: Bool {
-        setup.recognizesArrivals && watch.writes.activity.wasDownloaded == false
+        file.setup.recognizesArrivals && writes.activity.wasDownloaded == false
     }
 
     /// Whether a local program made the write, and no missed event can hide a later download.
-    private var isCertainlyLocal: Bool { isNoDownload && !watch.writes.activity.hasGap }
+    private var isCertainlyLocal: Bool { isNoDownload && !writes.activity.hasGap }
 
     /// Whether the article's history has this content's revision.
     private func isKnown(_ content: FileContent) -> Bool {
-        revisions?.known.contains(content.revision) == true
+        file.revisions?.known.contains(content.revision) == true
     }
 
     private func isReportedAsOverwrite(_ new: FileContent) -> Bool {
         // A local save is new even if its text equals one that was reported as an overwrite.
         if isNoDownload, isWrittenByOwnProgram == true { return false }
-        return watch.notices.has(.change(new.revision))
+        return notices.has(.change(new.revision))
     }
 
     private func isLastRevision(_ new: FileContent) -> Bool {
         // Treat a merge's result as the last save, although it is recorded only after the write.
-        let isNewMerge = !isKnown(new) && merge(into: new.revision) != nil
-        return lastSave?.revision == new.revision || isNewMerge
+        let isNewMerge = !isKnown(new) && file.merge(into: new.revision) != nil
+        return file.lastSave?.revision == new.revision || isNewMerge
     }
 
     /// Whether a local program wrote a new text while the last known lock kept this editor out.
     private func bypassesLastKnownLock(_ new: FileContent) -> Bool {
         guard newsroom.obstacle != nil, isCertainlyLocal else { return false }
-        return !isKnown(new) && watch.writes.change?.isCheckout != true
+        return !isKnown(new) && writes.change?.isCheckout != true
     }
 
     /// Whether the file on a share was written before a colleague passed the lock to this editor.
     private func predatesHandover(_ stamp: FileStamp) -> Bool {
-        guard !setup.isCopy, watch.lock.isFromColleague, let lock else { return false }
-        let wasSeenBeforeClaim = watch.writes.change?.ownClaim == nil
+        guard !file.setup.isCopy, watchedLock.isFromColleague, let lock else { return false }
+        let wasSeenBeforeClaim = writes.change?.ownClaim == nil
         return wasSeenBeforeClaim || stamp.changed < lock.since.since1970
     }
 
@@ -268,16 +268,16 @@ extension Document {
     private func mayArriveLate(_ new: FileContent, _ stamp: FileStamp, under lock: Lock) -> Bool {
         // A new file has overwritten nothing, unless the holder's text is known to differ.
         if file.content == nil, lock.openedRevision == nil { return true }
-        guard setup.isCopy else { return false }
+        guard file.setup.isCopy else { return false }
         if isKnown(new) || mayBeGuestSave(stamp) { return true }
-        if watch.writes.change?.isCheckout == true { return true }
+        if writes.change?.isCheckout == true { return true }
         if let opened = lock.openedRevision { return opened == new.revision }
         return stamp.modified < lock.since.since1970
     }
 
     /// Whether a write without a record cannot be a save by the colleague who holds the lock.
     private func wouldHaveRecordedSave(holderOf lock: Lock) -> Bool {
-        let recordsRevisions = setup.isCopy || !lock.savesWithoutRevision
+        let recordsRevisions = file.setup.isCopy || !lock.savesWithoutRevision
         if newsroom.isHolderWatching, recordsRevisions { return true }
         // A guest's saves arrive as downloads, so a local write cannot be hers.
         return newsroom.isHolderHostedElsewhere && isCertainlyLocal
@@ -286,7 +286,7 @@ extension Document {
     /// Whether a new text may be a guest's save that has just been synced. This is judged by its
     /// modification time, which sync tools preserve.
     private func mayBeGuestSave(_ stamp: FileStamp) -> Bool {
-        guard let save = revisions?.guestSave, setup.isCopy else { return false }
+        guard let save = file.revisions?.guestSave, file.setup.isCopy else { return false }
         let previous = file.stamp?.modified ?? .zero
         let latest = save.at.since1970 + DocumentLimits.fileClockLag
         return previous < stamp.modified && stamp.modified < latest

@@ -1,0 +1,214 @@
+internal import BylineClient
+
+/// The role of the folder watcher, which observes programs only through their markers. It follows a
+/// file that is open on this machine, or held by anybody.
+struct Watcher: DocumentRole {
+    private enum Phase { case awaitingFile, watching, abandoned }
+
+    var file: TrackedFile
+    var own = OwnDocument()
+    var watchedLock = WatchedLock()
+    var notices = Notices()
+    var writes = FileWrites()
+    private var phase: Phase
+    /// Whether the latest scan still needs to be processed.
+    private var isScanNew = false
+
+    /// - Parameter isNew: whether the file was created while somebody held the article. Its first
+    ///   content then counts as a change.
+    init(_ file: TrackedFile, isNew: Bool) {
+        self.file = file
+        phase = isNew ? .watching : .awaitingFile
+    }
+
+    // MARK: What the shell reads
+
+    var isFinished: Bool {
+        guard lock == nil, watchedLock.shown.lock == nil else { return false }
+        guard own.programs.isEmpty, own.formerArticle == nil else { return false }
+        guard file.claim.session == .none, file.claim.save == nil else { return false }
+        guard notices.awaitedSave == nil, writes.change == nil else { return false }
+        return file.conflictFiles.isEmpty
+    }
+
+    var isSettling: Bool {
+        guard newsroom.isLive, file.claim.isHeld else { return false }
+        return writes.change != nil || own.programs.contains(where: \.isClosing)
+    }
+
+    var shownLock: Lock? { file.stamp == nil ? nil : watchedLock.shown.lock }
+
+    var warnings: [String] {
+        guard notices.has(.failingClaim), let problem = file.claim.problem else { return [] }
+        let alert = Alert.unprotected(cause: problem)
+        return [alert.text(about: file.article, now: Timestamp(since1970: now.wall))]
+    }
+
+    func needsFreshListing(for lock: Lock?) -> Bool {
+        writes.change != nil || lock?.holder.member != watchedLock.tenure.member
+            || own.programs.contains { $0.closed != nil }
+    }
+
+    // MARK: Observations
+
+    mutating func apply(_ observation: Observation) {
+        switch observation {
+        case .scan(let scan):
+            if let change = file.apply(observation) { react(to: change) }
+            isScanNew = true
+            own.update(with: scan, quietTime: file.setup.quietTime, at: now)
+            if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
+        case .readerFound: notices.schedule(.holder)
+        case .reported(let notice, let by): handleChangeNotice(notice, by: by)
+        case .received(let transfer): receive(transfer)
+        case .unwatched: phase = .abandoned
+        case .read(let content) where file.question == .change:
+            file.question = nil
+            attachToPendingChange(content)
+        case .read(let content) where file.question == .lastSave:
+            file.question = nil
+            keepAndQueueLastSave(content)
+        case .foundName(let name):
+            file.question = nil
+            writes.updateChange(newName: name)
+        case .askedGit(let isCommitted):
+            file.question = nil
+            writes.updateChange(isCheckout: isCommitted)
+        default: if let change = file.apply(observation) { react(to: change) }
+        }
+    }
+
+    private mutating func react(to change: ClaimChange) {
+        switch change {
+        case .yield: break
+        case .lapsed:
+            notices.schedule(.holder)
+            notices.forget(.loss)
+        // The watcher raises no alert for a lost lock, because the daemon notifies the desktop.
+        case .lost where newsroom.obstacle == nil: notices.markReported(.loss)
+        case .lost: notices.forget(.loss)
+        case .released:
+            // After `byline give`, the colleague's lock may have been seen before this event.
+            if newsroom.colleaguesLock != nil, own.hasUnsavedChanges(at: now.monotonic) {
+                notices.schedule(.holder)
+            }
+        }
+    }
+
+    // MARK: Steps
+
+    mutating func advance() {
+        guard file.request == nil else { return }
+        guard phase != .abandoned else { return abandon() }
+        guard begin() == .done else { return }
+        if exchange(&isScanNew, with: false) {
+            returnToOldNames()
+            detectSaveAs()
+            takePrograms()
+            takeHolder()
+            if file.signs != nil { compareWithLastScan() }
+        }
+        guard file.signs == nil || judgeChange() == .done else { return }
+        storeBases()
+        guard placeSave() == .done, updateClaim() == .done, reportReplacements() == .done else {
+            return
+        }
+        watchedLock.setLastOwnClaim(isMine ? lock?.claim : nil)
+        guard file.signs != nil else { return }
+        warnOfHolder()
+        guard warnOfStaleCopy() == .done, updateShownLock() == .done, guardSaves() == .done,
+            warnOfOutdatedText() == .done, reportConflicts() == .done
+        else { return }
+        _ = recordRevert()
+    }
+
+    /// Starts watching at the first scan that can see the folder.
+    private mutating func begin() -> Progress {
+        guard let signs = file.signs, phase == .awaitingFile else { return .done }
+        phase = .watching
+        writes.begin(with: signs.stamp, at: now.monotonic)
+        return file.readIfChanged()
+    }
+
+    private mutating func placeSave() -> Progress {
+        let placement = file.placeSave(mayShareAgentsLock: true)
+        if case .broadcast(let notice) = placement { notices.markReported(.change(notice.outcome)) }
+        return placement == .waiting ? .waiting : .done
+    }
+
+    /// Requests a claim for each program that has just opened or first changed the document.
+    private mutating func takePrograms() {
+        for index in own.programs.indices {
+            if own[index].takeFirstChange() {
+                file.claim.request()
+                if newsroom.obstacle != nil { notices.schedule(.holder) }
+            }
+            guard own[index].takeOpening() else { continue }
+            own[index].findBase(at: file.signs?.stamp, file)
+            file.keep(file.content, because: .opened)
+            file.claim.request()
+            notices.schedule(.holder, .staleCopy)
+        }
+        own.advance()
+        guard !own.programs.isEmpty else { return }
+        file.scanAgain(within: DocumentLimits.pollPause)
+        if own.programs.contains(where: \.isClosing) {
+            file.scanAgain(within: DocumentLimits.busyPause)
+        }
+    }
+
+    /// Resets the warnings when the article's holder has changed, and keeps the file as a version
+    /// when this editor gets the lock.
+    private mutating func takeHolder() {
+        guard newsroom.isLive else { return }
+        let earlier = watchedLock.follow(lock)
+        if earlier == .unknown {
+            recoverMissedSave()
+            recoverQuickSave()
+        }
+        guard earlier.member != lock?.holder.member else { return }
+        // Remember which changes were reported until a pending change is classified, because that
+        // change belongs to the previous lock.
+        if writes.change == nil { notices.forgetChanges() }
+        notices.forgetHolder()
+        if earlier.member != nil { writes.takeMove() }
+        // Warn an editor who released the lock with unsaved changes that a colleague now holds it.
+        // After a loss, the daemon has already notified her.
+        if lock != nil, !isMine, !file.claim.isHeld, !notices.forget(.loss),
+            own.hasUnsavedChanges(at: now.monotonic)
+        {
+            notices.schedule(.holder)
+        }
+        guard isMine else { return }
+        notices.forget(.loss)
+        acceptPredecessorsSave()
+        file.keep(file.content, because: .opened)
+        notices.schedule(.staleCopy)
+    }
+
+    /// Records a write that followed a manual claim so quickly that the watcher did not see it.
+    private mutating func recoverQuickSave() {
+        guard let lock, lock.isClaimedByHand, own.programs.isEmpty, let stamp = file.stamp,
+            let revision, revision != lock.lastRevision?.revision
+        else { return }
+        let start = lock.since.since1970 - DocumentLimits.fileClockLag
+        // After a take-over, the write may be the previous holder's, so do not record it.
+        let followsColleague = lock.handover.map { !$0.from.isSelf && $0.state.isUnsaved } == true
+        guard stamp.modified >= start, stamp.changed >= start,
+            stamp.changed - start < DocumentLimits.quickSave, !followsColleague
+        else { return }
+        let isKept = file.keep(file.content, because: .saved)
+        file.queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept, isByProgram: false)
+    }
+
+    /// Records what the editor has saved while the watcher was restarting.
+    private mutating func recoverMissedSave() {
+        guard let lock, lock.isEditorsOwn, !own.programs.isEmpty,
+            let opened = lock.openedRevision,
+            let revision, ![opened, lock.lastRevision?.revision].contains(revision)
+        else { return }
+        let isKept = file.keep(file.content, because: .saved)
+        own.updatePrograms { $0.setBase(to: revision) }
+        file.queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept)
+    }
+}

@@ -49,7 +49,7 @@ final class RecentEvents: Sendable {
 
 extension Views {
     fileprivate var currentSnapshot: Snapshot {
-        let listed = state.locking.claims.lockTable.contests
+        let listed = state.contests
             .compactMap { $1.lock != nil || !$1.pending.isEmpty ? $0 : nil }
             .sorted().prefix(NewsroomAPILimits.devToolsLocks)
         return Snapshot(

@@ -118,7 +118,7 @@ public struct Refresher: Service {
         }
         // Scanning a thousand locks would block the node's loop, but a short scan takes less
         // time than waking another thread.
-        let size = state.locking.claims.lockTable.contests.count + state.roster.members.count
+        let size = state.contests.count + state.roster.members.count
         let isShort = size <= NewsroomAPILimits.shortScan
         let (visible, news) = isShort ? await scan() : await runOffLoop(scan)
         last = visible
@@ -140,8 +140,8 @@ public struct Refresher: Service {
         var visible = VisibleState()
         visible.subscriptionCount = hub.subscriptionCount
         visible.daemon = await newsroom.summary(of: state)
-        visible.locks.reserveCapacity(state.locking.claims.lockTable.contests.count)
-        for (article, contest) in state.locking.claims.lockTable.contests {
+        visible.locks.reserveCapacity(state.contests.count)
+        for (article, contest) in state.contests {
             visible.locks[article] = VisibleLock(article, contest, in: state)
         }
         for id in state.roster.orderedIDs {

@@ -78,9 +78,8 @@ final class FolderRegistry: Sendable {
     /// Returns nil if no watcher is running.
     private func folders(in state: NewsroomState) -> [FolderReport]? {
         contents.withLock { contents in
-            contents.session.flatMap { state.locking.sessionTable.sessions[$0] }.map { _ in
-                contents.folders
-            }
+            guard let session = contents.session, state.hasSession(session) else { return nil }
+            return contents.folders
         }
     }
 }

@@ -39,9 +39,7 @@ struct Reminders {
     mutating func checkOpenings(in state: NewsroomState) -> [Event] {
         var events: [Event] = []
         for (article, opening) in openings {
-            let isViewed = state.locking.sessionTable.sessions.values.contains {
-                $0.viewing.contains(article)
-            }
+            let isViewed = state.viewedArticles.contains(article)
             let age = state.now.monotonic - opening.time
             if isViewed || opening.wasViewed || state.ownClaim(of: article) != opening.claim {
                 openings[article] = nil
@@ -61,7 +59,7 @@ struct Reminders {
     /// Returns one event in a run, when she works while her colleagues may have moved.
     mutating func checkMove(_ warning: DaemonWarning?, in state: NewsroomState) -> Event? {
         guard let warning, warning.code == .colleaguesMoved, !hasWarnedOfMove else { return nil }
-        let isViewing = state.locking.sessionTable.sessions.values.contains { !$0.viewing.isEmpty }
+        let isViewing = !state.viewedArticles.isEmpty
         let isHolding = !state.locking.claims.heldArticles.isEmpty
         guard hasOpenedDocument || isViewing || isHolding else { return nil }
         hasWarnedOfMove = true
@@ -95,7 +93,7 @@ struct Reminders {
 
 extension NewsroomState {
     fileprivate func ownClaim(of article: ArticleID) -> StampID? {
-        locking.claims.lockTable.contests[article]?.contenders[member]?.claim.id
+        claim(of: article, by: member)?.id
     }
 }
 

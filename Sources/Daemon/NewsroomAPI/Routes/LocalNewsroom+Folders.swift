@@ -77,7 +77,7 @@ extension LocalNewsroom {
             try text("name", folder.name, NewsroomLimits.folderNameBytes)
         }
         guard let session = try sessionID(request.session),
-            await node.read({ $0.locking.sessionTable.sessions[session] != nil })
+            await node.read({ $0.hasSession(session) })
         else { throw .noSession(request.session) }
         folders.replace(with: request.folders, from: session)
         sinks.notifier?.learnNames(from: request.folders)

@@ -76,7 +76,7 @@ extension Views {
     var devices: [Device] {
         state.roster.orderedIDs.compactMap { other in
             guard other != state.member else { return nil }
-            let isVouched = state.locking.sessionTable.ownDevices.contains(other)
+            let isVouched = state.vouches(for: other)
             let isOffered = state.locking.claims.linkedDevices(by: other).contains(state.member)
             guard isVouched || isOffered else { return nil }
             return Device(
@@ -114,7 +114,7 @@ extension Views {
 
     /// Returns whether this member and `other` have both confirmed that they are the same editor.
     func isOwn(_ other: MemberID) -> Bool {
-        state.locking.sessionTable.ownDevices.contains(other)
+        state.vouches(for: other)
             && state.locking.claims.linkedDevices(by: other).contains(state.member)
     }
 }

@@ -104,7 +104,7 @@ extension LocalNewsroom {
         while true {
             let (articles, isOver) = try await ask(.endSession(id)) { reply, state in
                 guard case .session(let articles) = reply else { return ([String]?.none, true) }
-                return (articles.map(\.description), state.locking.sessionTable.sessions[id] == nil)
+                return (articles.map(\.description), !state.hasSession(id))
             }
             if let articles { released = (released ?? []) + articles }
             if isOver { break }
@@ -128,7 +128,7 @@ extension LocalNewsroom {
             $0.unverified = unverified.map(\.description)
         }
         let losses = state.locking.claims.unseenLosses.filter {
-            state.locking.sessionTable.sessions(thatLost: $0.claim).contains(id)
+            state.sessions(thatLost: $0.claim).contains(id)
         }
         // A colleague's flood costs none of these events, and must not close the session.
         return hub.subscribe(

@@ -207,10 +207,10 @@ extension Views {
 
     private func asked(_ claim: Claim) -> LockAnswer {
         let (article, lock) = (claim.article, lock(claim))
-        let ask = state.locking.waitQueue.waits[article]?.wish.ask
-        let seconds = ask.map { Int($0.within.milliseconds / 1_000) }
+        let wish = state.ownWait(for: article)
+        let seconds = wish?.ask.map { Int($0.within.milliseconds / 1_000) }
         let time = seconds.map(Wording.terminal.length(seconds:)) ?? "some time"
-        let outlook = state.locking.waitQueue.waits[article].map { self.outlook(for: $0.wish) }
+        let outlook = wish.map(self.outlook)
         var answer = LockAnswer(
             .asked,
             "you asked \(lock.holder) for \(article); they have \(time) to answer; "

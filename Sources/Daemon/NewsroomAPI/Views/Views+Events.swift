@@ -160,8 +160,7 @@ extension Views {
         let names = waiters.map { "\($0.who)\($0.asks ? " (asks)" : "")" }
         let who = names.isEmpty ? "nobody" : names.joined(separator: ", ")
         return Event(.line, "in line for \(article): \(who)", of: "\(article)") {
-            $0.desk =
-                state.locking.claims.lockTable.contests[article]?.deciding?.claim.desk?.description
+            $0.desk = state.contests[article]?.deciding?.claim.desk?.description
             $0.line = waiters
             $0.lock = lock(of: article)
         }
@@ -193,8 +192,8 @@ extension Views {
             let text = "you took over \(claim.article)" + handoverRemark(claim)
             return event(.given, text, of: claim) { $0.reason = .takenOver }
         }
-        let contenders = state.locking.claims.lockTable.contests[claim.article]?.contenders
-        let isUnanswered = giver.flatMap { contenders?[$0] }?.claim.loss?.reason == .unanswered
+        let given = giver.flatMap { state.claim(of: claim.article, by: $0) }
+        let isUnanswered = given?.loss?.reason == .unanswered
         let text = giver.map {
             isUnanswered
                 ? "\(holder($0)) did not answer, so \(claim.article) is yours"
@@ -282,8 +281,7 @@ extension Views {
             let count = Int(span.milliseconds / 1_000)
             let time = Wording.terminal.length(seconds: count)
             seconds = count
-            let line =
-                state.locking.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"
+            let line = state.ownWait(for: answer.article) == nil ? "" : "; you stay in line"
             (word, text) = (.later, "\(holder) will hand over \(article) in \(time)\(said)\(line)")
         }
         return Event(.answered, text, of: article) {

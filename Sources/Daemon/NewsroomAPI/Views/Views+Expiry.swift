@@ -8,7 +8,7 @@ extension Views {
     func expiry(_ heard: ReceivedAnswer) -> Event {
         let article = heard.answer.article
         let lock = lock(of: article)
-        let isInLine = state.locking.waitQueue.waits[article] != nil
+        let isInLine = state.ownWait(for: article) != nil
         var text = "your request for \(article) expired"
         if lock?.holder.isSelf != true {
             text += isInLine ? ", but you are still in line" : ", and you are no longer in line"

@@ -60,8 +60,7 @@ extension Views {
     /// Describes the text's state since a loss: whether unsaved changes remain on this machine, and
     /// who has saved it since.
     func aftermath(of notice: Notice) -> String {
-        let contenders = state.locking.claims.lockTable.contests[notice.article]?.contenders
-        guard let mine = contenders?[state.member]?.claim, mine.id == notice.claim, !mine.isHeld
+        guard let mine = state.claim(of: notice.article, by: state.member), mine.id == notice.claim, !mine.isHeld
         else { return "" }
         let saved = laterSave(than: mine).map { "\($0.by) has saved \($0.what) since" }
         guard mine.isUnsaved else { return saved.map { "; " + $0 } ?? "" }
@@ -81,9 +80,7 @@ extension Views {
             )
         }
         // order-free: a maximum
-        let last = state.locking.claims.lockTable.contests[mine.article]?.contenders.values.map(
-            \.claim
-        )
+        let last = state.contests[mine.article]?.contenders.values.map(\.claim)
         .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
         return last.map { (holder($0.member), "it") }
     }
@@ -97,9 +94,7 @@ extension Views {
             $0.to = holder(heir)
             $0.seconds = seconds
             $0.lock = self.lock(of: lock.article)
-            $0.sessions =
-                state.locking.sessionTable.claimOwners[lock.article]?.sessions.map(\.description)
-                ?? []
+            $0.sessions = state.owners(of: lock.article)?.sessions.map(\.description) ?? []
         }
     }
 

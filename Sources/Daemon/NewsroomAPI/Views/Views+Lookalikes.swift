@@ -3,29 +3,16 @@ internal import Newsroom
 internal import Replication
 
 extension Views {
-    /// Returns the claims of ids that look like the article's, sorted.
-    private func similarClaims(to article: ArticleID) -> [Claim] {
-        var similar: [Claim] = []
-        // order-free: sorted below
-        for other in state.locking.claims.lockTable.lookalikes[article] where other != article {
-            guard let contest = state.locking.claims.lockTable.contests[other],
-                let claim = contest.lock?.claim ?? contest.pending.first
-            else { continue }
-            similar.append(claim)
-        }
-        return similar.sorted { $0.article < $1.article }
-    }
-
     /// Names the similar articles that are held, one sentence each.
     func similarLocks(to article: ArticleID) -> [String] {
-        similarClaims(to: article).prefix(NewsroomAPILimits.namedMembers).map {
+        state.claims(similarTo: article).prefix(NewsroomAPILimits.namedMembers).map {
             "a similar article, \($0.article), is held by \(holder(of: $0))"
         }
     }
 
     /// The colleagues' claims that ``similarLocksWarning(for:in:)`` names.
     func colleaguesClaims(similarTo article: ArticleID) -> ArraySlice<Claim> {
-        similarClaims(to: article).filter { $0.member != state.member }.prefix(
+        state.claims(similarTo: article).filter { $0.member != state.member }.prefix(
             NewsroomAPILimits.namedMembers)
     }
 

@@ -13,8 +13,7 @@ extension Views {
             words = TimedText(words.text + " at ", since, now: timestamp(state.now.wall)).then(
                 saying(winner?.reason))
         }
-        let own = state.locking.claims.lockTable.contests[notice.article]?.contenders[state.member]?
-            .claim
+        let own = state.claim(of: notice.article, by: state.member)
         let terminal = Wording(terminalAbout: "\(notice.article)", now: timestamp(state.now.wall))
         let advice = who.flatMap { absence(of: $0, holding: notice.article, in: terminal) }
         let text = terminal.join([words.text + aftermath(of: notice), advice])
@@ -31,8 +30,7 @@ extension Views {
             $0.reason = .init(notice.reason)
             $0.why = winner?.reason?.description
             $0.since = since
-            $0.sessions = state.locking.sessionTable.sessions(thatLost: notice.claim).map(
-                \.description)
+            $0.sessions = state.sessions(thatLost: notice.claim).map(\.description)
             $0.session = $0.sessions?.first
             $0.notice = "\(notice.claim)"
             $0.at = timestamp(notice.at)
@@ -72,8 +70,7 @@ extension Views {
 
     /// Returns the member to whom this daemon handed the article after an unanswered ask.
     private func recipient(of notice: Notice) -> Holder? {
-        let last = state.locking.claims.lockTable.contests[notice.article]?.contenders[
-            state.member]?.claim
+        let last = state.claim(of: notice.article, by: state.member)
         return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
     }
 

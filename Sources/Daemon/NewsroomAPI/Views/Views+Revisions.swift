@@ -20,8 +20,7 @@ extension Views {
 
     /// Names an agent for as long as the claim under which it saved is its member's latest.
     func author(of revision: Newsroom.Revision, _ article: ArticleID) -> Holder {
-        let claim = state.locking.claims.lockTable.contests[article]?.contenders[revision.member]?
-            .claim
+        let claim = state.claim(of: article, by: revision.member)
         let isUnderClaim = claim?.term == revision.position?.term
         return holder(revision.member, agent: isUnderClaim ? claim?.agent?.description : nil)
     }

@@ -66,9 +66,7 @@ struct Views {
             var waiter = Waiter(
                 who: holder(wish.member, agent: wish.agent?.description),
                 note: wish.note?.description, asks: wish.ask != nil)
-            if [wish.member, state.locking.claims.lockTable.lock(of: article)?.member].contains(
-                state.member)
-            {
+            if [wish.member, state.heldClaim(of: article)?.member].contains(state.member) {
                 waiter.message = wish.ask?.message?.description
             }
             return waiter
@@ -117,9 +115,7 @@ struct Views {
         lock.changes = claim.correctedChanges.map { changes($0, of: claim.member) }
         lock.handover = state.locking.handover(before: claim).map(report)
         lock.away = away(claim.member)
-        if claim.member == state.member,
-            state.locking.sessionTable.claimOwners[claim.article]?.isLasting ?? true
-        {
+        if claim.member == state.member, state.owners(of: claim.article)?.isLasting ?? true {
             lock.lasting = true
         }
         lock.opaqueContext = claim.context.map { OpaqueContext(JSONText(checked: $0)) }
@@ -151,7 +147,7 @@ struct Views {
 
     /// Returns the locks and pending claims of a desk, or of all articles if `desk` is nil.
     func locks(desks: [String] = [], among articles: [ArticleID]? = nil) -> [Lock] {
-        let wanted = articles ?? state.locking.claims.lockTable.contests.keys.sorted()
+        let wanted = articles ?? state.contests.keys.sorted()
         let all = wanted.flatMap { locks(of: $0) }
         return desks.isEmpty ? all : all.filter { $0.desk.map(desks.contains) == true }
     }
@@ -192,7 +188,7 @@ struct Views {
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
-            state.locking.claims.lockTable.contests[article]?.lock?.claim.correctedChanges
+            state.heldClaim(of: article)?.correctedChanges
                 .map { ("\(article)", changes($0, of: member)) }
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }
@@ -203,10 +199,7 @@ struct Views {
     private func agents(_ articles: [ArticleID]) -> [BylineClient.Presence.AgentWork] {
         var work: [String: [String]] = [:]
         for article in articles {
-            guard let agent = state.locking.claims.lockTable.contests[article]?.lock?.claim.agent
-            else {
-                continue
-            }
+            guard let agent = state.heldClaim(of: article)?.agent else { continue }
             work[agent.description, default: []].append(article.description)
         }
         return work.sorted { $0.key < $1.key }
@@ -219,7 +212,7 @@ struct Views {
         state.locking.presence.compactMap { view in
             guard !desks.isEmpty else { return presence(view) }
             let editing = view.editing.filter { article in
-                let desk = state.locking.claims.lockTable.lock(of: article)?.desk
+                let desk = state.heldClaim(of: article)?.desk
                 return desk.map { desks.contains($0.description) } == true
             }
             return editing.isEmpty ? nil : presence(view, editing: editing)

@@ -18,9 +18,7 @@ public struct ClaimLayer: Hashable, Sendable {
     var ackRetries = AckRetries()
     var rivalries = Rivalries()
     var overlaps = Overlaps()
-    /// The first claims of the held tenures that were still marked as cut off when they met a
-    /// marked rival. They lose that mark afterwards, although it decided nothing.
-    var markedInTies: [ArticleID: Set<StampID>] = [:]
+    var cutOffTies = CutOffTies()
     /// What this node may have missed while it was away.
     var verification = ClaimVerification()
     /// The latest saves of every article, and the revisions that this member's editor works from.

@@ -14,7 +14,7 @@ final class Winners: Checker {
         let began: Instant
         /// The held tenures that the claimant knew of when she claimed.
         var passed: [History] = []
-        var isMarked: Bool
+        var wasMadeCutOff: Bool
         /// The term in which a majority first acknowledged it while no rival was contending.
         var established: Term?
         /// When its node first knew each held rival.
@@ -25,12 +25,12 @@ final class Winners: Checker {
         var isUncertain = false
 
         init(_ claim: Claim, at now: Instant) {
-            (first, began, isMarked) = (claim, now, claim.wasCutOff == true)
+            (first, began, wasMadeCutOff) = (claim, now, claim.wasCutOff == true)
         }
 
         /// The lower value must win.
         var rank: (UInt64, Int, StampID) {
-            (established?.number ?? .max, isMarked ? 1 : 0, first.id)
+            (established?.number ?? .max, wasMadeCutOff ? 1 : 0, first.id)
         }
 
         func hasPassed(_ other: History?) -> Bool { passed.contains { $0 === other } }
@@ -95,7 +95,7 @@ final class Winners: Checker {
         }
         byClaim[claim.id] = history
         held[host.index, default: [:]][claim.article] = claim.isHeld ? history : nil
-        history.isMarked = claim.wasCutOff == true
+        history.wasMadeCutOff = claim.wasCutOff == true
         if claim.revision != history.first.revision || claim.changes?.state == .saved {
             history.hasSaved = true
         }
@@ -135,8 +135,8 @@ final class Winners: Checker {
         guard !claim.isHeld, claim.offer == nil, let other = byClaim[claim.id], !other.isUncertain,
             let release = other.release
         else { return false }
-        if other.isMarked, !other.hasSaved { return true }
-        return areClocksRight && !loser.isMarked && loser.began - release.at > .milliseconds(1)
+        if other.wasMadeCutOff, !other.hasSaved { return true }
+        return areClocksRight && !loser.wasMadeCutOff && loser.began - release.at > .milliseconds(1)
     }
 
     private func isTrue(_ reason: LossReason, _ loser: History, _ winner: History) -> Bool {

@@ -117,8 +117,8 @@ public enum AdvisoryPolicy {
     private static func isHarmless(_ release: Claim, to mine: Claim, knowing node: HolderKnowledge)
         -> Bool
     {
-        if release.isMarked, !release.reportsOwnSave { return true }
-        return !mine.isMarked && node.earlierReleases.contains(release.id)
+        if release.wasMadeCutOff, !release.reportsOwnSave { return true }
+        return !mine.wasMadeCutOff && node.earlierReleases.contains(release.id)
     }
 
     private static func isSenior(
@@ -128,7 +128,7 @@ public enum AdvisoryPolicy {
         guard winner.origin.term > mine.origin.term else { return true }
         // A later tenure knew more. It yields only to a holder who has not been away.
         guard winner.origin.established == nil, !winner.answers(mine.id) else { return false }
-        let onlyWinnerWasCutOff = winner.isMarked && !mine.isMarked && !isPassed
+        let onlyWinnerWasCutOff = winner.wasMadeCutOff && !mine.wasMadeCutOff && !isPassed
         return node.isInformed || onlyWinnerWasCutOff
     }
 
@@ -145,13 +145,13 @@ public enum AdvisoryPolicy {
 }
 
 extension Claim {
-    var isMarked: Bool { wasCutOff == true }
+    var wasMadeCutOff: Bool { wasCutOff == true }
 
     /// The earliest claim of its own member that it names, or else itself.
     var earliestOwnClaim: StampID { supersedes.filter { $0.member == member }.min() ?? id }
 
     /// The rank of its tenure, which no renewal changes. The lower value is the better one.
     fileprivate var standing: (established: UInt64, mark: Int, term: Term, first: StampID) {
-        (origin.established?.number ?? .max, isMarked ? 1 : 0, origin.term, firstID)
+        (origin.established?.number ?? .max, wasMadeCutOff ? 1 : 0, origin.term, firstID)
     }
 }

@@ -9,12 +9,32 @@ struct Overlaps: Hashable, Sendable {
     }
 
     /// What has arrived since each article was last settled.
-    var news: [ArticleID: News] = [:]
+    private var news: [ArticleID: News] = [:]
     /// For each colleague of whom she was told, the first stamp of that colleague's tenure at the
     /// time. Its release is then no news.
-    var told: [ArticleID: [MemberID: LamportStamp]] = [:]
+    private var told: [ArticleID: [MemberID: LamportStamp]] = [:]
 
-    mutating func end(_ article: ArticleID) { (news[article], told[article]) = (nil, nil) }
+    var articlesWithNews: [ArticleID] { news.keys.sorted() }
+
+    /// The colleagues of whom she has been told, each with that tenure's first stamp.
+    func told(about article: ArticleID) -> [MemberID: LamportStamp] { told[article] ?? [:] }
+
+    mutating func add(release: Claim) {
+        news[release.article, default: News()].releases.append(release)
+    }
+
+    mutating func add(_ save: Save) { news[save.article, default: News()].saves.append(save) }
+
+    mutating func takeNews(of article: ArticleID) -> News? { news.removeValue(forKey: article) }
+
+    mutating func markTold(of colleague: MemberID, in tenure: LamportStamp, _ article: ArticleID) {
+        told[article, default: [:]][colleague] = tenure
+    }
+
+    mutating func end(_ article: ArticleID) {
+        news[article] = nil
+        told[article] = nil
+    }
 }
 
 extension ClaimLayer {
@@ -26,7 +46,7 @@ extension ClaimLayer {
         let isKnown = before?.id == claim.id && before?.isHeld == false
         let hasNewSave = claim.reportsOwnSave && before?.reportsOwnSave == false
         guard !isKnown || hasNewSave && !isJudged(claim) else { return }
-        overlaps.news[claim.article, default: .init()].releases.append(claim)
+        overlaps.add(release: claim)
     }
 
     /// Notes a colleague's newly recorded save of an article that this member holds.
@@ -35,7 +55,7 @@ extension ClaimLayer {
             return
         }
         if let tenure = tenure(of: save), isJudged(tenure) { return }
-        overlaps.news[save.article, default: .init()].saves.append(save)
+        overlaps.add(save)
     }
 
     /// Returns whether a save that is reported late can add nothing to a release that is known.
@@ -45,7 +65,7 @@ extension ClaimLayer {
         guard !known.isHeld, let mine = lockTable.claim(of: known.article, by: member) else {
             return false
         }
-        let couldSave = known.loss == nil && !known.isMarked
+        let couldSave = known.loss == nil && !known.wasMadeCutOff
         return wasGiven(known, to: mine) || couldSave && !mine.hasPassed(known)
     }
 
@@ -68,16 +88,16 @@ extension ClaimLayer {
     /// when they meet, but her text lacks Grace's changes. If Grace has opened the article again,
     /// that claim has replaced her release, and only the recorded save shows her work.
     mutating func reportOverlaps(with mine: Claim, _ out: inout Outbox) {
-        guard let news = overlaps.news.removeValue(forKey: mine.article) else { return }
+        guard let news = overlaps.takeNews(of: mine.article) else { return }
         for release in news.releases
         where isOverlap(release, with: mine) && !wasReleased(release, before: mine) {
-            guard overlaps.told[mine.article]?[release.member] != release.origin.lamport else {
+            guard overlaps.told(about: mine.article)[release.member] != release.origin.lamport else {
                 continue
             }
             report(release, as: .overlapReported, &out)
         }
         for save in news.saves where isOverlap(save, with: mine) {
-            guard overlaps.told[mine.article]?[save.id.member] == nil else { continue }
+            guard overlaps.told(about: mine.article)[save.id.member] == nil else { continue }
             let forks = revisions.ledger.saves[mine.article]?.contains {
                 $0.id.member == member && $0.forks(save)
             }
@@ -106,11 +126,11 @@ extension ClaimLayer {
 
     private mutating func noteTold(of colleague: MemberID, _ article: ArticleID) {
         let tenure = lockTable.claim(of: article, by: colleague)?.origin.lamport
-        overlaps.told[article, default: [:]][colleague] = tenure ?? .zero
+        overlaps.markTold(of: colleague, in: tenure ?? .zero, article)
     }
 
     private func isOverlap(_ release: Claim, with mine: Claim) -> Bool {
-        let couldSave = release.loss == nil && !release.isMarked
+        let couldSave = release.loss == nil && !release.wasMadeCutOff
         let wasKnown = mine.hasPassed(release) || mine.supersedes.first == release.id
         guard wasKnown else { return couldSave || release.reportsOwnSave }
         // She knew of that tenure, so only a save that she did not know then is news.

@@ -76,8 +76,7 @@ extension ClaimLayer {
             let isUnknownRelease = !other.isHeld && other.term >= lock.origin.term
             return isUnknownRelease && other.loss == nil && !wasReleased(other, before: lock)
         }
-        var members = Set(unaware.map(\.member))
-        if let told = overlaps.told[lock.article] { members.formUnion(told.keys) }
+        let members = Set(unaware.map(\.member)).union(overlaps.told(about: lock.article).keys)
         return members.subtracting([lock.member]).sorted()
     }
 
@@ -85,22 +84,20 @@ extension ClaimLayer {
     mutating func noteMark(of claim: Claim, replacing before: Claim?) {
         guard let before, before.isHeld else { return }
         guard claim.isHeld, claim.firstID == before.firstID else {
-            markedInTies[claim.article]?.remove(before.firstID)
-            if markedInTies[claim.article]?.isEmpty == true { markedInTies[claim.article] = nil }
-            return
+            return cutOffTies.remove(tenureOf: before)
         }
-        guard before.isMarked, !claim.isMarked,
+        guard before.wasMadeCutOff, !claim.wasMadeCutOff,
             let contenders = lockTable.contests[claim.article]?.contenders.values,
-            contenders.contains(where: { $0.claim.member != claim.member && $0.claim.isMarked })
+            contenders.contains(where: { $0.claim.member != claim.member && $0.claim.wasMadeCutOff })
         else { return }
-        markedInTies[claim.article, default: []].insert(claim.firstID)
+        cutOffTies.insert(tenureOf: claim)
     }
 
     /// Returns whether only the rival was marked. A run knows that only of a tie that it has seen.
     private func didMarkDecide(for lock: Claim, over rival: Claim) -> Bool {
-        guard rival.isMarked, !lock.isMarked else { return false }
+        guard rival.wasMadeCutOff, !lock.wasMadeCutOff else { return false }
         let isOfThisRun = rival.loss.map { now.wall.isWithin(node.uptime, after: $0.at) } ?? true
-        return isOfThisRun && markedInTies[lock.article]?.contains(lock.firstID) != true
+        return isOfThisRun && !cutOffTies.contains(tenureOf: lock)
     }
 
     private func tieRule(of lock: Claim, as id: StampID, over rival: Claim) -> Decision.Rule {
@@ -110,7 +107,7 @@ extension ClaimLayer {
             // After a tie, only the renewal is established.
             if tenure.established == tenure.term { return .established }
         }
-        if id > rival.firstID { return rival.isMarked ? .stayedConnected : .established }
+        if id > rival.firstID { return rival.wasMadeCutOff ? .stayedConnected : .established }
         if didMarkDecide(for: lock, over: rival) { return .stayedConnected }
         return id.lamport == rival.origin.lamport ? .lowestMember : .lowestStamp
     }

@@ -142,7 +142,7 @@ extension ClaimLayer {
         let article = mine.article
         var named = named
         // An older daemon may answer any claim of this tenure, however many have followed it.
-        if mine.isMarked, !named.contains(mine.earliestOwnClaim) {
+        if mine.wasMadeCutOff, !named.contains(mine.earliestOwnClaim) {
             named.append(mine.earliestOwnClaim)
         }
         var again = makeClaim(

@@ -97,7 +97,7 @@ extension ClaimLayer {
             out.write([.memory(.savesImported)])
         case .told, .recalled, .lacking, .failed: break
         }
-        for article in overlaps.news.keys.sorted() {
+        for article in overlaps.articlesWithNews {
             guard let mine = lockTable.claim(of: article, by: member), mine.isHeld else { continue }
             reportOverlaps(with: mine, &out)
         }

@@ -53,11 +53,17 @@ import Testing
     @Test func `every notice has a text without a command`() throws {
         for code: LossReason in try codes("LossReason") {
             expectPlain(
-                wording.text(of: Event(.lost, "") { ($0.reason, $0.by) = (code, grace) }), code)
+                wording.text(of: Event(.lost, "") { 
+                $0.reason = code
+                $0.by = grace
+ }), code)
         }
         for code: AnswerWord in try codes("AnswerWord") where code != .give {
             expectPlain(
-                wording.text(of: Event(.answered, "") { ($0.answer, $0.by) = (code, grace) }), code)
+                wording.text(of: Event(.answered, "") { 
+                $0.answer = code
+                $0.by = grace
+ }), code)
         }
         let save = Revision(revision: "1", by: grace, at: Timestamp(milliseconds: 0))
         let notices: [EventName] = [.revisionForked, .cloned, .promoted, .removed, .rekeyed]
@@ -66,14 +72,19 @@ import Testing
         }
         for name in notices + personal {
             expectPlain(
-                wording.text(of: Event(name, "") { ($0.by, $0.saves) = (grace, [save, save]) }),
+                wording.text(of: Event(name, "") { 
+                $0.by = grace
+                $0.saves = [save, save]
+ }),
                 name)
         }
     }
 
     @Test func `a colleague's message is quoted unchanged`() {
         let event = Event(.answered, "") {
-            ($0.answer, $0.by, $0.message) = (.decline, grace, "the daemon; `ls`")
+            $0.answer = .decline
+            $0.by = grace
+            $0.message = "the daemon; `ls`"
         }
         #expect(
             wording.text(of: event) == #"Grace declines to hand over a.md, "the daemon; `ls`"."#)

@@ -17,7 +17,8 @@ import Testing
         let simulation = Simulation(Options(seed: 1, faults: .none))
         simulation.found(members: 2)
         simulation.run(.seconds(5))
-        let (asker, holder) = (simulation.hosts[0], simulation.hosts[1])
+        let asker = simulation.hosts[0]
+        let holder = simulation.hosts[1]
         simulation.ask(.claim(article, ClaimDetails(), offline: false), holder)
         // A claim counts as activity for a while.
         simulation.run(.seconds(600))

@@ -24,19 +24,44 @@ import Testing
     }
 
     @Test func `an event encodes all of its fields`() throws {
-        let (ada, noon) = (Sample.ada, Sample.noon)
+        let ada = Sample.ada
+        let noon = Sample.noon
         let emission = Emission(id: "1-aa", stamp: 1, by: ada, at: noon, window: false)
         let event = Event(.lost, "text", of: "a") {
-            ($0.desk, $0.why, $0.message, $0.notice, $0.session) = ("b", "c", "d", "e", "f")
-            ($0.lock, $0.by, $0.member, $0.to) = (Sample.lock("a", ada), ada, ada, ada)
-            ($0.reason, $0.answer, $0.goesOn) = (.tie, .later, .here)
-            ($0.since, $0.at, $0.seconds, $0.gap) = (noon, noon, 1, true)
-            ($0.notices, $0.articles, $0.unverified) = (["g"], ["h"], ["i"])
+            $0.desk = "b"
+            $0.why = "c"
+            $0.message = "d"
+            $0.notice = "e"
+            $0.session = "f"
+            $0.lock = Sample.lock("a", ada)
+            $0.by = ada
+            $0.member = ada
+            $0.to = ada
+            $0.reason = .tie
+            $0.answer = .later
+            $0.goesOn = .here
+            $0.since = noon
+            $0.at = noon
+            $0.seconds = 1
+            $0.gap = true
+            $0.notices = ["g"]
+            $0.articles = ["h"]
+            $0.unverified = ["i"]
             $0.textTime = TextTime(noon, length: 5)
-            ($0.sessions, $0.hosts, $0.undoUntil) = (["j"], ["k"], noon)
-            ($0.line, $0.presence, $0.locks, $0.actions) = ([], [], [], [])
-            ($0.saves, $0.conflict, $0.editorText) = ([], true, "Text.")
-            ($0.ifUnanswered, $0.changes, $0.savedBy, $0.takenBack) = (.kept, .saved, $0.by, true)
+            $0.sessions = ["j"]
+            $0.hosts = ["k"]
+            $0.undoUntil = noon
+            $0.line = []
+            $0.presence = []
+            $0.locks = []
+            $0.actions = []
+            $0.saves = []
+            $0.conflict = true
+            $0.editorText = "Text."
+            $0.ifUnanswered = .kept
+            $0.changes = .saved
+            $0.savedBy = $0.by
+            $0.takenBack = true
             $0.action = EmittedAction("a/b", emission, saying: Data("{}".utf8))
             $0.daemon = DaemonSummary(
                 name: "l", policy: "m", cutOff: false, version: "n", instance: "o", warnings: [])

@@ -74,7 +74,8 @@ import Testing
                 value: value, numbers: [2, nil, .random(in: -1...1, using: &random)],
                 small: .random(in: .min ... .max, using: &random), large: random.next(),
                 byNumber: [10: true, 9: false])
-            let (ours, theirs) = (try APICoding.encode(record), try encoder.encode(record))
+            let ours = try APICoding.encode(record)
+            let theirs = try encoder.encode(record)
             #expect(
                 String(decoding: ours, as: UTF8.self) == String(decoding: theirs, as: UTF8.self),
                 "seed \(seed)")

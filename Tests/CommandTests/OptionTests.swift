@@ -60,7 +60,8 @@ import Testing
                 operands + (arguments.contains { $0.longName == "--json" } ? ["--json"] : [])
             for option in arguments where option.kind == "option" {
                 guard let name = option.longName else { continue }
-                let (apart, joined) = ([name, option.sample], [name + "=" + option.sample])
+                let apart = [name, option.sample]
+                let joined = [name + "=" + option.sample]
                 let expected = try parsed(path + others + apart)
                 for form in [
                     apart + others, joined + others, others + joined,

@@ -14,7 +14,8 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace")
-        (ada, grace) = (office.ada, office.grace)
+        ada = office.ada
+        grace = office.grace
     }
 
     @Test func `two members meet, and have the same state`() async throws {
@@ -49,12 +50,14 @@ import Testing
     @Test func `a claim that one member signs in another's name is refused`() async throws {
         let linus = try await office.join("Linus")
         try await office.agree()
-        let (victim, forger) = (try #require(ada.run).newsroom, try #require(linus.run).newsroom)
+        let victim = try #require(ada.run).newsroom
+        let forger = try #require(linus.run).newsroom
         let state = await victim.node.read { $0 }
         let signer = Signer(
             identity: victim.identity, newsroom: state.membership.newsroom,
             signature: { forger.identity.signature(over: $0) }, opening: { _, _ in nil })
-        let (article, stamp) = (try ArticleID("story"), state.node.clock.now.advanced())
+        let article = try ArticleID("story")
+        let stamp = state.node.clock.now.advanced()
         let claim = Claim(
             article: article, id: StampID(lamport: stamp, member: state.member),
             term: Term.zero.next)

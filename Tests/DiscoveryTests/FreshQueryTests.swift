@@ -150,7 +150,9 @@ struct FreshQueryTests {
         async throws
     {
         try await LAN.with(hosts: 3) { hosts in
-            let (cable, router, laptop) = (hosts[0], hosts[1], hosts[2])
+            let cable = hosts[0]
+            let router = hosts[1]
+            let laptop = hosts[2]
             try laptop.run("ip", "link", "delete", "eth0")
             try router.run(
                 "ip", "link", "add", "wlan0", "type", "veth", "peer", "name", "eth0", "netns",

@@ -8,7 +8,9 @@ import Testing
 @Suite struct EvidenceTests {
     @Test func `a taken port is named with its program, and the switch is not blamed`() throws {
         let grace = Machine.colleague {
-            ($0.sendsBeacons, $0.inbound, $0.outbound) = (false, path(.link), path(.link))
+            $0.sendsBeacons = false
+            $0.inbound = path(.link)
+            $0.outbound = path(.link)
         }
         let report = try diagnose(grace) {
             $0.takenBeaconPort = TakenPort(number: 7_947, program: "socat (process 41)")
@@ -33,13 +35,19 @@ import Testing
     }
 
     @Test func `a read-only disk comes before the advice to start the daemon`() throws {
-        let report = try diagnose { ($0.disk, $0.daemon) = (.readOnly, .absent) }
+        let report = try diagnose { 
+        $0.disk = .readOnly
+        $0.daemon = .absent
+ }
         #expect(report.codes == ["disk-read-only", "no-daemon"])
         #expect(report.checks.first { $0.name == "disk" }?.result == .problem)
     }
 
     @Test func `a stalled disk is named instead of the daemon`() throws {
-        let unread = try diagnose { ($0.disk, $0.daemon) = (.stalled, .hung(pid: nil)) }
+        let unread = try diagnose { 
+        $0.disk = .stalled
+        $0.daemon = .hung(pid: nil)
+ }
         #expect(unread.codes == ["disk-stalled"])
         #expect(try diagnose(view: .daemon(warning: .diskStalled)).codes == ["disk-stalled"])
     }

@@ -29,9 +29,14 @@ extension Machine {
 
     /// Removes every sign of the machine.
     mutating func switchOff() {
-        (tcp, udp, neighbour) = (.unreachable, .unreachable, .unanswered)
-        (sendsBeacons, mdns, isHere) = (false, .missing, false)
-        (inbound, outbound) = (path(.unheard, linked: false), nil)
+        tcp = .unreachable
+        udp = .unreachable
+        neighbour = .unanswered
+        sendsBeacons = false
+        mdns = .missing
+        isHere = false
+        inbound = path(.unheard, linked: false)
+        outbound = nil
     }
 }
 

@@ -14,9 +14,8 @@ import Testing
         version: String, folder: String, mayBeSMB: Bool, codes: [String]
     ) throws {
         let grace = Holder(member: "Grace", editor: "Grace", device: "laptop", isSelf: false)
-        var (view, presence) = (
-            DaemonView.daemon(), Presence(grace, state: .here, editing: [], lastHeard: nil)
-        )
+        var view = DaemonView.daemon()
+        var presence = Presence(grace, state: .here, editing: [], lastHeard: nil)
         presence.folders = [folder]
         view.presence = [presence]
         view.status.peerVersions = [PeerVersion(grace, version: version, tooOld: false)]

@@ -10,10 +10,14 @@ import Testing
     {
         let atHome = Machine.colleague("Linus") {
             $0.switchOff()
-            ($0.isHere, $0.inbound, $0.outbound) = (true, path(.relay), path(.relay))
+            $0.isHere = true
+            $0.inbound = path(.relay)
+            $0.outbound = path(.relay)
         }
         let arriving = Machine.colleague("Bo") {
-            ($0.isArriving, $0.mdns, $0.outbound) = (true, .missing, path(.unheard))
+            $0.isArriving = true
+            $0.mdns = .missing
+            $0.outbound = path(.unheard)
         }
         let report = try diagnose(
             .colleague(), .colleague("Jo") { $0.switchOff() }, atHome, arriving)
@@ -24,8 +28,11 @@ import Testing
         throws
     {
         let hub = Machine.colleague {
-            ($0.route, $0.sendsBeacons, $0.mdns) = (.diverted(office, to: "wg0"), false, .missing)
-            ($0.inbound, $0.outbound) = (path(.link), path(.link))
+            $0.route = .diverted(office, to: "wg0")
+            $0.sendsBeacons = false
+            $0.mdns = .missing
+            $0.inbound = path(.link)
+            $0.outbound = path(.link)
         }
         let absent = Machine.colleague("Jo") {
             $0.switchOff()
@@ -46,7 +53,10 @@ import Testing
         let report = try diagnose(
             .colleague {
                 $0.switchOff()
-                ($0.tcp, $0.udp, $0.mdns, $0.neighbour) = (.silent, .silent, .multicast, neighbour)
+                $0.tcp = .silent
+                $0.udp = .silent
+                $0.mdns = .multicast
+                $0.neighbour = neighbour
             })
         #expect(report.codes == [code])
         #expect(report.findings[0].cause.contains("looks the same") == namesBoth)
@@ -56,8 +66,11 @@ import Testing
         throws
     {
         let deaf = Machine.colleague {
-            ($0.tcp, $0.udp, $0.mdns) = (.silent, .silent, .multicast)
-            ($0.neighbour, $0.outbound) = (.answeredEarlier, path(.unheard))
+            $0.tcp = .silent
+            $0.udp = .silent
+            $0.mdns = .multicast
+            $0.neighbour = .answeredEarlier
+            $0.outbound = path(.unheard)
         }
         #expect(try diagnose(deaf).codes == ["one-way"])
     }
@@ -66,7 +79,10 @@ import Testing
         throws
     {
         let local = NetworkMap.Network(interface: "eth0", address: "fe80::1", subnet: "fe80::/64")
-        let grace = Machine.colleague { ($0.route, $0.inbound) = (.direct(local), path(.link)) }
+        let grace = Machine.colleague { 
+        $0.route = .direct(local)
+        $0.inbound = path(.link)
+ }
         let report = try diagnose(grace) { $0.lans[0].route = .diverted(office, to: "tun0") }
         #expect(report.codes == ["vpn-captures-route"])
     }
@@ -80,7 +96,10 @@ import Testing
     }
 
     @Test func `a local firewall is reported instead of the faults that it causes`() throws {
-        let deaf = Machine.colleague { ($0.sendsBeacons, $0.inbound) = (false, path(.link)) }
+        let deaf = Machine.colleague { 
+        $0.sendsBeacons = false
+        $0.inbound = path(.link)
+ }
         let view = DaemonView.daemon(cutOff: true, warning: .cannotSync)
         let report = try diagnose(deaf, view: view) { $0.lans[0].beacons = .inputBlocked }
         #expect(report.codes == ["firewall-here"])
@@ -93,9 +112,8 @@ import Testing
     @Test func `colleagues who reach each other are not blamed if this machine cannot reach them`()
         throws
     {
-        let (grace, linus) = (
-            Machine.colleague { $0.tcp = .silent }, Machine.colleague("Linus") { $0.tcp = .silent }
-        )
+        let grace = Machine.colleague { $0.tcp = .silent }
+        let linus = Machine.colleague("Linus") { $0.tcp = .silent }
         #expect(try diagnose(grace, linus).codes == ["firewall-colleague", "firewall-colleague"])
         var view = DaemonView.daemon()
         view.add("Grace", hears: [path(.multicast, of: "Linus")])
@@ -103,7 +121,10 @@ import Testing
     }
 
     @Test func `a refusal on a port that was only guessed is no finding`() throws {
-        #expect(try diagnose(.colleague { ($0.tcp, $0.isPortCurrent) = (.refused, false) }).healthy)
+        #expect(try diagnose(.colleague { 
+        $0.tcp = .refused
+        $0.isPortCurrent = false
+ }).healthy)
     }
 
     @Test(arguments: [(9, "mdns-blocked"), (10, "(multicast-lost)"), (20, "multicast-lost")])
@@ -111,7 +132,10 @@ import Testing
         loss: Int, code: String
     ) throws {
         let report = try diagnose(
-            .colleague { ($0.inbound, $0.mdns) = (path(.multicast, loss: loss), .missing) })
+            .colleague { 
+            $0.inbound = path(.multicast, loss: loss)
+            $0.mdns = .missing
+ })
         #expect(report.codes == [code])
         #expect(report.findings[0].lossPercent == (loss < 10 ? nil : loss))
     }

@@ -14,9 +14,8 @@ import Testing
     }
 
     @Test func `byline guard and byline mcp reuse each other's claims for the same agent`() {
-        let (served, guarded) = (
-            agent.context(.mcp, session: "m"), agent.context(.guard, session: "g")
-        )
+        let served = agent.context(.mcp, session: "m")
+        let guarded = agent.context(.guard, session: "g")
         #expect(agent.guardStep(at: lock(served), session: "g", mainSession: nil) == .share)
         #expect(agent.serverStep(at: lock(guarded)) == .replace(session: "g"))
         #expect(agent.serverStep(at: lock(guarded, of: .ada)) == .claim)

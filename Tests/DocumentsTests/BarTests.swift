@@ -39,7 +39,9 @@ import Testing
 
     private mutating func see(_ lock: Lock?, absence: Duration? = nil) {
         var view = ArticleView()
-        (view.lock, view.absence, view.isConnected) = (lock, absence, true)
+        view.lock = lock
+        view.absence = absence
+        view.isConnected = true
         observe(.scan(Scan(view, signs)))
     }
 

@@ -17,7 +17,8 @@ extension ArticleView {
     /// A free article, as a connected daemon shows it.
     static var connected: ArticleView {
         var view = ArticleView()
-        (view.absence, view.isConnected) = (nil, true)
+        view.absence = nil
+        view.isConnected = true
         return view
     }
 }
@@ -29,7 +30,8 @@ extension Document {
         let time = ClockReading(monotonic: .seconds(100 + second), wall: .seconds(1_000 + second))
         let records = Records(
             lock: scan.newsroom.lock, revisions: RevisionList(last: nil, known: []), arrived: nil)
-        var (effects, others) = (reduce(.scan(scan), at: time), [Effect]())
+        var effects = reduce(.scan(scan), at: time)
+        var others = [Effect]()
         while !effects.isEmpty {
             switch effects.removeFirst() {
             case .read: effects += reduce(.read(content), at: time)

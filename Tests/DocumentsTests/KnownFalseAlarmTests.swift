@@ -10,7 +10,8 @@ import Testing
         isQuorum: Bool = false, timing: UInt64, saying text: String
     ) {
         var scenario = Scenario(storage, programs, steps)
-        (scenario.isQuorum, scenario.timing) = (isQuorum, timing)
+        scenario.isQuorum = isQuorum
+        scenario.timing = timing
         let violation = DocumentRun(scenario).violation
         withKnownIssue {
             #expect(violation?.text == nil)

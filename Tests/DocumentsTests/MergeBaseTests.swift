@@ -105,7 +105,9 @@ import Testing
         ]
         let saves = steps.map { revision, stamp, base, baseStamp in
             var save = Revision(revision: revision, by: .ada, at: Timestamp(milliseconds: 0))
-            (save.stamp, save.base, save.baseStamp) = (stamp, base, baseStamp)
+            save.stamp = stamp
+            save.base = base
+            save.baseStamp = baseStamp
             return save
         }
         #expect(SaveGraph(Ancestry(saves)).commonBase(of: "a3", and: "g1") == nil)

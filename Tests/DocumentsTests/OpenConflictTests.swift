@@ -15,7 +15,8 @@ import Testing
         var text = ConflictText(
             revision, author: .colleague(name: String(revision.prefix(1))),
             at: Timestamp(milliseconds: time))
-        (text.file, text.lineage) = (file, lineage.isEmpty ? nil : lineage)
+        text.file = file
+        text.lineage = lineage.isEmpty ? nil : lineage
         return text
     }
 
@@ -141,7 +142,8 @@ import Testing
     }
 
     @Test func `a conflict moves with its article to another directory and back`() {
-        var (old, new) = (threeTexts, OpenConflict(of: "Published/a.md"))
+        var old = threeTexts
+        var new = OpenConflict(of: "Published/a.md")
         old.move(to: &new, from: "/in")
         #expect(!old.isOpen && new.texts.map(\.directory) == [nil, "/in", "/in"])
         new.move(to: &old, from: "/in/Published")

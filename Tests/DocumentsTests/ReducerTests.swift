@@ -15,7 +15,8 @@ import Testing
 
     private var content: FileContent {
         var content = FileContent(digest: "0123456789abcdef")
-        (content.text, content.isComparable) = (TextID(1), true)
+        content.text = TextID(1)
+        content.isComparable = true
         return content
     }
 
@@ -67,7 +68,8 @@ import Testing
     }
 
     @Test func `a lost lock stays lost after a late event, until the editor holds it again`() {
-        var (document, view) = (restartedServer(), view)
+        var document = restartedServer()
+        var view = view
         #expect(
             document.reduce(.session(.lost(token: 1, cause: "taken")), at: time)
                 == [.keep(.buffer, .unsaved), .alert(.lost(cause: "taken"))])
@@ -86,7 +88,9 @@ import Testing
         var save = Save(revision: "ab", base: "cd", time: 990_000)
         save.isAnnounced = true
         var view = view
-        (view.isConnected, view.isHolderHere, view.isHolderWatching) = (isSynced, true, true)
+        view.isConnected = isSynced
+        view.isHolderHere = true
+        view.isHolderWatching = true
         view.lock = Lock(
             article: "a.md", state: .held, holder: .ada, term: 1, token: 1, claim: "1-aa",
             since: Timestamp(milliseconds: 1), established: true)
@@ -99,9 +103,11 @@ import Testing
 
     @Test(arguments: [false, true])
     func `a restarted watcher does not report an already merged conflict`(isMerged: Bool) {
-        var (document, signs) = (Document("a.md", .init(.watcher, access: .always)), signs)
+        var document = Document("a.md", .init(.watcher, access: .always))
+        var signs = signs
         signs.conflictFiles = [ConflictFile(name: "a.sync-conflict.md", revision: "ab")]
-        (signs.ownRevisions, signs.mergedRevisions) = (["ab"], isMerged ? ["ab"] : [])
+        signs.ownRevisions = ["ab"]
+        signs.mergedRevisions = isMerged ? ["ab"] : []
         let steps: [Observation] = [.scan(Scan(view, signs)), .read(content), .lookedUp(records)]
         let effects = steps.flatMap { document.reduce($0, at: time) }
         #expect(

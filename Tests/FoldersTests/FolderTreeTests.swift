@@ -17,7 +17,8 @@ import Testing
         var script: [String] = []
         for _ in 0..<12 {
             let steps = (0..<12).map { _ in
-                let (one, other) = (places.shuffled()[0], places.shuffled()[0])
+                let one = places.shuffled()[0]
+                let other = places.shuffled()[0]
                 return [
                     "mkdir -p \(one)", "mkdir -p \(one)", "mv -T \(one) \(other)", "rm -r \(one)",
                     "touch \(one)/x.md \(one)/.x.md.swp", "touch \(one)/y.md",

@@ -70,7 +70,8 @@ import Testing
 
     @Test func `a program that deletes Byline's marker has time to create its own`() throws {
         let scratch = try Scratch()
-        let (folder, path) = (Folder(root: scratch.root, name: "A"), ".b.md.swp")
+        let folder = Folder(root: scratch.root, name: "A")
+        let path = ".b.md.swp"
         let planter = MarkerPlanter(folder: folder, isConfirmed: true)
         let swap = PlantedMarker.all(for: lock(.ada), at: try scratch.write("b.md"))[1]
         var table = MarkerTable(folder: folder)
@@ -106,7 +107,8 @@ import Testing
     @Test("a Kate marker counts while it is open, and an Emacs marker only if its pid is Emacs")
     func liveness() async throws {
         let scratch = try Scratch()
-        let (folder, user) = (Folder(root: scratch.root, name: "A"), LocalUser.current)
+        let folder = Folder(root: scratch.root, name: "A")
+        let user = LocalUser.current
         let child = try Child(["tail", "-f", try scratch.write(".a.md.kate-swp")])
         defer { child.send(SIGKILL) }
         try scratch.sh("ln -s me@\(user.host).\(child.pid) '.#a.md'; mkfifo .a.md.swp")

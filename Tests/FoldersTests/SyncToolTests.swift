@@ -52,7 +52,8 @@ import Testing
         let scratch = try Scratch()
         try scratch.write(".stfolder/x")
         let tool = try #require(SyncTool.carrying(scratch.root).first)
-        let (heading, own) = (["// Markers of open documents, for Byline"], ["#escape=|", "(?d)é"])
+        let heading = ["// Markers of open documents, for Byline"]
+        let own = ["#escape=|", "(?d)é"]
         let expected = [own[0]] + heading + SyncTool.patterns + [own[1]]
         func write(_ lines: [String]) throws -> String {
             try scratch.write(".stignore", lines.joined(separator: lineEnd))

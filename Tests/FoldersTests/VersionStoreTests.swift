@@ -91,7 +91,8 @@ import Testing
 
     @Test func `a restore overwrites nothing, and rejects a damaged copy`() throws {
         try save("abc")
-        let (version, document) = (store.versions(of: "a")[0], try scratch.write("a.md", "new"))
+        let version = store.versions(of: "a")[0]
+        let document = try scratch.write("a.md", "new")
         try scratch.sh("ln -s a.md a.restored-ba7816bf.md")
         let path = try store.restore(version, beside: document)
         #expect(path == scratch.root + "/a.restored-ba7816bf-2.md")

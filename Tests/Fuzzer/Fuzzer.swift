@@ -25,7 +25,8 @@ enum Fuzzer {
         signal(SIGPIPE, SIG_IGN)
         let environment = ProcessInfo.processInfo.environment
         target = try target(environment["FUZZ_TARGET"] ?? "", environment["FUZZ_DATA"] ?? "")
-        var (count, arguments) = (CommandLine.argc, CommandLine.unsafeArgv)
+        var count = CommandLine.argc
+        var arguments = CommandLine.unsafeArgv
         exit(runDriver(&count, &arguments) { testOneInput($0, $1) })
     }
 

@@ -30,7 +30,8 @@ enum Parsers {
     static func pairing(_ input: [UInt8]) {
         if let frame = try? PairingFrame(input) { precondition(frame.bytes == input) }
         guard let name = try? Text("Ada", limit: 3) else { return }
-        let (party, nonce) = (Party(editor: name, device: name), [UInt8](0..<32))
+        let party = Party(editor: name, device: name)
+        let nonce = [UInt8](0..<32)
         let keys = LinkKeys(admin: nonce, newcomer: nonce)
         var door = Door<Int>(Greeting(newsroom: Array(0..<16), name: name, admin: party))
         var visitor = Visitor(party, keys: keys, nonce: nonce)

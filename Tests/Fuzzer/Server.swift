@@ -54,7 +54,8 @@ struct Server {
         let location = try HomeLocation(home: path)
         return try Server(at: location.socket) { onListening in
             let home = try Home.open(at: path)
-            let (records, journal) = (try home.repository(), try home.journal(keeping: 90) { _ in })
+            let records = try home.repository()
+            let journal = try home.journal(keeping: 90) { _ in }
             let boot = try records.load(member: home.identity.member, newsroom: home.newsroom)
             let node = NodeActor(
                 boot: boot, signer: Signer(identity: home.identity, newsroom: home.newsroom),

@@ -6,9 +6,9 @@ import Testing
 @Suite struct FrameReaderTests {
     /// Returns the messages, and "!" with the code for each error.
     private func read(_ text: String, _ framing: Framing, inPartsOf size: Int) -> [String] {
-        var (reader, found, rest) = (
-            FrameReader(framing, limit: 8), [String](), Array(text.utf8)[...]
-        )
+        var reader = FrameReader(framing, limit: 8)
+        var found = [String]()
+        var rest = Array(text.utf8)[...]
         while !rest.isEmpty {
             reader.append(rest.prefix(size))
             rest = rest.dropFirst(size)

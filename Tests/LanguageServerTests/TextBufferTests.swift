@@ -62,16 +62,16 @@ import Testing
 
     @Test func `a negative position in a long line does not trap`() {
         var buffer = TextBuffer(String(repeating: "x", count: 20_000))
-        let (start, end) = (Position(line: -1, character: 15_000), Position(line: 0, character: 0))
+        let start = Position(line: -1, character: 15_000)
+        let end = Position(line: 0, character: 0)
         buffer.replace(TextRange(start: start, end: end), with: "y")
         #expect(buffer.utf8(withCRLF: false).count == 20_001)
     }
 
     @Test func `everything can be deleted and typed again`() {
         var buffer = TextBuffer(String(repeating: "line\n", count: 10_000))
-        let (start, end) = (
-            Position(line: -1, character: -1), Position(line: .max, character: .max)
-        )
+        let start = Position(line: -1, character: -1)
+        let end = Position(line: .max, character: .max)
         buffer.replace(TextRange(start: start, end: end), with: "")
         buffer.replace(TextRange(start: end, end: end), with: "😀")
         #expect(buffer.utf8(withCRLF: false) == Array("😀".utf8))

@@ -82,7 +82,8 @@ import Testing
         throws
     {
         try Self.withHome { home in
-            let (file, novel) = (BoardFile(home: home), home + "/novel.txt")
+            let file = BoardFile(home: home)
+            let novel = home + "/novel.txt"
             try Data("Chapter 1".utf8).write(to: URL(fileURLWithPath: novel))
             try FileManager.default.createSymbolicLink(
                 atPath: file.path, withDestinationPath: novel)
@@ -118,7 +119,8 @@ import Testing
     @Test func `the code in a board link expires after exactly five minutes`() {
         let hand = Hand()
         let keys = BoardKeys(now: hand.now)
-        let (early, late) = (keys.code(), keys.code())
+        let early = keys.code()
+        let late = keys.code()
         hand.advance(by: .seconds(300) - .nanoseconds(1))
         #expect(keys.redeem(early) != nil)
         hand.advance(by: .nanoseconds(1))
@@ -166,7 +168,8 @@ import Testing
     @Test func `removing an origin fails if it cannot be stored, and leaves no other file`() throws
     {
         try Self.withHome { home in
-            let (file, origin) = (BoardFile(home: home), "https://cms.example")
+            let file = BoardFile(home: home)
+            let origin = "https://cms.example"
             let keys = BoardKeys(file: file)
             try keys.setOrigin(origin, isAllowed: true)
             // Not even root can rename a file onto a directory.

@@ -170,7 +170,8 @@ import Web
     @Test func `without a configured port, the board falls back if the default port is in use`()
         async throws
     {
-        let (first, second) = (Board(), Board())
+        let first = Board()
+        let second = Board()
         try await TestServer.run(board: first) { _ in
             try await TestServer.run(board: second) { server async throws in
                 let url = try #require(second.status.url)

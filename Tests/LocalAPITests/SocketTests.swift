@@ -43,7 +43,8 @@ import Testing
 
     @Test func `a daemon whose home was moved does not overwrite the new home's board file`() throws
     {
-        let (home, files) = (TestServer.freshHome(), FileManager.default)
+        let home = TestServer.freshHome()
+        let files = FileManager.default
         defer { for path in [home, home + ".old"] { try? files.removeItem(atPath: path) } }
         try files.createDirectory(atPath: home, withIntermediateDirectories: true)
         let old = BoardFile(home: home)

@@ -21,7 +21,8 @@ import Testing
         in lines: [String], heading: Regex<(Substring, Substring)>,
         pattern: Regex<(Substring, Substring)>
     ) -> [String: Set<Substring>] {
-        var (group, found) = (String?.none, [String: Set<Substring>]())
+        var group = String?.none
+        var found = [String: Set<Substring>]()
         for line in lines {
             if let match = line.wholeMatch(of: heading) { group = match.1.lowercased() }
             if let group, let match = line.prefixMatch(of: pattern), match.1 != "help" {

@@ -25,7 +25,8 @@ private func contender(
         },
         status: released ? .released : .held, isTakeover: takeover)
     claim.wasCutOff = cutOff ? true : nil
-    (claim.isEstablished, claim.tenure) = (established, tenure)
+    claim.isEstablished = established
+    claim.tenure = tenure
     if saved { claim.changes = Changes(.saved, since: .unknown) }
     return Contender(claim: claim, isEstablished: established, isEnded: ended)
 }
@@ -115,7 +116,8 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
     }
 
     @Test func `a contested claim that decides is not renewed`() throws {
-        let (mine, rival) = (try contender(1, term: 2, at: 5), try contender(2, term: 2, at: 9))
+        let mine = try contender(1, term: 2, at: 5)
+        let rival = try contender(2, term: 2, at: 9)
         #expect(settle(mine, rival, knowing: HolderKnowledge(isContested: true)) == .keep)
     }
 
@@ -152,7 +154,8 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
     }
 
     @Test func `threatened: a copied key does not claim again`() throws {
-        let (mine, rival) = (try contender(1, term: 2, at: 5), try contender(2, term: 2, at: 9))
+        let mine = try contender(1, term: 2, at: 5)
+        let rival = try contender(2, term: 2, at: 9)
         #expect(settle(mine, rival, knowing: HolderKnowledge(isCloned: true)) == .keep)
     }
 

@@ -23,7 +23,8 @@ import Wire
     /// No time passes, so a request that waited for a pause would never be sent.
     @Test func `a node that lacks entries requests more after each reply that brings new ones`() {
         let store = founding.startedStore(of: founding.identities[0], at: time)
-        let (other, author) = (founding.identities[1].member, founding.identities[2].member)
+        let other = founding.identities[1].member
+        let author = founding.identities[2].member
         func asks(on action: Action) -> Bool {
             store.dispatch(TimedAction(at: time, action)).contains { effect in
                 if case .send(.digest, to: [link]) = effect { true } else { false }

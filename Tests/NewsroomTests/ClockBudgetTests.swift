@@ -91,7 +91,8 @@ import Wire
     @Test func `one member's huge stamp does not stop another member from advancing the clock`()
         throws
     {
-        let (first, second) = (try ArticleID("a"), try ArticleID("b"))
+        let first = try ArticleID("a")
+        let second = try ArticleID("b")
         hear(first, of: grace, version: 2, stamp: .max, at: 0)
         let stamp = clock + advance
         hear(second, of: Founding.shared.identities[2], version: 2, stamp: stamp, at: 0)

@@ -127,7 +127,8 @@ import Wire
 
     @Test func `the records of a failed write are retried in order with the next one`() {
         var queue = WriteQueue()
-        let (first, second) = (Record.forgotten(LamportStamp(clamping: 1)), Record.ownDevices([]))
+        let first = Record.forgotten(LamportStamp(clamping: 1))
+        let second = Record.ownDevices([])
         queue.add(1, [first, alive(1), second])
         _ = queue.begin()
         #expect(queue.end(isWritten: false) == .refused(1, [first, alive(1), second]))

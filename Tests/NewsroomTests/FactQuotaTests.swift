@@ -54,7 +54,8 @@ import Wire
         }
         _ = take(grants((300..<900).reversed(), by: 3), into: &second)
         #expect(first.facts.count == book.facts.count + NewsroomLimits.factsOfEditor)
-        let (held, others) = (first.ordered, second.ordered)
+        let held = first.ordered
+        let others = second.ordered
         _ = take(others, into: &first)
         _ = take(held, into: &second)
         #expect(first == second)

@@ -9,12 +9,11 @@ import Testing
 @Suite struct LastAnnouncedTests {
     @Test("Subscribers are notified of each change once")
     func newsOnce() throws {
-        let (article, member) = (try ArticleID("front-page"), MemberID(.zero))
+        let article = try ArticleID("front-page")
+        let member = MemberID(.zero)
         var known = LastAnnounced()
-        let (waits, asks) = (
-            LastAnnounced.Place(member: member, asks: false),
-            LastAnnounced.Place(member: member, asks: true)
-        )
+        let waits = LastAnnounced.Place(member: member, asks: false)
+        let asks = LastAnnounced.Place(member: member, asks: true)
         let lines = [[], [waits], [waits], [asks], []].map { known.setLine($0, for: article) }
         #expect(lines == [false, true, false, true, true])
         let trust = [true, false, false, true].map {

@@ -35,10 +35,12 @@ import Wire
 
     @Test("If two members have two links, both sides close the same one")
     func bothSidesKeepTheSameLink() {
-        let (lower, higher) = (min(member(0), member(1)), max(member(0), member(1)))
+        let lower = min(member(0), member(1))
+        let higher = max(member(0), member(1))
         for isFirstLowers in [false, true] {
             // The first link is dialled by one side, the second by the other.
-            var (low, high) = (LinkTable(), LinkTable())
+            var low = LinkTable()
+            var high = LinkTable()
             for (id, isLowersDial) in [(UInt64(1), isFirstLowers), (2, !isFirstLowers)] {
                 open(id, to: higher, at: endpoint(2), isDialled: isLowersDial, in: &low)
                 open(id, to: lower, at: endpoint(1), isDialled: !isLowersDial, in: &high)
@@ -192,7 +194,8 @@ import Wire
 
     @Test("An address with port 0 is never dialled")
     func portZero() {
-        var (book, random) = (AddressBook(), SplitMix64(seed: 1))
+        var book = AddressBook()
+        var random = SplitMix64(seed: 1)
         let closed = Endpoint(host: "10.0.0.1", port: 0)
         book.learn(closed, member: member(1), isKept: true, at: start)
         _ = book.take(Hint(closed, of: member(1)), at: start)

@@ -46,7 +46,8 @@ import Testing
     }
 
     @Test func `a table that disagrees with the claims breaks its invariant`() {
-        let (mine, empty) = (claim(0, 1), LockTable())
+        let mine = claim(0, 1)
+        let empty = LockTable()
         var table = empty
         table.set(
             mine.member, to: Contender(claim: mine, isEstablished: false), for: article,
@@ -90,7 +91,8 @@ import Testing
     @Test("A lock whose entry disappears is remembered until its holder resends or releases it")
     func vanishedLock() {
         var table = LockTable()
-        let (rules, start) = (LockPolicy.advisory.rules, Moment.distantPast)
+        let rules = LockPolicy.advisory.rules
+        let start = Moment.distantPast
         func set(_ member: Int, _ claim: Claim?) {
             let lock = table.lock(of: article)
             let contender = claim.map { Contender(claim: $0, isEstablished: false) }

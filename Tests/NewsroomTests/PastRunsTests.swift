@@ -45,7 +45,8 @@ import Testing
 
     @Test("A reminder of a claim lost in a crash is accepted once, unless the claim was dropped")
     func aClaimIsRecalledOnce() throws {
-        let (first, second) = (try claim("a", at: 1), try claim("b", at: 2))
+        let first = try claim("a", at: 1)
+        let second = try claim("b", at: 2)
         var runs = PastRuns()
         #expect(runs.recall(first.id) == true)
         #expect(runs.recall(first.id) == false)
@@ -55,7 +56,8 @@ import Testing
 
     @Test("A reminder of a claim is ignored if an earlier run already recorded its loss")
     func aNotedLossIsNoNews() throws {
-        let (noted, other) = (try claim("a", at: 1), try claim("b", at: 2))
+        let noted = try claim("a", at: 1)
+        let other = try claim("b", at: 2)
         var runs = PastRuns(notedLosses: [noted.id])
         #expect(runs.recall(noted.id) == false)
         #expect(runs.recall(other.id) == true)

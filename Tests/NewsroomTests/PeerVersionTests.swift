@@ -75,7 +75,8 @@ import Wire
         let old = signer.sign(facts[1].body, lamport: .zero, format1ID: facts[0].id.digest)
         if isUpgraded { store.settle(.command(RequestID(1), .adopt(old)), at: time) }
         guard case .invite(let invite) = facts[1].body else { preconditionFailure("an invite") }
-        let (link, endpoint) = (LinkID(1), Endpoint(host: "10.0.0.9", port: 1))
+        let link = LinkID(1)
+        let endpoint = Endpoint(host: "10.0.0.9", port: 1)
         store.settle(.linkUp(link, member(7), endpoint, isDialled: false), at: time)
         var hello = Hello(
             tag: founding.tag(from: member(7), to: member(0)), instance: run, lamport: run.start,
@@ -90,7 +91,8 @@ import Wire
 
     @Test
     func `an unknown kind of entry is counted and relayed, and blocks no later claim`() throws {
-        let (source, other) = (greet(1), greet(2))
+        let source = greet(1)
+        let other = greet(2)
         let article = try ArticleID("a")
         let claim = Claim(
             article: article, id: StampID(lamport: LamportStamp(clamping: 13), member: member(1)),

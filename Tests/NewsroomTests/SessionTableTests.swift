@@ -48,10 +48,8 @@ import Testing
     func activity() {
         var sessionTable = SessionTable(at: start)
         for id in [outer, inner] { _ = sessionTable.open(id, agent: nil, isExclusive: nil) }
-        let (active, idle) = (
-            ActivityReport(isActive: true, viewing: [article]),
-            ActivityReport(isActive: false, viewing: [])
-        )
+        let active = ActivityReport(isActive: true, viewing: [article])
+        let idle = ActivityReport(isActive: false, viewing: [])
         _ = sessionTable.applyReport(active, of: outer, at: start)
         _ = sessionTable.applyReport(idle, of: inner, at: start)
         #expect(

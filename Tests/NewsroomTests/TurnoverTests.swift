@@ -109,7 +109,8 @@ private struct Model {
 
     @Test func `random histories give the members, roles and invites of a plain model`() throws {
         for seed in UInt64(1)...300 {
-            var (staff, model) = (try Staff(seed: seed), Model())
+            var staff = try Staff(seed: seed)
+            var model = Model()
             var random = SplitMix64(seed: seed)
             for step in 1...60 {
                 try change(&staff, &model, using: &random)
@@ -179,7 +180,8 @@ private struct Model {
     {
         var staff = try Staff()
         let bo = try staff.hire(promotedBy: ada)
-        let (cy, fred) = (try staff.hire(promotedBy: bo), try staff.hire())
+        let cy = try staff.hire(promotedBy: bo)
+        let fred = try staff.hire()
         staff.remove(fred, by: cy)
         staff.remove(cy)
         var damaged = staff
@@ -193,7 +195,8 @@ private struct Model {
 
     @Test func `a lapsed withdrawal is reported, and so is the newcomer whom it lets in`() throws {
         var staff = try Staff()
-        let (bo, leaked) = (try staff.hire(promotedBy: ada), staff.invite(by: ada))
+        let bo = try staff.hire(promotedBy: ada)
+        let leaked = staff.invite(by: ada)
         staff.act(bo) { $0.withdraw(leaked, $1) }
         staff.sign([.removal(Removal(member: bo, remains: []))], by: ada)
         #expect(staff.facts.lapses == [.withdrawal(of: leaked, by: bo)])
@@ -204,7 +207,8 @@ private struct Model {
     @Test func `the lists of all valid removals count, and signing again keeps them`() throws {
         var staff = try Staff()
         let dee = try staff.hire(promotedBy: ada)
-        let (cy, bo) = (try staff.hire(promotedBy: dee), try staff.hire(promotedBy: ada))
+        let cy = try staff.hire(promotedBy: dee)
+        let bo = try staff.hire(promotedBy: ada)
         let editor = try staff.hire()
         let claims = (1...2).map { StampID(lamport: LamportStamp(clamping: $0), member: editor) }
         for claim in claims {
@@ -220,7 +224,8 @@ private struct Model {
 
     @Test func `only the claims in every leave count, until an admin removes the leaver`() throws {
         var staff = try Staff()
-        let (bo, cy) = (try staff.hire(), try staff.hire())
+        let bo = try staff.hire()
+        let cy = try staff.hire()
         let claims = (1...3).map { StampID(lamport: LamportStamp(clamping: $0), member: cy) }
         func removal(_ ended: ArraySlice<StampID>) -> [FactBody] {
             [.removal(Removal(member: bo, remains: [], ended: Array(ended)))]
@@ -236,7 +241,8 @@ private struct Model {
     @Test func `a recovery repeats the removal that it voids, or names it if it cannot`() throws {
         var staff = try Staff()
         let dee = try staff.hire(promotedBy: ada)
-        let (cy, bo) = (try staff.hire(promotedBy: dee), try staff.hire(promotedBy: ada))
+        let cy = try staff.hire(promotedBy: dee)
+        let bo = try staff.hire(promotedBy: ada)
         let editor = try staff.hire()
         staff.remove(cy, by: bo)
         var elsewhere = staff

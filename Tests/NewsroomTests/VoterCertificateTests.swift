@@ -26,7 +26,8 @@ import Wire
         let half = Array(acks.prefix(2))
         #expect(four.isCurrent(acks[2]) && four.certifies(Certificate(half + [acks[2]]), claim))
         #expect(!four.certifies(Certificate(half), claim))
-        let (ofOtherVoters, ofStranger) = (facts(3).makeAck(claim, signers[2]), acks[5])
+        let ofOtherVoters = facts(3).makeAck(claim, signers[2])
+        let ofStranger = acks[5]
         for ack in [ofOtherVoters, ofStranger] {
             #expect(!four.isCurrent(ack) && !four.certifies(Certificate(half + [ack]), claim))
         }

@@ -20,7 +20,8 @@ extension Store where R == NewsroomReducer {
 
     /// Completes a handshake with a peer that has the same entries, so that the node is connected.
     func connect(to peer: MemberID, at time: Time) {
-        let (link, endpoint) = (LinkID(99), Endpoint(host: "10.0.0.99", port: 7_947))
+        let link = LinkID(99)
+        let endpoint = Endpoint(host: "10.0.0.99", port: 7_947)
         settle(.linkUp(link, peer, endpoint, isDialled: false), at: time)
         let hello = Hello(
             tag: Founding.shared.tag(from: peer, to: state.member),

@@ -89,7 +89,8 @@ private struct Meeting {
 
     @Test func `a relay gets different digits on its two links, and no code`() throws {
         // It copies every name and nonce, but must prove its own key on each link.
-        var (withNoor, withAda) = try (Meeting(), Meeting())
+        var withNoor = try Meeting()
+        var withAda = try Meeting()
         withNoor.keys = LinkKeys(admin: bytes(9), newcomer: bytes(2))
         withAda.keys = LinkKeys(admin: bytes(1), newcomer: bytes(9))
         let shown = try withNoor.knock()

@@ -47,9 +47,11 @@ import Testing
         let added = Migration(name: "added", sql: "CREATE TABLE added (id INTEGER)")
         #expect(Self.violations(of: released, in: released + [added]) == [])
         for (index, migration) in released.enumerated() {
-            var (renamed, edited, removed, preceded, moved) = (
-                released, released, released, released, released
-            )
+            var renamed = released
+            var edited = released
+            var removed = released
+            var preceded = released
+            var moved = released
             renamed[index] = Migration(name: "renamed", sql: migration.sql)
             edited[index] = Migration(name: migration.name, sql: migration.sql + "DELETE FROM t;")
             removed.remove(at: index)

@@ -124,7 +124,8 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
 
     @Test func `a reply stops at the byte limit, and the next one continues from there`() {
         let long = String(repeating: "x", count: ReplicationLimits.bytesPerReply / 4)
-        var (full, empty) = (NoteReplica(), NoteReplica())
+        var full = NoteReplica()
+        var empty = NoteReplica()
         for author in UInt8(1)...2 {
             _ = full.merge(note(member(author), 1, "presence", base: 1, floor: 0))
             for version in UInt64(2)...6 {
@@ -180,7 +181,8 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 
     @Test func `replicas with equal versions but different entries detect it and converge`() {
-        var (left, right) = (NoteReplica(), NoteReplica())
+        var left = NoteReplica()
+        var right = NoteReplica()
         for entry in [entries[0], entries[1], entries[3]] { _ = left.merge(entry) }
         for entry in [entries[0], entries[2], entries[4]] { _ = right.merge(entry) }
         #expect(left.deltas(for: right.digest).isEmpty && !left.lacks(right.digest))

@@ -34,7 +34,8 @@ import Testing
     {
         _ = try certificate(for: "https://*.example.org")
         var settings = GatewaySettings {
-            ($0.certificate, $0.key) = (files.certificate, files.certificate)
+            $0.certificate = files.certificate
+            $0.key = files.certificate
         }
         #expect(throws: APIError.self) { try settings.completed(ownAddress: "10.0.0.5") }
         for (host, isCovered) in [
@@ -68,7 +69,10 @@ import Testing
             """
         let path = home + "/pss.pem"
         try Data(text.utf8).write(to: URL(fileURLWithPath: path))
-        var settings = try GatewaySettings { ($0.certificate, $0.key) = (path, path) }
+        var settings = try GatewaySettings { 
+        $0.certificate = path
+        $0.key = path
+ }
             .completed(ownAddress: nil)
         #expect(settings.url == "https://desk.example:7958")
         for (host, isCovered) in [("10.0.0.5", true), ("other.example", false)] {
@@ -89,12 +93,16 @@ import Testing
     func `a supplied certificate sets the URL, and is refused if expired or its key is wrong`()
         throws
     {
-        let (old, new) = (home + "/old.pem", files.certificate)
+        let old = home + "/old.pem"
+        let new = files.certificate
         _ = try certificate(for: "https://desk.example")
         try FileManager.default.moveItem(atPath: new, toPath: old)
         _ = try certificate(for: "https://desk.example")
         func office(key: String) throws -> GatewaySettings {
-            try GatewaySettings { ($0.certificate, $0.key) = (old, key) }.completed(ownAddress: nil)
+            try GatewaySettings { 
+            $0.certificate = old
+            $0.key = key
+ }.completed(ownAddress: nil)
         }
         #expect(try office(key: old).url == "https://desk.example:7958")
         #expect(try GatewayCertificate(for: office(key: old), in: files).fingerprint == nil)
@@ -122,7 +130,11 @@ import Testing
 
     @Test func `no setting sends a token over the network in clear`() throws {
         func plain(_ listen: String?, _ url: String?) throws -> GatewaySettings {
-            try GatewaySettings { ($0.plainHTTP, $0.listen, $0.url) = (true, listen, url) }
+            try GatewaySettings { 
+            $0.plainHTTP = true
+            $0.listen = listen
+            $0.url = url
+ }
                 .completed(ownAddress: "10.0.0.5")
         }
         #expect(try plain(nil, "https://desk.example/").listen == "127.0.0.1:7958")
@@ -145,7 +157,8 @@ import Testing
     }
 
     @Test func `one address cannot use up the connections or the sign-ins of another`() throws {
-        let (limits, now) = (ClientLimits(), ContinuousClock.now)
+        let limits = ClientLimits()
+        let now = ContinuousClock.now
         #expect((0..<100).count { _ in limits.open(from: "a") } == SeatLimits.connectionsPerClient)
         limits.close(from: "a")
         #expect(limits.open(from: "a") && limits.open(from: "b"))

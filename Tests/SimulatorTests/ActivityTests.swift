@@ -108,7 +108,8 @@ import Testing
     }
 
     @Test func `each new claim carries the last saved revision and its author`() throws {
-        let (first, second) = (try Text("41", limit: 128), try Text("42", limit: 128))
+        let first = try Text("41", limit: 128)
+        let second = try Text("42", limit: 128)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         cluster[0].ask(.release(article, revision: first))

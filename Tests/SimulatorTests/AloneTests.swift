@@ -68,7 +68,8 @@ import Testing
 
     @Test
     func `if her only colleague goes silent, an editor may save but not claim his lock`() throws {
-        let (cluster, hers) = (Cluster.office(2), try ArticleID("sports"))
+        let cluster = Cluster.office(2)
+        let hers = try ArticleID("sports")
         cluster[0].claim(article)
         cluster[1].claim(hers)
         cluster.run(.seconds(1))
@@ -100,7 +101,8 @@ import Testing
     func `two colleagues who sleep at once look like a partition unless they announce it`(
         isAnnounced: Bool
     ) throws {
-        let (cluster, hers) = (Cluster.office(3), try ArticleID("sports"))
+        let cluster = Cluster.office(3)
+        let hers = try ArticleID("sports")
         cluster[0].claim(article)
         cluster[1].claim(hers)
         cluster.run(.seconds(1))
@@ -187,7 +189,8 @@ import Testing
 
     @Test
     func `the last editor to leave may save next morning, and others' locks are orphaned`() throws {
-        let (cluster, hers) = (Cluster.office(2), try ArticleID("sports"))
+        let cluster = Cluster.office(2)
+        let hers = try ArticleID("sports")
         cluster[0].claim(article)
         cluster[1].claim(hers)
         cluster.goHome(1, 0)

@@ -39,7 +39,8 @@ import Wire
             }
         }
         try play("found members=3 invited=4", "claim n0 @story")
-        let (ada, grace) = (simulation.hosts[0], simulation.hosts[1])
+        let ada = simulation.hosts[0]
+        let grace = simulation.hosts[1]
         let claim = try #require(ada.heldClaims.first)
         try #require(simulation.violation == nil)
         switch invariant {

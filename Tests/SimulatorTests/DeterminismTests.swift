@@ -27,7 +27,8 @@ import Testing
     }
 
     @Test func `the hash changes with any one answer, event, record or journal task`() throws {
-        let (one, other) = (try ArticleID("one"), try ArticleID("other"))
+        let one = try ArticleID("one")
+        let other = try ArticleID("other")
         let effects: [Effect] = [
             .answer(RequestID(1), .free), .notify(.line(one)), .write(1, [.forgetOwnClaim(one)]),
             .journal(.listSaves),

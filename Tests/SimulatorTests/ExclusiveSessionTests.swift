@@ -62,7 +62,8 @@ import Testing
         if isRestarted { restart(cluster) }
         let node = cluster[0]
         node.ask(.openSession(tab))
-        let (other, shared) = (node.openAgent(2), node.openAgent(3, isExclusive: false))
+        let other = node.openAgent(2)
+        let shared = node.openAgent(3, isExclusive: false)
         let replies = [
             node.claim(article), node.claim(article, in: tab), node.claim(article, in: other),
             node.claim(article, in: shared), node.wait(for: article),
@@ -151,7 +152,8 @@ import Testing
     @Test(arguments: policies)
     func `a take-over that is refused leaves the agent's claim`(policy: LockPolicy) {
         let (cluster, agent) = held(policy)
-        var (undoing, resuming) = (ClaimDetails(), ClaimDetails())
+        var undoing = ClaimDetails()
+        var resuming = ClaimDetails()
         undoing.takesBack = true
         resuming.resumes = StampID(lamport: .zero, member: cluster[0].member)
         #expect(cluster[0].ask(.take(article, undoing, offline: false))?.isExclusiveRefusal == true)

@@ -149,7 +149,8 @@ import Testing
     }
 
     @Test func `a check reports a copy of an older revision as stale`() throws {
-        let (older, last) = (try Text("41", limit: 8), try Text("42", limit: 8))
+        let older = try Text("41", limit: 8)
+        let last = try Text("42", limit: 8)
         let cluster = Cluster(2)
         cluster.run(.seconds(2))
         cluster[0].claim(article)

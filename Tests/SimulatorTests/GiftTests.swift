@@ -21,7 +21,8 @@ import Wire
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
     func `a gift reaches an editor whose earlier request was fulfilled`(_ founded: TestNewsroom) {
-        let (cluster, article) = (Cluster.office(2, founded: founded), articles[0])
+        let cluster = Cluster.office(2, founded: founded)
+        let article = articles[0]
         let steps = [
             { cluster[0].claim(article) }, { cluster[1].ask(for: article, within: .seconds(300)) },
             { cluster[0].give(article, to: cluster[1]) }, { cluster[0].take(article) },

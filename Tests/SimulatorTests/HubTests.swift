@@ -52,7 +52,8 @@ import Testing
     @Test(arguments: Shape.allCases)
     func `a claim made while the tunnel is down is established when it returns`(shape: Shape) throws
     {
-        let (cluster, article) = (started(shape), try ArticleID("front-page"))
+        let cluster = started(shape)
+        let article = try ArticleID("front-page")
         cluster.partition([0, 1, 2, 3, 4], [5])
         cluster.run(.seconds(30))
         cluster[5].claim(article)
@@ -64,7 +65,8 @@ import Testing
     }
 
     @Test func `acks that a restarting hub loses are sent again`() throws {
-        let (cluster, article) = (started(.star), try ArticleID("front-page"))
+        let cluster = started(.star)
+        let article = try ArticleID("front-page")
         cluster[5].claim(article)
         cluster.run(.milliseconds(50))
         cluster.crash(0)
@@ -80,7 +82,8 @@ import Testing
     func `an ack that is lost when a second link replaces the first is sent again`(claimant: Int)
         throws
     {
-        let (cluster, article) = (started(.star), try ArticleID("front-page"))
+        let cluster = started(.star)
+        let article = try ArticleID("front-page")
         // Node 4 learns of the claim only after it is established.
         cluster.connect(sites: (0..<6).map { [$0] }, tunnels: [1, 2, 3, 5].map { (0, $0) })
         cluster[claimant].claim(article)
@@ -100,7 +103,8 @@ import Testing
     }
 
     @Test func `a relayed ack is not forwarded once its hop limit is reached`() throws {
-        let (cluster, article) = (started(.star), try ArticleID("front-page"))
+        let cluster = started(.star)
+        let article = try ArticleID("front-page")
         let link = try #require(cluster[0].links.first)
         let claim = StampID(lamport: LamportStamp(clamping: 1), member: cluster[5].member)
         let acks = [PlainAck(article: article, claim: claim)]
@@ -132,7 +136,8 @@ import Testing
         for index in 0..<2 { cluster.start(index) }
         cluster.run(.seconds(3))
         #expect(cluster[0].state.peers.membersHere.count == 1)
-        let (own, other) = (cluster[0].host.endpoint, cluster[1].host.endpoint)
+        let own = cluster[0].host.endpoint
+        let other = cluster[1].host.endpoint
         let nobody = Endpoint(host: "10.99.0.1", port: 7_947)
         cluster[0].dispatch(.peersConfigured([other, own, nobody, other]))
         #expect(

@@ -55,7 +55,8 @@ import Testing
     func `a lease does not prolong the session's other claims and waits`(policy: LockPolicy) throws
     {
         let (cluster, agent) = leased(policy)
-        let (plain, awaited) = (try ArticleID("plain"), try ArticleID("awaited"))
+        let plain = try ArticleID("plain")
+        let awaited = try ArticleID("awaited")
         cluster[1].claim(awaited)
         cluster[0].claim(plain, in: agent)
         cluster.run(.seconds(1))

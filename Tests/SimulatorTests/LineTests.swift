@@ -85,7 +85,9 @@ import Wire
     @Test(arguments: [LockPolicy.advisory, .quorum])
     func `a later claim does not announce an earlier gift again`(policy: LockPolicy) {
         let cluster = cluster(3, policy, waiting: [])
-        let (ada, grace, linus) = (cluster[0], cluster[1], cluster[2])
+        let ada = cluster[0]
+        let grace = cluster[1]
+        let linus = cluster[2]
         let steps: [() -> Reply?] = [
             { ada.give(article, to: grace) },
             { grace.release(article) },

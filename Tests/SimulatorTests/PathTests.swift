@@ -47,7 +47,8 @@ import Testing
     @Test func `multicast that arrives after its relayed copy is not lost`() {
         cluster.rates.isMulticastOn = false
         start(for: .seconds(5))
-        (cluster.rates.isMulticastOn, cluster.rates.jitter) = (true, .milliseconds(200))
+        cluster.rates.isMulticastOn = true
+        cluster.rates.jitter = .milliseconds(200)
         cluster.run(.seconds(80))
         #expect(
             path(from: 1, to: 0)?.kind == .multicast && path(from: 1, to: 0)?.multicastLoss == 0)

@@ -10,7 +10,8 @@ import Testing
     @Test
     func `a relay that invents an instance of a member cannot hide its later claims`() throws {
         let cluster = Cluster(3)
-        let (before, front) = (try ArticleID("before"), try ArticleID("front-page"))
+        let before = try ArticleID("before")
+        let front = try ArticleID("front-page")
         cluster.run(.seconds(3))
         let links = cluster[1].state.peers.linkTable.links
         let link = try #require(
@@ -41,7 +42,8 @@ import Testing
     /// omits the claim.
     @Test func `a claim that a relay omits is fetched from another peer`() throws {
         let cluster = Cluster(3)
-        let (front, sport) = (try ArticleID("front-page"), try ArticleID("sport"))
+        let front = try ArticleID("front-page")
+        let sport = try ArticleID("sport")
         cluster.run(.seconds(3))
         cluster[0].claim(front)
         cluster[0].claim(sport)

@@ -44,7 +44,8 @@ extension Node {
     ) -> Reply? {
         node.ask(.openSession(session))
         var details = ClaimDetails(session: session)
-        (details.resumes, details.context) = (earlier, context)
+        details.resumes = earlier
+        details.context = context
         return node.ask(.claim(article, details, offline: false))
     }
 

@@ -10,7 +10,9 @@ import Testing
         seed: UInt64, policy: LockPolicy
     ) throws {
         var options = Options(seed: seed, policy: policy)
-        (options.hasWriters, options.hasAgents, options.minutes) = (true, true, 0.25)
+        options.hasWriters = true
+        options.hasAgents = true
+        options.minutes = 0.25
         let outcome = Run.play(options)
         let script = try #require(outcome.script)
         #expect(try Script(script.description) == script)

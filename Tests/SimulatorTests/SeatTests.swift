@@ -99,7 +99,8 @@ extension TestNewsroom {
     }
 
     @Test func `a host that reaches only its own seats is cut off`() throws {
-        let (cluster, hers) = (office(guests: 3, 4), try ArticleID("sports"))
+        let cluster = office(guests: 3, 4)
+        let hers = try ArticleID("sports")
         cluster[1].claim(article)
         cluster[0].claim(hers)
         cluster.run(.seconds(1))
@@ -119,7 +120,8 @@ extension TestNewsroom {
     func `a guest whose page disconnects keeps her claim only if she has unsaved changes`(
         isUnsaved: Bool
     ) {
-        let (cluster, page) = (office(guests: 3), SessionID(high: 1, low: 1))
+        let cluster = office(guests: 3)
+        let page = SessionID(high: 1, low: 1)
         cluster[3].ask(.openSession(page, agent: nil, isExclusive: nil))
         cluster[3].claim(article, in: page)
         cluster[3].report(isUnsaved ? .unsaved : .unchanged, of: article, in: page)
@@ -160,7 +162,8 @@ extension TestNewsroom {
 
     @Test func `a seat is never an admin`() {
         let cluster = office(guests: 3)
-        let (admin, seat) = (cluster[0].state, cluster[3].member)
+        let admin = cluster[0].state
+        let seat = cluster[3].member
         #expect(admin.membership.refusal(of: .promotion, of: seat) == .isSeat)
         // An older daemon does not refuse.
         let grant = Signer(identity: cluster[0].host.identity, newsroom: admin.membership.newsroom)

@@ -70,7 +70,8 @@ import Testing
         }
         for round in 0..<6 {
             let article = try ArticleID("story-\(round)")
-            let (ada, grace) = (cluster[round], cluster[round + 6])
+            let ada = cluster[round]
+            let grace = cluster[round + 6]
             func holder(on node: Node) -> MemberID? {
                 node.state.locking.claims.lockTable.lock(of: article)?.member
             }

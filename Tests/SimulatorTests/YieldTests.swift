@@ -62,7 +62,8 @@ extension Cluster {
     @Test func `a lock is unsaved while any of its programs is, and late reports are ignored`()
         throws
     {
-        let (cluster, tab) = (Cluster.typing(in: article), SessionID(high: 1, low: 1))
+        let cluster = Cluster.typing(in: article)
+        let tab = SessionID(high: 1, low: 1)
         cluster[0].ask(.openSession(tab))
         #expect(cluster[0].report(.unsaved, of: article, in: tab) == .superseded)
         cluster[0].ask(.claim(article, ClaimDetails(session: tab), offline: false))
@@ -167,7 +168,8 @@ extension Cluster {
 
     @Test(arguments: ["Articles", "Other"])
     func `an unanswered ask moves no file that was claimed by hand`(folder: String) throws {
-        let (cluster, file) = (Cluster.office(2), try ArticleID("Articles/lead.md"))
+        let cluster = Cluster.office(2)
+        let file = try ArticleID("Articles/lead.md")
         cluster[0].ask(.setFolders([try ArticleID(folder).text], nil))
         cluster[0].claim(file)
         cluster.run(.seconds(130))
@@ -205,7 +207,8 @@ extension Cluster {
     @Test func `a hand-over's save state is unknown if one open program never reported its own`()
         throws
     {
-        let (cluster, tab) = (Cluster.typing(in: article), SessionID(high: 1, low: 1))
+        let cluster = Cluster.typing(in: article)
+        let tab = SessionID(high: 1, low: 1)
         try cluster[0].saved("r1", of: article)
         cluster[0].ask(.openSession(tab))
         cluster[0].ask(.claim(article, ClaimDetails(session: tab), offline: false))
@@ -217,7 +220,8 @@ extension Cluster {
 
     @Test(arguments: [true, false])
     func `after a restart, only the program that had changes clears them`(isScript: Bool) {
-        let (cluster, tab) = (Cluster.typing(in: article), SessionID(high: 1, low: 1))
+        let cluster = Cluster.typing(in: article)
+        let tab = SessionID(high: 1, low: 1)
         cluster[0].ask(.openSession(tab))
         cluster[0].ask(.claim(article, ClaimDetails(session: tab), offline: false))
         if !isScript {

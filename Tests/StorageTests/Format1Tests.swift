@@ -107,7 +107,8 @@ import Wire
 
     @Test func `an upgrade keeps sessions, wait requests, answers and linked devices`() throws {
         let archive = try Archive("eventful")
-        let (desk, laptop) = (try boot(archive.home(2)), try boot(archive.home(3)))
+        let desk = try boot(archive.home(2))
+        let laptop = try boot(archive.home(3))
         let owners = try #require(desk.claimOwners[try ArticleID("tab")])
         #expect(owners.sessions.count == 1 && !owners.isLasting)
         #expect(laptop.claimOwners.isEmpty)
@@ -194,7 +195,8 @@ import Wire
         let archive = try Archive("quorum")
         var failures: Set<String> = []
         for kilobytes in stride(from: 520, through: 1_000, by: 24) {
-            let (small, roomy) = ("\(archive.directory)/small", "\(archive.directory)/\(kilobytes)")
+            let small = "\(archive.directory)/small"
+            let roomy = "\(archive.directory)/\(kilobytes)"
             let errors = try NamespacedThread.run {
                 try Files.makeDirectory(small)
                 try Command.run(

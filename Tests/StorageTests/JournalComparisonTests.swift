@@ -63,8 +63,10 @@ import Wire
         at wall: WallTime? = nil, under policy: LockPolicy = .quorum,
         changed: (HistoryMessage) -> HistoryMessage = { $0 }
     ) throws -> ComparedJournal {
-        let (journal, other) = (journal ?? away, other ?? peer)
-        let (link, member) = (LinkID(1), graceIdentity.member)
+        let journal = journal ?? away
+        let other = other ?? peer
+        let link = LinkID(1)
+        let member = graceIdentity.member
         var exchange = HistoryExchange()
         var answers = 0
         for tick in 1...10_000 as ClosedRange<Int64> {

@@ -119,7 +119,8 @@ import Wire
     }
 
     @Test func `the quota per member is as large as the journal's limits allow`() {
-        let (cap, most) = (StorageLimits.journalChanges, StorageLimits.journalChangesPerMember)
+        let cap = StorageLimits.journalChanges
+        let most = StorageLimits.journalChangesPerMember
         #expect(JournalPruning.share(of: []) == most)
         #expect(
             JournalPruning.share(of: [3, cap]) == most, "a flooding member gets only its quota")

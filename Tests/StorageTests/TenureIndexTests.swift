@@ -28,7 +28,8 @@ import Wire
         var newest: [String: Claim] = [:]
         var changes: [(delay: Int, entry: JournalEntry)] = []
         for step in 1...80 {
-            let (editor, article) = (editors[pick(3)], try ArticleID("story \(pick(articles))"))
+            let editor = editors[pick(3)]
+            let article = try ArticleID("story \(pick(articles))")
             let before = last[article]
             let own = newest["\(editor.member) \(article)"]
             let renewed = pick(4) == 0 ? own : nil
@@ -140,7 +141,8 @@ import Wire
 
     /// Returns the claim and the release of one of many tenures that follow each other.
     private func tenure(_ number: Int, by editor: Identity) throws -> [JournalEntry] {
-        let (article, stamp) = (try ArticleID("front page"), UInt64(2 * number))
+        let article = try ArticleID("front page")
+        let stamp = UInt64(2 * number)
         let claim = Claim(
             article: article,
             id: StampID(lamport: LamportStamp(clamping: stamp), member: editor.member),

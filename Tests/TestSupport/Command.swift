@@ -64,7 +64,8 @@ public final class Command: Sendable {
     }
 
     private func start() throws -> Run {
-        let (said, errors) = (try Self.scratchFile(), try Self.scratchFile())
+        let said = try Self.scratchFile()
+        let errors = try Self.scratchFile()
         // The program can act before its spawn has returned, so `interrupt` must wait for that.
         return try child.withLock { child in
             let started = try Child(

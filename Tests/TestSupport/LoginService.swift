@@ -108,7 +108,8 @@ public final class LoginService: Sendable {
         _ message: OpaquePointer?, with value: CInt, as type: Unicode.Scalar,
         on connection: OpaquePointer
     ) {
-        var (arguments, value) = (DBusMessageIter(), value)
+        var arguments = DBusMessageIter()
+        var value = value
         dbus_message_iter_init_append(message, &arguments)
         dbus_message_iter_append_basic(&arguments, CInt(type.value), &value)
         dbus_connection_send(connection, message, nil)

@@ -138,7 +138,9 @@ public final class NotificationService: Sendable {
         let signal = dbus_message_new_signal(
             "/org/freedesktop/Notifications", "org.freedesktop.Notifications",
             key == nil ? "NotificationClosed" : "ActionInvoked")
-        var (arguments, id, reason) = (DBusMessageIter(), id, UInt32(1))
+        var arguments = DBusMessageIter()
+        var id = id
+        var reason = UInt32(1)
         dbus_message_iter_init_append(signal, &arguments)
         dbus_message_iter_append_basic(&arguments, 0x75, &id)
         if let key {
@@ -160,7 +162,8 @@ public final class NotificationService: Sendable {
     }
 
     private static func texts(in array: inout DBusMessageIter) -> [String] {
-        var (items, texts) = (DBusMessageIter(), [String]())
+        var items = DBusMessageIter()
+        var texts = [String]()
         dbus_message_iter_recurse(&array, &items)
         while dbus_message_iter_get_arg_type(&items) == 0x73 {
             var text: UnsafePointer<CChar>?
@@ -173,7 +176,8 @@ public final class NotificationService: Sendable {
 
     private func sendCapabilities(for call: OpaquePointer, on connection: OpaquePointer) {
         guard let reply = dbus_message_new_method_return(call) else { return }
-        var (results, items) = (DBusMessageIter(), DBusMessageIter())
+        var results = DBusMessageIter()
+        var items = DBusMessageIter()
         dbus_message_iter_init_append(reply, &results)
         dbus_message_iter_open_container(&results, 0x61, "s", &items)
         for capability in capabilities {
@@ -195,7 +199,10 @@ public final class NotificationService: Sendable {
             return sendCapabilities(for: message, on: connection)
         }
         var arguments = DBusMessageIter()
-        var (texts, buttons, id, expiry) = ([String](), [String](), UInt32(0), Int32(-1))
+        var texts = [String]()
+        var buttons = [String]()
+        var id = UInt32(0)
+        var expiry = Int32(-1)
         guard dbus_message_iter_init(message, &arguments) != 0 else { return }
         repeat {
             var text: UnsafePointer<CChar>?

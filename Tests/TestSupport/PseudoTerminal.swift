@@ -9,8 +9,11 @@ public struct PseudoTerminal {
     /// Opens a pseudo-terminal.
     public init() throws {
         // unlockpt(3) and ptsname(3), which Glibc's module map leaves out, are these two calls.
-        let (unlock, number) = (UInt(0x4004_5431), UInt(0x8004_5430))
-        var (locked, index): (CInt, CUnsignedInt) = (0, 0)
+        let unlock = UInt(0x4004_5431)
+        let number = UInt(0x8004_5430)
+        var (locked, index): 
+        CInt = 0
+        CUnsignedInt = 0
         let descriptor = open("/dev/ptmx", O_RDWR | O_NOCTTY)
         guard descriptor >= 0, ioctl(descriptor, unlock, &locked) == 0,
             ioctl(descriptor, number, &index) == 0

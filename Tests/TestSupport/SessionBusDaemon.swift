@@ -25,7 +25,8 @@ public final class SessionBusDaemon {
     /// Makes the notification service activatable, as KDE does: the bus holds calls back until a
     /// program takes the name. Returns the file that appears when activation begins.
     public func installActivation() throws -> String {
-        let (services, marker) = (directory + "/dbus-1/services", directory + "/activated")
+        let services = directory + "/dbus-1/services"
+        let marker = directory + "/activated"
         try FileManager.default.createDirectory(atPath: services, withIntermediateDirectories: true)
         let name = "org.freedesktop.Notifications"
         try "[D-BUS Service]\nName=\(name)\nExec=/usr/bin/touch \(marker)\n"

@@ -48,7 +48,8 @@ import Testing
     func routes() throws {
         let description = try #require(
             try Repository.files().first { $0.path == "Sources/Daemon/LocalAPI/openapi.yaml" })
-        var (path, routes) = ("", Set<String>())
+        var path = ""
+        var routes = Set<String>()
         for line in description.lines.prefix(while: { $0 != "components:" }) {
             if let match = line.wholeMatch(of: /\s{2}(\/.*):/) { path = String(match.1) }
             if let match = line.wholeMatch(of: /\s{4}(get|post|delete):/) {

@@ -101,6 +101,13 @@ extension RuleTests {
             ],
             good: ["try b()", "b as? C", "has! ", "precondition(a, \"fatalError(\")"]),
         Example(
+            .assignments, shell,
+            bad: [
+                "(self.a, self.b) = (a, b)", "let (a, b) = try (f(), g())",
+                "make { ($0.a, $0.b) = (1, 2) }", "(a, b) =\n    (1, 2)",
+            ],
+            good: ["let (a, b) = split(path)", "swap(&a, &b)", "if (a, b) == (c, d) {"]),
+        Example(
             .terms, shell, bad: ["enum Weather {"], good: ["// the weather", "let plain = 1"]),
         Example(
             .deadCode, shell,

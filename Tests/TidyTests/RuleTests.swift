@@ -11,7 +11,10 @@ import Testing
         var description: String { "\(rule): \(path)" }
 
         init(_ rule: Rule, _ path: String, bad: [String], good: [String]) {
-            (self.rule, self.path, self.bad, self.good) = (rule, path, bad, good)
+            self.rule = rule
+            self.path = path
+            self.bad = bad
+            self.good = good
         }
     }
 

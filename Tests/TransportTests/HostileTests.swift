@@ -73,7 +73,8 @@ struct HostileTests {
         let seed = UInt64.random(in: 0 ... .max)
         print("seed \(seed)")
         var random = SplitMix64(seed: seed)
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             for round in 1...40 {
                 let stranger = try await Stranger.connect(to: ada.endpoint)

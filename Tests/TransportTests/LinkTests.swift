@@ -12,7 +12,8 @@ struct LinkTests {
     func `both sides of a link get the other's authenticated key, and frames go both ways`()
         async throws
     {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             let outward = try await ada.link(to: ben.endpoint)
             try await eventually("the link is up on the far side") { ben.linksUp.count == 1 }
@@ -44,7 +45,8 @@ struct LinkTests {
     func `a host is reachable by address or name, and is reported as it was written`(
         host: String
     ) async throws {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             let endpoint = Endpoint(host: host, port: ben.endpoint.port)
             let link = try await ada.link(to: endpoint)
@@ -58,7 +60,8 @@ struct LinkTests {
     func `closing a link delivers the sent frames, and notifies both sides once`()
         async throws
     {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             let link = try await ada.link(to: ben.endpoint)
             try await eventually("the far side") { ben.linksUp.count == 1 }
@@ -81,7 +84,8 @@ struct LinkTests {
 
     @Test(.timed)
     func `empty and oversized frames are not sent`() async throws {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             let link = try await ada.link(to: ben.endpoint)
             try await ada.call { transport in
@@ -99,7 +103,8 @@ struct LinkTests {
 
     @Test(.timed)
     func `stop closes the links, frees the port, and can be called again`() async throws {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada) {
             let port = try await Node.running(ben) {
                 let link = try await ben.link(to: ada.endpoint)

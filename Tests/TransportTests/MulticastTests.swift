@@ -9,7 +9,8 @@ struct MulticastTests {
     @Test func `a datagram on the loopback reaches every node, including its sender`() async throws
     {
         let port = Ports.fresh()
-        let (ada, ben) = (try Node(multicastPort: port), try Node(multicastPort: port))
+        let ada = try Node(multicastPort: port)
+        let ben = try Node(multicastPort: port)
         let deaf = try Node(multicastPort: port, multicastEnabled: false)
         try await Node.running(ada, ben, deaf) {
             let longest = [UInt8](repeating: 3, count: NewsroomLimits.datagramBytes)
@@ -34,7 +35,8 @@ struct MulticastTests {
 
     @Test func `an oversized datagram is neither sent nor accepted`() async throws {
         let port = Ports.fresh()
-        let (ada, ben) = (try Node(multicastPort: port), try Node(multicastPort: port))
+        let ada = try Node(multicastPort: port)
+        let ben = try Node(multicastPort: port)
         try await Node.running(ada, ben) {
             let tooLong = [UInt8](repeating: 3, count: NewsroomLimits.datagramBytes + 1)
             try await ada.call { $0.multicast(tooLong) }
@@ -52,7 +54,8 @@ struct MulticastTests {
 
     @Test func `daemons on another port or group receive nothing`() async throws {
         let port = Ports.fresh()
-        let (ada, ben) = (try Node(multicastPort: port), try Node(multicastPort: port))
+        let ada = try Node(multicastPort: port)
+        let ben = try Node(multicastPort: port)
         let other = try Node(multicastPort: Ports.fresh())
         try await Node.running(ada, ben, other) {
             let straight = Endpoint(host: "127.0.0.1", port: port)

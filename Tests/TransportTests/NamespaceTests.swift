@@ -128,7 +128,8 @@ struct NamespaceTests {
                 try side.ip("address add 10.88.0.\(number)/24 dev spare0")
                 try side.ip("link set spare0 up")
             }
-            let (ada, ben) = (try node(in: left, on: ["lan0"]), try node(in: right))
+            let ada = try node(in: left, on: ["lan0"])
+            let ben = try node(in: right)
             try await Node.running(ada, ben) {
                 let spare = Endpoint(host: "10.88.0.1", port: ada.endpoint.port)
                 try await ben.call { $0.dial(spare) }
@@ -161,7 +162,8 @@ struct NamespaceTests {
             try left.ip("link add lan0 index 900 type veth peer name lan0 netns \(right.name)")
             try plug(left, "10.77.0.1")
             try plug(right, "10.77.0.2")
-            let (ada, ben) = (try node(in: left), try node(in: right))
+            let ada = try node(in: left)
+            let ben = try node(in: right)
             try await Node.running(ada, ben) {
                 try await hears(ben, ada, [1]) { $0.contains("10.77.0.1") }
                 let leftOut = (41..<50).map { "pod\($0)" }
@@ -199,7 +201,8 @@ struct NamespaceTests {
     {
         try await NetworkNamespace.pair { left, right in
             for side in [left, right] { try side.sysctl("net.ipv6.conf.all.disable_ipv6=1") }
-            let (ada, ben) = (try node(in: left), try node(in: right))
+            let ada = try node(in: left)
+            let ben = try node(in: right)
             try await Node.running(ada, ben) {
                 try await ada.call { $0.multicast([1]) }
                 try plug(left, "10.77.0.1")
@@ -218,7 +221,8 @@ struct NamespaceTests {
         try await NetworkNamespace.pair { left, right in
             try plug(left, "10.77.0.1")
             try plug(right, "10.77.0.2")
-            let (ada, ben) = (try node(in: left), try node(in: right))
+            let ada = try node(in: left)
+            let ben = try node(in: right)
             try await Node.running(ada, ben) { try await body(left, right, ada, ben) }
         }
     }

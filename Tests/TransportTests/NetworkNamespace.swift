@@ -21,7 +21,8 @@ final class NetworkNamespace: Sendable {
     static func pair<Result>(
         _ body: (NetworkNamespace, NetworkNamespace) async throws -> Result
     ) async throws -> Result {
-        let (left, right) = (try NetworkNamespace(), try NetworkNamespace())
+        let left = try NetworkNamespace()
+        let right = try NetworkNamespace()
         let result: Swift.Result<Result, any Error>
         do {
             try left.ip("link add lan0 type veth peer name lan0 netns \(right.name)")

@@ -106,7 +106,8 @@ final class Node: Sendable {
 
     /// Dials, and returns the link once it is up on this side.
     func link(to endpoint: Endpoint) async throws -> LinkID {
-        let (before, failures) = (linksUp.count, dialFailures.count)
+        let before = linksUp.count
+        let failures = dialFailures.count
         try await call { $0.dial(endpoint) }
         try await eventually("a link to \(endpoint)") {
             guard dialFailures.count == failures else {

@@ -10,7 +10,8 @@ import Testing
 struct StrangersTests {
     @Test(.timed)
     func `links to non-members are limited separately from links to members`() async throws {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             let strangers = try await strangers(NewsroomLimits.strangersLinks, at: ada)
             let onceMore = try await Stranger.connect(
@@ -81,7 +82,8 @@ struct StrangersTests {
 
     @Test(.timed)
     func `a paused link delivers its frames and its close only after it is resumed`() async throws {
-        let (ada, ben) = (try Node(), try Node())
+        let ada = try Node()
+        let ben = try Node()
         try await Node.running(ada, ben) {
             let link = try await ben.link(to: ada.endpoint)
             try await eventually("the far side") { ada.linksUp.count == 1 }

@@ -5,7 +5,8 @@ import Vocabulary
 @Suite struct CodeSearchTests {
     private static let secret = (0..<32).map { UInt8($0 * 7) }
     private static let code = CodeText.encode(secret, as: .join)
-    private static let (head, tail) = (code.prefix(27), code.dropFirst(27))
+    private static let head = code.prefix(27)
+    private static let tail = code.dropFirst(27)
 
     @Test(arguments: [
         code, "\(code).", "Here it is: \"\(code.lowercased())\", see you!", "`\(code)`",

@@ -18,12 +18,10 @@ import Testing
     {
         let member = MemberID(try #require(Bytes32([UInt8](repeating: 7, count: 32))))
         let id = StampID(lamport: .max, member: member)
-        let (name, note) = (
-            try longest(NewsroomLimits.revisionBytes), try longest(NewsroomLimits.noteBytes)
-        )
-        let (term, time) = (
-            Term(clamping: LamportStamp.max.value), WallTime(millisecondsSinceEpoch: 1 << 42)
-        )
+        let name = try longest(NewsroomLimits.revisionBytes)
+        let note = try longest(NewsroomLimits.noteBytes)
+        let term = Term(clamping: LamportStamp.max.value)
+        let time = WallTime(millisecondsSinceEpoch: 1 << 42)
         let article = try ArticleID(String(repeating: "x", count: NewsroomLimits.articleBytes))
         var claim = Claim(
             article: article, id: id, term: term,
@@ -46,11 +44,12 @@ import Testing
             ("\"" + String(repeating: "x", count: NewsroomLimits.contextBytes - 2) + "\"").utf8)
         claim.changes = Changes(.saved, since: time, revision: name)
         claim.handover = Handover(from: id, changes: claim.changes, note: note)
-        (claim.yielded, claim.takesBack) = (.max, true)
+        claim.yielded = .max
+        claim.takesBack = true
         if policy == .advisory {
-            (claim.isEstablished, claim.wasCutOff, claim.clockCorrection) = (
-                true, true, .days(-9_999)
-            )
+            claim.isEstablished = true
+            claim.wasCutOff = true
+            claim.clockCorrection = .days(-9_999)
             claim.tenure = Claim.Tenure(
                 term: term, lamport: .max, established: term,
                 passed: Array(repeating: id, count: NewsroomLimits.passedRivals))
@@ -66,7 +65,8 @@ import Testing
         let id = StampID(lamport: LamportStamp(clamping: 5), member: MemberID(.zero))
         let claim = Claim(article: try ArticleID("a"), id: id, term: Term(clamping: 2))
         var field = ClaimCodec.field(claim)
-        (field.tenure.term, field.tenure.lamport) = (3, 5)
+        field.tenure.term = 3
+        field.tenure.lamport = 5
         #expect(try ClaimCodec.value(of: field, member: id.member) == claim)
     }
 }

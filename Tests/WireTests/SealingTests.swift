@@ -125,10 +125,12 @@ struct SealingTests {
     @Test(
         "Two copies of one run (a restored VM) share a nonce only for identical plaintext")
     func nonces() throws {
-        let (one, other) = (sealer(), sealer())
+        let one = sealer()
+        let other = sealer()
         var nonces: Set<[UInt8]> = []
         for round in UInt8.min...UInt8.max {
-            let (text, others) = ([round], [round, 0])
+            let text = [round]
+            let others = [round, 0]
             for packet in [try one.seal(text), try other.seal(others)] {
                 #expect(nonces.insert(try PacketHeader(packet).nonce).inserted)
             }

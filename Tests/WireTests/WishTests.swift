@@ -61,7 +61,8 @@ struct WishTests {
             0x0a, 1, 0x61, 0x10, 5, 0x1a, 1, 0x64, 0x22, 1, 0x74, 0x2a, 1, 0x6e, 0x30, 6, 0x3a, 1,
             0x6d, 0x40, 100,
         ]
-        let (plain, named) = (try wish(agent: nil), try wish(agent: Text("x", limit: 1)))
+        let plain = try wish(agent: nil)
+        let named = try wish(agent: Text("x", limit: 1))
         #expect(WaitEntryCodec.encode(plain) == earlier)
         #expect(try WaitEntryCodec.decode(earlier, member: plain.member) == plain)
         let agentField: [UInt8] = [0x4a, 1, 0x78]

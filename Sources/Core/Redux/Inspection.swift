@@ -117,11 +117,13 @@ public enum Inspection {
     private static func compare(_ old: Any, _ new: Any, at path: String, _ changes: inout [Change])
     {
         if let old = old as? any Equatable, old.equals(new) { return }
-        let (before, after) = (Inspection(of: old), Inspection(of: new))
+        let before = Inspection(of: old)
+        let after = Inspection(of: new)
         guard case .parts(let title, let parts) = before,
             case .parts(let newTitle, let newParts) = after, title == newTitle
         else {
-            let (before, after) = (before.line, after.line)
+            let before = before.line
+            let after = after.line
             if before != after {
                 changes.append(Change(path: path, before: before, after: after))
             }

@@ -58,7 +58,9 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         held.add(entry.version)
         marks &+= entry.payload.mark
         if entry.version > newest || entry.version == newest && entry.payload.mark < newestMark {
-            (newest, newestMark, signed) = (entry.version, entry.payload.mark, entry.census)
+            newest = entry.version
+            newestMark = entry.payload.mark
+            signed = entry.census
         }
         var changed: Set<Key> = [entry.key]
         if let base = entry.payload.instanceBase { self.base = base }

@@ -34,7 +34,8 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     private mutating func change(
         _ member: MemberID, _ merge: (inout Namespace<Key, Payload>) -> Set<Key>
     ) -> Set<Key> {
-        var (before, after) = (UInt64.zero, UInt64.zero)
+        var before = UInt64.zero
+        var after = UInt64.zero
         func changing(_ namespace: inout Namespace<Key, Payload>) -> Set<Key> {
             before = namespace.progress?.mark(with: member) ?? 0
             defer { after = namespace.progress?.mark(with: member) ?? 0 }
@@ -119,7 +120,8 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     public func deltas(
         for digest: Digest, showing shown: [MemberID] = [], from draw: UInt64 = 0
     ) -> [Delta<Key, Payload>] {
-        var (room, bytes) = (ReplicationLimits.entriesPerReply, ReplicationLimits.bytesPerReply)
+        var room = ReplicationLimits.entriesPerReply
+        var bytes = ReplicationLimits.bytesPerReply
         var lacking = shown
         // order-free: sorted
         for (member, namespace) in namespaces

@@ -49,8 +49,10 @@ package struct Examination: Sendable {
             unplugged: map.unplugged)
         seen.now = Timestamp(milliseconds: Int64(Date().timeIntervalSince1970 * 1_000))
         seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
-        let (first, stored) = (seen.view, await reading)
-        (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)
+        let first = seen.view
+        let stored = await reading
+        seen.membership = stored.membership
+        seen.freeBytes = stored.freeBytes
         seen.disk = stored.disk
         seen.takenBeaconPort = GroupProbe.beacons.takenPort
         // Whether Avahi answers for the daemon is left to the daemon's own check.
@@ -73,14 +75,17 @@ package struct Examination: Sendable {
         }
         await addFinalState(to: &seen, first: first, owner: stored.lastOwner)
         seen.reflectors = heard.reflectors.filter { map.route(to: $0) != .own }
-        (seen.lans, seen.router) = (heard.lans, heard.router)
+        seen.lans = heard.lans
+        seen.router = heard.router
         seen.knownNetworks = (stored.boot?.memory.knownNetworks ?? []).map {
             LocalNetwork(subnet: "\($0.subnet)", gateway: "\($0.gateway)")
         }
-        (seen.ownKeyHosts, seen.ownPort) = (census.ownKeyHosts, own.flatMap { probes[$0]?.tcp })
+        seen.ownKeyHosts = census.ownKeyHosts
+        seen.ownPort = own.flatMap { probes[$0]?.tcp }
         seen.otherNewsroomHosts = census.otherNewsroomHosts
         seen.silentPeers = silentPeers(seen.view?.peers, probes)
-        (seen.firewall, seen.folders) = await (firewall, folders)
+        seen.firewall = await firewall
+        seen.folders = await folders
         return seen
     }
 
@@ -108,7 +113,8 @@ package struct Examination: Sendable {
         to seen: inout Observations, first: DaemonView?, owner: Int32?
     ) async {
         let neighbours = NeighbourState.of(seen.machines.compactMap(\.address?.host))
-        let (elapsed, now) = (ContinuousClock.now - start, Date())
+        let elapsed = ContinuousClock.now - start
+        let now = Date()
         switch await Observations.Daemon.ask(at: home, within: DoctorLimits.secondAnswer) {
         case .hung: if first == nil { seen.daemon = .hung(pid: owner) }
         case let answer: seen.daemon = answer

@@ -13,7 +13,8 @@ final class HookProcess: Sendable {
     private let processGroup = Mutex<pid_t?>(nil)
 
     init(path: String, in directory: String, environment: [String: String], limits: HookLimits) {
-        (self.path, self.limits) = (path, limits)
+        self.path = path
+        self.limits = limits
         var options = PlatformOptions()
         options.processGroupID = 0
         // SIGKILL follows the last step.

@@ -98,7 +98,8 @@ final class LogindConnection {
     /// Returns the message's first argument, a 32-bit value, if it has this D-Bus type.
     private static func firstArgument(of message: OpaquePointer, type code: Unicode.Scalar) -> CInt?
     {
-        var (arguments, value) = (DBusMessageIter(), CInt(0))
+        var arguments = DBusMessageIter()
+        var value = CInt(0)
         guard dbus_message_iter_init(message, &arguments) != 0,
             dbus_message_iter_get_arg_type(&arguments) == type(code)
         else { return nil }

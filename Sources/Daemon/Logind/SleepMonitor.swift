@@ -100,7 +100,9 @@ private struct Watcher {
     /// Ends a sleep, and asks for a new inhibitor at once.
     private mutating func startOver() {
         if isSleeping { events.yield(.woke) }
-        (isSleeping, inhibitor, nextAttempt) = (false, nil, .now)
+        isSleeping = false
+        inhibitor = nil
+        nextAttempt = .now
     }
 
     /// Waits for a message or for the next attempt. Returns false once the monitor is stopped.

@@ -137,7 +137,8 @@ extension NodeActor {
     private func examine(_ frame: [UInt8], on link: LinkID) {
         transport?.hold(link)
         // These copies are free unless new facts arrive in the meantime.
-        let (newsroom, known) = (store.state.membership.newsroom, store.state.facts.facts)
+        let newsroom = store.state.membership.newsroom
+        let known = store.state.facts.facts
         NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
             UntrustedFrame(frame, of: newsroom) { known[$0] != nil }
         }.whenSuccess { examined in self.assumeIsolated { $0.take(examined, on: link) } }

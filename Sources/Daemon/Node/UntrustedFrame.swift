@@ -11,7 +11,8 @@ struct UntrustedFrame: Sendable {
     /// Decodes a frame and verifies the facts in it that are not already known.
     init(_ frame: [UInt8], of newsroom: NewsroomID, _ isKnown: (FactID) -> Bool) {
         var codec = MessageCodec(newsroom: newsroom)
-        var (unknown, proofs) = (0, 0)
+        var unknown = 0
+        var proofs = 0
         do throws(WireError) {
             let message = try codec.decode(frame, from: .stranger) { statement in
                 if case .fact(let id) = statement, isKnown(id) { return true }

@@ -32,7 +32,9 @@ final class Desktop: @unchecked Sendable {
         environment: [String: String], limits: NotificationLimits, queue: DispatchQueue,
         onPress: @escaping @Sendable (NotificationButton) -> Void
     ) {
-        (self.environment, self.limits, self.queue) = (environment, limits, queue)
+        self.environment = environment
+        self.limits = limits
+        self.queue = queue
         self.onPress = onPress
     }
 
@@ -175,6 +177,8 @@ final class Desktop: @unchecked Sendable {
         if hasRoom, !backlog.isEmpty { queue.async { [weak self] in self?.showBacklog() } }
         guard !bus.isConnected else { return }
         reader.cancel()
-        (link, service, open) = (nil, nil, [])
+        link = nil
+        service = nil
+        open = []
     }
 }

@@ -38,7 +38,8 @@ struct DesktopNotification: Hashable, Sendable {
         guard event.isPersonal, event.name != .moved else { return nil }
         self.init(event.editorText ?? event.text.asSentence, about: event.article, names: names)
         buttons = NotificationButton.all(for: event)
-        (isAlarm, cause) = (Self.alarms.contains(event.name), Cause(of: event))
+        isAlarm = Self.alarms.contains(event.name)
+        cause = Cause(of: event)
         let article = event.article ?? ""
         topic =
             switch event.name {

@@ -55,7 +55,9 @@ public struct NotificationButton: Hashable, Sendable {
         }
         // The notification has named the holder, so the press is the confirmation.
         let take = button(Language.current.t("Take over"), .take) {
-            ($0.confirmed, $0.from, $0.session) = (true, event.lock?.holder.member, event.session)
+            $0.confirmed = true
+            $0.from = event.lock?.holder.member
+            $0.session = event.session
         }
         switch event.name {
         case .lost where event.undoUntil != nil:
@@ -65,7 +67,10 @@ public struct NotificationButton: Hashable, Sendable {
                 (Language.current.t("Give"), AnswerWord.give),
                 (Language.current.t("Decline"), .decline),
             ].map { label, answer in
-                button(label, .answer) { ($0.answer, $0.to) = (answer, event.by?.member) }
+                button(label, .answer) { 
+                $0.answer = answer
+                $0.to = event.by?.member
+ }
             }
         case .blocked: return [take]
         case .fileUnreported: return [button(Language.current.t("Claim"), .claim) { _ in }]

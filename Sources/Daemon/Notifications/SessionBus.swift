@@ -37,7 +37,8 @@ final class SessionBus: @unchecked Sendable {
         guard let address = Self.address(in: environment) else {
             throw Failure(kind: .absent, summary: "there is no session bus")
         }
-        var (error, socket) = (DBusError(), Int32(-1))
+        var error = DBusError()
+        var socket = Int32(-1)
         dbus_error_init(&error)
         defer { dbus_error_free(&error) }
         guard let connection = dbus_connection_open_private(address, &error) else {
@@ -53,7 +54,8 @@ final class SessionBus: @unchecked Sendable {
             dbus_connection_unref(connection)
             throw Failure(error)
         }
-        (self.connection, descriptor) = (connection, copy)
+        self.connection = connection
+        descriptor = copy
         dbus_bus_add_match(connection, "type='signal',interface='\(Self.service)'", nil)
     }
 
@@ -139,7 +141,8 @@ final class SessionBus: @unchecked Sendable {
 
     /// Returns a message's first argument if it is an unsigned 32-bit integer.
     private static func number(in message: OpaquePointer) -> UInt32? {
-        var (arguments, number) = (DBusMessageIter(), UInt32(0))
+        var arguments = DBusMessageIter()
+        var number = UInt32(0)
         guard dbus_message_iter_init(message, &arguments) != 0,
             dbus_message_iter_get_arg_type(&arguments) == Int32(UInt8(ascii: "u"))
         else { return nil }
@@ -160,7 +163,8 @@ final class SessionBus: @unchecked Sendable {
         }
         defer { dbus_message_unref(answer) }
         guard dbus_message_has_signature(answer, "as") != 0 else { return Capabilities() }
-        var (results, items) = (DBusMessageIter(), DBusMessageIter())
+        var results = DBusMessageIter()
+        var items = DBusMessageIter()
         dbus_message_iter_init(answer, &results)
         dbus_message_iter_recurse(&results, &items)
         var names: [String] = []

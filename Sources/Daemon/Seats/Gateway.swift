@@ -34,7 +34,8 @@ package final class Gateway: Service {
             let listen = settings.listen, let url = settings.url
         else { throw SeatHost.disabled }
         let isPlain = settings.plainHTTP == true
-        (self.settings, self.logger) = (settings, logger)
+        self.settings = settings
+        self.logger = logger
         address = try ListenAddress(listen)
         certificate = Mutex(isPlain ? nil : try GatewayCertificate(for: settings, in: files))
         table = try SeatTable(of: home, interfaces: interfaces, logger: logger)
@@ -154,8 +155,12 @@ package final class Gateway: Service {
         let warnings = warnings(try await table.host.view())
         return SeatList {
             $0.warnings = warnings
-            ($0.enabled, $0.url, $0.listen, $0.seats) = (true, settings.url, settings.listen, seats)
-            ($0.fingerprint, $0.pid) = (certificate.withLock { $0?.fingerprint }, getpid())
+            $0.enabled = true
+            $0.url = settings.url
+            $0.listen = settings.listen
+            $0.seats = seats
+            $0.fingerprint = certificate.withLock { $0?.fingerprint }
+            $0.pid = getpid()
         }
     }
 

@@ -46,7 +46,8 @@ actor HostWatch {
         guard let own = try? await client.folders().folders else { throw Self.silent }
         let shown = own.filter { !$0.name.isEmpty }.map { folder in
             var shown = FolderReport(name: folder.name, path: "", mode: folder.mode)
-            (shown.fileCount, shown.files) = (folder.fileCount, folder.files)
+            shown.fileCount = folder.fileCount
+            shown.files = folder.files
             shown.openOutside = folder.openOutside
             return shown
         }

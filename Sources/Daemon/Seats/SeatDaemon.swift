@@ -18,7 +18,9 @@ actor SeatDaemon {
     private var lastWait = ContinuousClock.now
 
     init(of name: String, at home: HomeLocation, logger: Logger) {
-        (self.name, self.home, self.logger) = (name, home, logger)
+        self.name = name
+        self.home = home
+        self.logger = logger
         client = DaemonClient(socketPath: home.socket)
     }
 
@@ -85,11 +87,13 @@ actor SeatDaemon {
             let cause = await Child.serve(["--home", home.state] + arguments + ["seat"]) {
                 logger.warning("the seat of \(name): \($0)")
             }
-            (self.process, self.start) = (nil, nil)
+            self.process = nil
+            self.start = nil
             return cause
         }
         let start = Task { try await waitUntilReady(process) }
-        (self.process, self.start) = (process, start)
+        self.process = process
+        self.start = start
         return start
     }
 

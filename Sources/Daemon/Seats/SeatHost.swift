@@ -33,7 +33,9 @@ package actor SeatHost: Service {
         of home: HomeLocation, arguments: [String], logger: Logger,
         ownAddress: @escaping @Sendable () -> String?
     ) {
-        (self.home, self.logger, self.ownAddress) = (home, logger, ownAddress)
+        self.home = home
+        self.logger = logger
+        self.ownAddress = ownAddress
         self.arguments = ["--home", home.state] + arguments + ["gateway"]
         files = SeatFiles(of: home)
         gateway = DaemonClient(socketPath: files.socket)
@@ -84,7 +86,8 @@ package actor SeatHost: Service {
             throw APIError(.failed, warning ?? "\(files.registry) cannot be read; restore it")
         }
         return SeatList {
-            ($0.enabled, $0.problem) = (supervisor != nil, warning)
+            $0.enabled = supervisor != nil
+            $0.problem = warning
             $0.seats = seats.map { $0.listed(as: .asleep, at: Date()) }
         }
     }

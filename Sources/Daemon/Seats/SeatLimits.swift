@@ -24,7 +24,8 @@ enum SeatLimits {
     static let countedClients = 4_096
 
     /// Random bytes in a link's code, and in a token. 128 bits cannot be guessed.
-    static let (codeBytes, tokenBytes) = (16, 32)
+    static let codeBytes = 16
+    static let tokenBytes = 32
     /// Seconds for which a link from the host is valid. It may wait in a mailbox overnight.
     static let linkLifetime: TimeInterval = 86_400
     /// Seconds for which a link is valid that a guest makes for another device or for a page.
@@ -52,7 +53,8 @@ enum SeatLimits {
     /// The interval at which a starting process is asked whether it is ready.
     static let startPause = Duration.milliseconds(20)
     /// The delay before a gateway that has ended is started again, after a run and after a failure.
-    static let (restartDelay, retryDelay) = (Duration.milliseconds(500), Duration.seconds(5))
+    static let restartDelay = Duration.milliseconds(500)
+    static let retryDelay = Duration.seconds(5)
     /// How long the host's answers are reused, and the interval at which seats are checked.
     static let tick = Duration.seconds(1)
     /// Maximum bytes of a process's output that are kept for an error message.

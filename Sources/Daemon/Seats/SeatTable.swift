@@ -181,7 +181,8 @@ actor SeatTable {
         let seat = try await revoke(name)
         changing.insert(seat.name.lowercased())
         defer { changing.remove(seat.name.lowercased()) }
-        let (daemon, view) = (try daemon(of: seat), try await host.view(isFresh: true))
+        let daemon = try daemon(of: seat)
+        let view = try await host.view(isFresh: true)
         if view.includes(seat.member) { try await endMembership(of: seat, daemon, view) }
         await daemon.stop()
         try store.change { $0.seats.removeAll { $0.member == seat.member } }
@@ -213,7 +214,10 @@ actor SeatTable {
     private func endMembership(
         of seat: SeatRegistry.Seat, _ daemon: SeatDaemon, _ view: HostWatch.View
     ) async throws {
-        let request = MemberRequest { ($0.member, $0.confirmed) = (seat.member, true) }
+        let request = MemberRequest { 
+        $0.member = seat.member
+        $0.confirmed = true
+ }
         guard !view.isAdmin else { return _ = try await host.client.change(.remove, request) }
         let client = try await daemon.begin(with: arguments(view))
         await daemon.end()

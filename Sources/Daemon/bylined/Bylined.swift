@@ -109,7 +109,8 @@ struct Bylined: AsyncParsableCommand {
     /// but would not notice a failure to write it.
     private static func end(_ error: any Error) -> Never {
         StandardStream.widenForHelp()
-        let (code, text) = (exitCode(for: error), fullMessage(for: error))
+        let code = exitCode(for: error)
+        let text = fullMessage(for: error)
         var problem = error
         if code.isSuccess, !text.isEmpty {
             do {

@@ -25,7 +25,8 @@ public struct FileGuard: Sendable {
     public init(client: DaemonClient, home: HomeLocation, agent name: String?, hook: HookInput?) {
         self.home = home
         let conversation = hook?.conversation
-        (self.client, agent) = (client, AgentIdentity(name: name, isHook: conversation != nil))
+        self.client = client
+        agent = AgentIdentity(name: name, isHook: conversation != nil)
         // A resumed conversation has a new process.
         let unnamed = conversation == nil ? "process " + agent.claims.process : ""
         let seed = "byline guard\n\(name.map { "agent " + $0 } ?? unnamed)\n\(conversation ?? "")"
@@ -66,7 +67,8 @@ public struct FileGuard: Sendable {
             let events = try await client.session(with: opening)
             defer { withExtendedLifetime(events) {} }
             let request = LockRequest {
-                ($0.session, $0.lease) = (session, Int(lease.components.seconds))
+                $0.session = session
+                $0.lease = Int(lease.components.seconds)
                 $0.context = agent.claims.context(
                     .guard, session: session, mainSession: mainSession)
             }

@@ -49,7 +49,8 @@ public struct HookInput: Sendable {
         }
         let roots = fields.workspaceRoots ?? []
         let cwd = fields.cwd.flatMap { $0.isEmpty ? nil : $0 }
-        let (input, directory) = (fields.toolInput, cwd ?? roots.first ?? "")
+        let input = fields.toolInput
+        let directory = cwd ?? roots.first ?? ""
         var named: [String] = []
         if !Self.onlyReads(fields.toolName) {
             named = [input.filePath, input.notebookPath].compactMap(\.self)

@@ -29,7 +29,8 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         /// The entry of a folder inside this one. Another tool may sync it.
         package func inherited(by root: String) -> Entry {
             var inner = Entry(path: root, mode: Mount(of: root).isOnNetwork ? .share : mode)
-            (inner.poll, inner.quietSeconds) = (poll, quietSeconds)
+            inner.poll = poll
+            inner.quietSeconds = quietSeconds
             inner.name = inner.folder?.name
             return inner
         }

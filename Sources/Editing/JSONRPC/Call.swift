@@ -85,7 +85,9 @@ public struct Call: Sendable {
             )
             throw Rejection(id: envelope.id, error: error)
         }
-        (id, self.method, self.json) = (envelope.id, method, json)
+        id = envelope.id
+        self.method = method
+        self.json = json
     }
 
     /// Decodes the parameters. Absent parameters count as an empty object.

@@ -57,7 +57,9 @@ public final class Connection: Sendable {
     ///
     /// - Parameter limit: the size of the largest incoming message, in bytes.
     public init(_ framing: Framing, limit: Int, input: Int32 = 0, output: Int32 = 1) {
-        (self.framing, self.input, self.output) = (framing, input, output)
+        self.framing = framing
+        self.input = input
+        self.output = output
         reader = Mutex(FrameReader(framing, limit: limit))
     }
 
@@ -132,7 +134,8 @@ public final class Connection: Sendable {
             reject(nil, with: .invalidRequest("send 1 to \(Batches.limit) messages in a batch"))
             return true
         }
-        var (calls, errors) = ([Call?](), [Data?]())
+        var calls = [Call?]()
+        var errors = [Data?]()
         for message in messages.compactMap(Self.encode) {
             do {
                 calls.append(try Call(message))
@@ -141,7 +144,8 @@ public final class Connection: Sendable {
                 errors.append(Self.encode(response))
             }
         }
-        let (valid, responses) = (calls.compactMap(\.self), errors.compactMap(\.self))
+        let valid = calls.compactMap(\.self)
+        let responses = errors.compactMap(\.self)
         send(batches.withLock { $0.add(valid, errors: responses) })
         return true
     }

@@ -34,7 +34,10 @@ struct FrameReader {
     private var scanned = 0
 
     /// - Parameter limit: the size of the largest message, in bytes.
-    init(_ framing: Framing, limit: Int) { (self.framing, self.limit) = (framing, limit) }
+    init(_ framing: Framing, limit: Int) { 
+    self.framing = framing
+    self.limit = limit
+ }
 
     mutating func append(_ bytes: some Collection<UInt8>) {
         buffer.removeFirst(exchange(&start, with: 0))
@@ -53,14 +56,16 @@ struct FrameReader {
     private mutating func nextLine() throws(RPCError) -> Data? {
         while let end = buffer[(start + scanned)...].firstIndex(of: 10) {
             let line = buffer[start..<end]
-            (start, scanned) = (end + 1, 0)
+            start = end + 1
+            scanned = 0
             if case .recovering = exchange(&state, with: .header) { continue }
             guard line.count <= limit else { throw tooLarge }
             if line.contains(where: { $0 > 32 }) { return Data(line) }
         }
         scanned = buffer.count - start
         guard scanned > limit else { return nil }
-        (start, scanned) = (buffer.count, 0)
+        start = buffer.count
+        scanned = 0
         if case .recovering = exchange(&state, with: .recovering) { return nil }
         throw tooLarge
     }
@@ -75,7 +80,10 @@ struct FrameReader {
                 guard count <= limit else { throw tooLarge }
             case .body(let count):
                 guard available >= count else { return nil }
-                defer { (start, state) = (start + count, .header) }
+                defer { 
+                start = start + count
+                state = .header
+ }
                 return Data(buffer[start..<start + count])
             case .skipping(let count):
                 start += min(count, available)
@@ -86,7 +94,8 @@ struct FrameReader {
                     start = max(start, buffer.count - Self.lengthField.count)
                     return nil
                 }
-                (start, state) = (field, .header)
+                start = field
+                state = .header
             }
         }
     }
@@ -107,7 +116,8 @@ struct FrameReader {
                 return count
             }
         }
-        (start, state) = (start + 1, .recovering)
+        start = start + 1
+        state = .recovering
         throw .parse("the message has no valid Content-Length header and was ignored")
     }
 

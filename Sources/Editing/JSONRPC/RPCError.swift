@@ -14,7 +14,9 @@ public struct RPCError: Error, Encodable, Sendable {
 
     /// Creates an error, with `data` for the client's program.
     public init(code: Int, _ message: String, data: (any Encodable & Sendable)? = nil) {
-        (self.code, self.message, self.data) = (code, message, data.map(Details.init))
+        self.code = code
+        self.message = message
+        self.data = data.map(Details.init)
     }
 
     /// The message is not JSON, or its frame is damaged.

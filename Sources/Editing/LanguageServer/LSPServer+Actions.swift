@@ -35,7 +35,8 @@ extension LSPServer {
     private func request(
         _ action: LockAction, for file: OpenFile, member: String?
     ) async throws(ClientError) -> LockAnswer? {
-        let (article, runner) = (file.document.article, file.runner)
+        let article = file.document.article
+        let runner = file.runner
         var request = LockRequest()
         if [.ask, .wait, .take].contains(action) {
             runner.observe(.chose(.session))
@@ -46,9 +47,9 @@ extension LSPServer {
         switch action {
         case .take:
             // The action's title named the holder, so choosing it is the confirmation.
-            (request.confirmed, request.from, request.context) = (
-                true, member, file.document.reporterContext
-            )
+            request.confirmed = true
+            request.from = member
+            request.context = file.document.reporterContext
             let claim = mirror.view.lock(of: article)?.claim
             request.offline = file.document.claim.mayTakeOffline(claim)
             let answer = try await client.perform(.take, article, request)

@@ -49,7 +49,8 @@ extension LSPServer {
 
     func view(of file: OpenFile) -> LockView {
         var view = LockView(of: file.document)
-        (view.loss, view.note) = (file.loss, file.note)
+        view.loss = file.loss
+        view.note = file.note
         view.messages = askMessages[file.document.article] ?? [:]
         view.namesakes = mirror.view.snapshot.namesakes
         view.language = language
@@ -59,7 +60,10 @@ extension LSPServer {
 
     private func apply(_ event: Event) {
         ConflictStore(in: home.state).apply(event)
-        if event.name == .snapshot { (hasReportedAbsence, askMessages) = (false, [:]) }
+        if event.name == .snapshot { 
+        hasReportedAbsence = false
+        askMessages = [:]
+ }
         let articles = (event.locks ?? []).map(\.article) + [event.article]
         let concerned = documents.values.filter {
             articles.contains($0.document.article)

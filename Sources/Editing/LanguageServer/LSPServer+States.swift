@@ -72,11 +72,17 @@ extension LSPServer {
             for (article, context) in held {
                 let link = SessionLink(id: Self.lastingSession(of: article), client: client)
                 await link.waitUntilOpen(for: LanguageServerLimits.daemonResponse)
-                var request = LockRequest { ($0.session, $0.context) = (link.id, context) }
+                var request = LockRequest { 
+                $0.session = link.id
+                $0.context = context
+ }
                 request.lease = LanguageServerLimits.reloadSeconds
                 _ = try? await client.perform(.claim, article, request)
                 _ = try? await client.reportChanges(
-                    article, LockRequest { ($0.session, $0.changes) = (link.id, .unsaved) })
+                    article, LockRequest { 
+                    $0.session = link.id
+                    $0.changes = .unsaved
+ })
                 withExtendedLifetime(link) {}
             }
         }

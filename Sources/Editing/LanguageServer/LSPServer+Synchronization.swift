@@ -49,7 +49,8 @@ extension LSPServer {
     }
 
     private func didOpen(_ item: DocumentParameters.Item) throws(RPCError) {
-        let (isRepeated, text) = (documents[item.uri]?.isOpen == true, item.text.map(buffer))
+        let isRepeated = documents[item.uri]?.isOpen == true
+        let text = item.text.map(buffer)
         if isRepeated { documents[item.uri]?.report(.interrupted) }
         // For "save as", Eglot opens the new name before it writes the file.
         if !isRepeated, let text, predecessor(of: text) != nil,
@@ -67,7 +68,9 @@ extension LSPServer {
             return
         }
         ignored.remove(uri)
-        (documents[uri], file.text, file.version) = (file, text, version)
+        documents[uri] = file
+        file.text = text
+        file.version = version
         file.report(.opened)
     }
 

@@ -100,7 +100,8 @@ extension LSPServer {
         }
         ignored.remove(uri)
         // A recovered document has a new process, and the base of the last changed window.
-        (documents[uri], file.runner.writer) = (file, "window")
+        documents[uri] = file
+        file.runner.writer = "window"
         file.yield = { [connection] in
             connection.request("byline/yield", YieldParameters(uri: uri, save: $0), id: .text(uri))
         }

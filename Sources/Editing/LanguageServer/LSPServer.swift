@@ -39,10 +39,13 @@ public actor LSPServer {
         connection: Connection, home: HomeLocation,
         startDaemon: @escaping @Sendable () async -> Bool
     ) {
-        (self.connection, self.home, self.startDaemon) = (connection, home, startDaemon)
+        self.connection = connection
+        self.home = home
+        self.startDaemon = startDaemon
         client = DaemonClient(socketPath: home.socket)
         let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
-        (self.wakes, wake) = (wakes, { waker.yield() })
+        self.wakes = wakes
+        wake = { waker.yield() }
     }
 
     /// Serves until the editor exits or dies, or the task is cancelled, and then releases its

@@ -102,7 +102,9 @@ struct Diagnostic: Encodable, Hashable, Sendable {
         start: Position(line: 0, character: 0), end: Position(line: 0, character: 1))
 
     init(_ shown: LockView.Message) {
-        (code, severity, message) = (shown.code, shown.severity, shown.text)
+        code = shown.code
+        severity = shown.severity
+        message = shown.text
     }
 }
 

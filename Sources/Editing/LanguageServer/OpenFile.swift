@@ -48,7 +48,8 @@ final class OpenFile {
         _ file: FolderFile, home: HomeLocation, services: DocumentRunner.Services,
         show: @escaping (String, Severity) -> Void
     ) {
-        (self.home, self.show) = (home, show)
+        self.home = home
+        self.show = show
         isCopy = (try? FolderSettings.load(from: home))?.entry(of: file.folder.root)?.mode == .copy
         let setup = Document.Setup(.buffer, access: Mount(of: file.path).access)
         runner = DocumentRunner(file, Document(file.article, setup), services: services)
@@ -122,7 +123,8 @@ final class OpenFile {
         var content = FileContent(digest: digest)
         guard let text = bytes.map(String.init(fileBytes:)) else { return content }
         let buffer = TextBuffer(text)
-        (content.text, fileUsesCRLF) = (buffer.id, buffer.usesCRLF)
+        content.text = buffer.id
+        fileUsesCRLF = buffer.usesCRLF
         // Decoding replaces invalid bytes with U+FFFD.
         content.isComparable = !buffer.contains(13) && !buffer.contains(0xFFFD)
         return content

@@ -15,7 +15,8 @@ struct TextBuffer: Sendable {
         init(_ slice: ArraySlice<UInt16>, otherBreak: UInt16) {
             units = Array(slice)
             for unit in slice {
-                (hash, factor) = (hash &* hashBase &+ UInt64(unit) &+ 1, factor &* hashBase)
+                hash = hash &* hashBase &+ UInt64(unit) &+ 1
+                factor = factor &* hashBase
                 if unit == lineBreak || unit == otherBreak { lineBreaks += 1 }
             }
         }
@@ -33,9 +34,8 @@ struct TextBuffer: Sendable {
 
     init(_ text: String, endsLinesAtCR: Bool = true) {
         let units = Self.normalized(text)
-        (usesCRLF, otherBreak) = (
-            units.count < text.utf16.count, endsLinesAtCR ? 13 : Self.lineBreak
-        )
+        usesCRLF = units.count < text.utf16.count
+        otherBreak = endsLinesAtCR ? 13 : Self.lineBreak
         chunks = chunks(of: units)
     }
 
@@ -76,7 +76,9 @@ struct TextBuffer: Sendable {
     private func isBreak(_ unit: UInt16) -> Bool { unit == Self.lineBreak || unit == otherBreak }
 
     private func locate(_ position: Position) -> (chunk: Int, offset: Int) {
-        var (chunk, offset, lines) = (0, 0, position.line)
+        var chunk = 0
+        var offset = 0
+        var lines = position.line
         while chunk < chunks.count - 1, chunks[chunk].lineBreaks < lines {
             lines -= chunks[chunk].lineBreaks
             chunk += 1
@@ -86,7 +88,8 @@ struct TextBuffer: Sendable {
             guard let index = units[offset...].firstIndex(where: isBreak) else {
                 return (chunk, units.count)
             }
-            (offset, lines) = (index + 1, lines - 1)
+            offset = index + 1
+            lines = lines - 1
         }
         var remaining = max(position.character, 0)
         while true {
@@ -97,7 +100,9 @@ struct TextBuffer: Sendable {
             if remaining <= room || lineEnd != nil || chunk == chunks.count - 1 {
                 return (chunk, offset + min(remaining, room))
             }
-            (chunk, offset, remaining) = (chunk + 1, 0, remaining - room)
+            chunk = chunk + 1
+            offset = 0
+            remaining = remaining - room
             units = chunks[chunk].units
         }
     }

@@ -63,13 +63,17 @@ struct WindowState: Encodable, Hashable {
 
     init(of file: OpenFile, _ view: LockView, at uri: String) {
         let document = file.document
-        (detach, saveRefusal) = (!file.isCopy && document.isInColleaguesWay, view.saveRefusal)
-        (self.uri, base) = (uri, document.buffer?.base.token)
+        detach = !file.isCopy && document.isInColleaguesWay
+        saveRefusal = view.saveRefusal
+        self.uri = uri
+        base = document.buffer?.base.token
         let isReadOnly = document.isWindow ? document.shouldBeReadOnly : view.isHeldByColleague
-        (mode, reload) = (isReadOnly ? "readOnly" : "editable", document.shouldReload)
-        (holder, since, note, askers) = (
-            view.lock?.holder, view.lock?.since, view.lock?.note, view.askers
-        )
+        mode = isReadOnly ? "readOnly" : "editable"
+        reload = document.shouldReload
+        holder = view.lock?.holder
+        since = view.lock?.since
+        note = view.lock?.note
+        askers = view.askers
         language = view.language
         let copy = ActionCommand(
             title: view.words.t("Save a copy"), command: "byline.saveCopy", arguments: [uri])

@@ -107,7 +107,8 @@ package struct DocumentRun: Sendable {
         guard let invariant = DocumentRun(scenario, bug: bug).violation?.invariant else {
             return scenario
         }
-        var (shortest, before) = (scenario, Scenario?.none)
+        var shortest = scenario
+        var before = Scenario?.none
         while exchange(&before, with: shortest) != shortest {
             Shrinker.removeRuns(within: shortest.steps.indices) { run in
                 // The later steps first keep their times.

@@ -52,7 +52,9 @@ package struct Scenario: Hashable, Sendable {
         package let act: Act
 
         package init(_ machine: Int, _ act: Act, after milliseconds: Int = 3_000) {
-            (self.milliseconds, self.machine, self.act) = (milliseconds, machine, act)
+            self.milliseconds = milliseconds
+            self.machine = machine
+            self.act = act
         }
     }
 
@@ -67,7 +69,9 @@ package struct Scenario: Hashable, Sendable {
     package var windowReportDelay: Duration?
 
     package init(_ storage: Storage, _ programs: [Program], _ steps: [Step]) {
-        (self.storage, self.programs, self.steps) = (storage, programs, steps)
+        self.storage = storage
+        self.programs = programs
+        self.steps = steps
     }
 
     /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.
@@ -88,12 +92,14 @@ package struct Scenario: Hashable, Sendable {
         var machine = 0
         let steps = (0..<pick([20, 40, 80])).map { _ in
             if pick([true, false, false]) { machine = pick(Array(programs.indices)) }
-            let (act, pause) = (pick(acts), pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000]))
+            let act = pick(acts)
+            let pause = pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000])
             let isUpgrade = act == .restartDaemon && pause == 3_000
             return Step(machine, isUpgrade ? .upgradeDaemon : act, after: pause)
         }
         self.init(pick(Storage.allCases), programs, steps)
-        (isQuorum, timing) = (pick([true, false, false, false]), seed)
+        isQuorum = pick([true, false, false, false])
+        timing = seed
     }
 }
 
@@ -148,7 +154,7 @@ extension Scenario: CustomStringConvertible {
             + programs.map { ".\($0)" }.joined(separator: ", ") + "], ["
         return
             ([head] + lines + [
-                "])", "(scenario.isQuorum, scenario.timing) = (\(isQuorum), \(timing))",
+                "])", "scenario.isQuorum = \(isQuorum)", "scenario.timing = \(timing)",
             ])
             .joined(separator: "\n")
     }

@@ -18,8 +18,11 @@ struct AskCheck {
         let hosts = simulation.newsroomHosts.shuffled(using: &random)
         guard let article = try? ArticleID("asked"), hosts.count >= 2, ProgressCheck.isWhole(hosts)
         else { return nil }
-        (self.simulation, self.article, self.seed) = (simulation, article, seed)
-        (person, agent) = (hosts[0], hosts[1])
+        self.simulation = simulation
+        self.article = article
+        self.seed = seed
+        person = hosts[0]
+        agent = hosts[1]
         session = SessionID(high: random.next(), low: random.next())
     }
 

@@ -29,7 +29,8 @@ package struct ForcedConflict {
         simulation.found(members: members)
         simulation.run(.seconds(25))
         guard let article = try? ArticleID("budget") else { return }
-        let (ada, cy) = (simulation.hosts[0], simulation.hosts[members - 1])
+        let ada = simulation.hosts[0]
+        let cy = simulation.hosts[members - 1]
         let runner = StepRunner(simulation)
         runner.perform(.network(.partition), (0..<(members + 1) / 2).map { .node($0) })
         // Her stamp may be the higher one.

@@ -16,11 +16,14 @@ package struct LateNetwork {
         options.knowsAddresses = true
         let simulation = Simulation(options, founded: Self.newsroom)
         defer { simulation.end() }
-        (simulation.hasRouters, simulation.rates.isMulticastOn) = (true, !seed.isMultiple(of: 2))
+        simulation.hasRouters = true
+        simulation.rates.isMulticastOn = !seed.isMultiple(of: 2)
         simulation.found(members: 14)
         simulation.run(.seconds(10))
         guard let article = try? ArticleID("budget") else { return }
-        let (ada, bo, runner) = (simulation.hosts[0], simulation.hosts[1], StepRunner(simulation))
+        let ada = simulation.hosts[0]
+        let bo = simulation.hosts[1]
+        let runner = StepRunner(simulation)
         runner.act(.claim, ada, article)
         simulation.hosts.dropFirst().forEach(simulation.stop)
         simulation.run(.seconds(30))

@@ -36,10 +36,12 @@ public enum Run {
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
         if options.isWorkingWeek || options.isWorkingYear {
-            (options.faults, options.hasHistory) = (.none, true)
+            options.faults = .none
+            options.hasHistory = true
         }
         if options.hasWriters || options.hasAgents {
-            (options.hasSessions, options.hasLines) = (true, true)
+            options.hasSessions = true
+            options.hasLines = true
         }
         return play(options, reporting: output) { runner in
             if options.isWorkingWeek { return SimulatedOffice(runner.simulation).playWeek() }
@@ -86,7 +88,8 @@ public enum Run {
 
     private static func runWithFaults(_ runner: StepRunner, using random: inout SplitMix64) {
         let simulation = runner.simulation
-        let (options, seed) = (simulation.options, simulation.options.seed)
+        let options = simulation.options
+        let seed = simulation.options.seed
         runner.perform(
             .setup(.options),
             [.flag(.routers, if: seed % 5 < 3), .flag(.forgetful, if: seed % 3 == 0)]

@@ -160,7 +160,8 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace")
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         let session = try await ada.openSession()
         var draw = Draw(random: SplitMix64(seed: seed))
         var results: [Bool] = []

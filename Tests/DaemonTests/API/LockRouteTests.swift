@@ -19,7 +19,9 @@ import Vocabulary
     @Test func `a claim is held, shown, and released`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let held = try await ada.claim("budget") {
-            ($0.desk, $0.title, $0.note) = ("politics", "The budget", "until noon")
+            $0.desk = "politics"
+            $0.title = "The budget"
+            $0.note = "until noon"
         }
         let lock = try #require(try await ada.lock(of: "budget"))
         #expect(held.outcome == .held && held.text == "you hold budget (token \(lock.token))")

@@ -14,7 +14,9 @@ final class BackgroundCommand {
         let path = "\(world.directory)/\(UUID())"
         let command = Command(
             arguments, home: home, script: #"exec "$0" "$@" >\#(path).1 2>\#(path).2"#)
-        (self.command, self.path, self.world) = (command, path, world)
+        self.command = command
+        self.path = path
+        self.world = world
         task = Task { try await command.result().status }
     }
 

@@ -204,7 +204,9 @@ import Testing
     @Test func `check exits with 0 only for the current claim`() async throws {
         let (ada, _) = try await TestOffice.pair()
         let lock = try #require(try await ada.lock(of: "mayor"))
-        let (token, holder, other) = (lock.token, lock.holder.member, try await ada.member)
+        let token = lock.token
+        let holder = lock.holder.member
+        let other = try await ada.member
         let checks: [(String, Int32)] = [
             ("mayor --token \(token)", 0), ("mayor --token \(token) --claim \(lock.claim)", 0),
             ("mayor --claim \(lock.claim)", 0), ("mayor --claim \(token)-\(other)", 3),

@@ -16,7 +16,8 @@ import Testing
     /// Ada gives "mayor" to Grace at noon, learns of her claim 90 s later, and takes it back.
     init() async throws {
         let office = try await TestOffice("Ada", "Grace")
-        (ada, grace) = (office.ada, office.grace)
+        ada = office.ada
+        grace = office.grace
         func setClocks(_ machines: [TestDaemon], toNoonPlus seconds: Int64) {
             let time = Timestamp(milliseconds: Sample.noon.milliseconds + seconds * 1_000)
             for machine in machines { machine.setClock(showing: time) }
@@ -32,7 +33,8 @@ import Testing
         try await ada.claim("mayor") { $0.desk = "politics" }
         try await ada.saved("mayor") { $0.revision = "42" }
         try await grace.perform(.wait, "mayor") {
-            ($0.desk, $0.title) = ("politics", "The \"big\" one, again")
+            $0.desk = "politics"
+            $0.title = "The \"big\" one, again"
         }
         await passHour(from: -3_600)
         await office.cut([ada], from: [grace])
@@ -47,8 +49,11 @@ import Testing
 
     @Test func `a query reaches the service unchanged`() async throws {
         var query = HistoryQuery()
-        (query.article, query.editor, query.desk) = ("a/b & c=d", "Gra+ce é", "a?b#c")
-        (query.at, query.since) = (Sample.noon, Timestamp(milliseconds: 1_000))
+        query.article = "a/b & c=d"
+        query.editor = "Gra+ce é"
+        query.desk = "a?b#c"
+        query.at = Sample.noon
+        query.since = Timestamp(milliseconds: 1_000)
         query.evidence = true
         #expect(try await ada.command("rename", "Gra+ce é").status == 0)
         let calls = try await ada.serve { server in
@@ -149,7 +154,8 @@ import Testing
         let csv = try await ada.command("history", "mayor", "--csv")
         let records = csv.output.components(separatedBy: "\r\n")
         try #require(records.count == 5 && records.last == "")
-        let (own, hers) = (tenures[0].holder.member, tenures[1])
+        let own = tenures[0].holder.member
+        let hers = tenures[1]
         #expect(records[0].hasPrefix("article,desk,title,note,editor,device,member,token,"))
         #expect(
             records[1].hasSuffix(
@@ -201,7 +207,8 @@ import Testing
             }
         }.compactMap { try $0.historyQueries()[0].since }
         try #require(asked.count == 3)
-        let (fortnight, yesterday) = (asked[0], asked[1])
+        let fortnight = asked[0]
+        let yesterday = asked[1]
         let length = before.milliseconds - fortnight.milliseconds
         #expect(length <= 14 * 86_400_000 && length > 14 * 86_400_000 - 60_000)
         #expect(yesterday.milliseconds % 86_400_000 == 0)

@@ -13,7 +13,8 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", hasRealDate: true)
-        (ada, grace) = (office.machines[0], office.machines[1])
+        ada = office.machines[0]
+        grace = office.machines[1]
         desk = try await TestDesk(ada)
         try desk.sh("mkdir sport; echo One. > sport/regatta.md; echo One. > sport/budget.docx")
     }

@@ -42,7 +42,8 @@ import Testing
     func `byline watch --plain prints a lost lock without marking its notice as seen`(
         isTerminal: Bool
     ) async throws {
-        let (terminal, path) = (try PseudoTerminal(), ada.home.state + "/output")
+        let terminal = try PseudoTerminal()
+        let path = ada.home.state + "/output"
         try Data().write(to: URL(fileURLWithPath: path))
         let command = Command(
             ["watch", "--plain"], home: ada.home.state,

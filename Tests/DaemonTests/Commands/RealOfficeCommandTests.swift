@@ -17,7 +17,10 @@ import Testing
         office = try await TestOffice(
             "Ada Lovelace", "Grace Hopper", "Grace Hopper", "Maria Rossi", "Maria Rossi", "山田 太郎")
         let machines = office.machines
-        (ada, grace, laptop, maria) = (machines[0], machines[1], machines[2], machines[3])
+        ada = machines[0]
+        grace = machines[1]
+        laptop = machines[2]
+        maria = machines[3]
         try await grace.byline("devices --add host-3")
         try await laptop.byline("devices --add host-2")
         try await grace.byline("claim \(budget) Articles/politics/mayor.md --note 'until noon'")
@@ -151,7 +154,10 @@ import Testing
         async throws
     {
         func recover(on machine: TestDaemon) async throws {
-            let request = MemberRequest { ($0.code, $0.confirmed) = (office.recoveryCode, true) }
+            let request = MemberRequest { 
+            $0.code = office.recoveryCode
+            $0.confirmed = true
+ }
             _ = try await machine.request { try await $0.change(.recover, request) }
             await office.advance(by: .seconds(1))
         }

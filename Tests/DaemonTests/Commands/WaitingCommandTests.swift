@@ -46,7 +46,8 @@ import Vocabulary
 
     @Test func `an asker gets the answer after a daemon outage`() async throws {
         let office = try await TestOffice("Ada", "Grace", "Linus")
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         try await ada.lose("essay", to: grace)
         try await grace.claim("mayor")
         let asking = ada.spawn("ask", "mayor", "--wait")
@@ -57,7 +58,10 @@ import Vocabulary
         try await asking.prints("the daemon is back")
         await office.advance(by: .seconds(6))
         #expect(try await grace.lock(of: "mayor")?.line.map(\.who.editor) == ["Ada", "Linus"])
-        try await grace.perform(.answer, "mayor") { ($0.answer, $0.seconds) = (.later, 600) }
+        try await grace.perform(.answer, "mayor") { 
+        $0.answer = .later
+        $0.seconds = 600
+ }
         try await asking.prints("will hand over")
         try await grace.release("mayor")
         let done = try await asking.result()
@@ -144,7 +148,10 @@ import Vocabulary
 
         let waiting = ada.spawn("ask", "mayor", "--wait")
         try await waiting.prints("number 1 in line")
-        try await grace.perform(.answer, "mayor") { ($0.answer, $0.seconds) = (.later, 600) }
+        try await grace.perform(.answer, "mayor") { 
+        $0.answer = .later
+        $0.seconds = 600
+ }
         try await waiting.prints("will hand over")
         try await grace.release("mayor")
         let yes = try await waiting.result()

@@ -11,9 +11,8 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace", hasRealDate: true)
-        let (ada, grace) = (
-            try await TestDesk(office.ada, .copy), try await TestDesk(office.grace, .copy)
-        )
+        let ada = try await TestDesk(office.ada, .copy)
+        let grace = try await TestDesk(office.grace, .copy)
         func alarms() -> [Int] { [ada, grace].map { $0.alerts.count { $0.name == .fileChanged } } }
         try await office.ada.hold(story)
         await office.watch(ada, grace)

@@ -40,7 +40,8 @@ import Testing
         let page = try await office.mia.openSession()
         try await office.mia.claim("idea") { $0.session = page.id }
         try await office.mia.reportChanges("idea") {
-            ($0.session, $0.changes) = (page.id, .unchanged)
+            $0.session = page.id
+            $0.changes = .unchanged
         }
         #expect(try await office.ada.lock(of: "idea")?.changes?.state == .unchanged)
     }
@@ -49,9 +50,8 @@ import Testing
     func `a local copy is reported as possibly old only until a guest's save has arrived`(
         isSynced: Bool
     ) async throws {
-        let (ada, host) = (
-            try await TestDesk(office.ada, .copy), try await TestDesk(office.grace, .copy)
-        )
+        let ada = try await TestDesk(office.ada, .copy)
+        let host = try await TestDesk(office.grace, .copy)
         try await office.mia.claim(story)
         try host.sh("echo Two. >> story.md")
         try await office.mia.saved(story)

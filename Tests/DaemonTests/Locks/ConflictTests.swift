@@ -8,7 +8,9 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace", "Linus")
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         for machine in office.machines { await machine.stop() }
         await office.cut([grace], from: [ada, linus])
         if sides == 3 { await office.cut([ada], from: [linus]) }

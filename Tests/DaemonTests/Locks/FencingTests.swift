@@ -23,7 +23,9 @@ private final class FencedStore {
         async throws
     {
         let office = try await TestOffice("Ada", "Grace", "Linus", policy: policy)
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         let old = try await ada.hold("story")
         let check = "check story --token \(old.token) --claim \(old.claim)"
         #expect(try await office.values { try await $0.check(under: old) } == [.current])
@@ -62,9 +64,12 @@ private final class FencedStore {
 
     @Test func `of two holders across a partition, the isolated one cannot save`() async throws {
         let office = try await TestOffice("Ada", "Grace", "Linus")
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         await office.cut([ada], from: [grace, linus])
-        let (isolated, rival) = try await (ada.hold("story"), grace.hold("story"))
+        let isolated = try await ada.hold("story")
+        let rival = try await grace.hold("story")
         #expect(try await grace.check(under: rival) == .current)
         #expect(store.save(under: rival))
         await office.advance(by: .seconds(8))
@@ -80,7 +85,8 @@ private final class FencedStore {
 
     @Test func `a restarted holder's lock is unverified until she reaches a peer`() async throws {
         let office = try await TestOffice("Ada", "Grace")
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         let lock = try await ada.hold("story")
         await ada.crash()
         await office.cut([ada], from: [grace])

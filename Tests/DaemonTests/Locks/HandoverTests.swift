@@ -8,7 +8,9 @@ import Vocabulary
     func `give bypasses the line, and a competing claim is refused`(policy: LockPolicy) async throws
     {
         let office = try await TestOffice("Ada", "Grace", "Linus", policy: policy)
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         try await ada.hold("story")
         let wait = try await TestWait(grace, for: "story")
         let given = try await ada.json("give story Linus")
@@ -22,7 +24,9 @@ import Vocabulary
 
     @Test func `a closed laptop keeps its unsaved article until somebody takes it`() async throws {
         let office = try await TestOffice("Ada", "Grace", "Linus")
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         try await ada.hold("story")
         try await ada.byline("unsaved story")
         try await ada.byline("away 'lunch, back at 14:00'")
@@ -48,7 +52,8 @@ import Vocabulary
     @Test(arguments: [LockPolicy.advisory, .quorum])
     func `several articles move together, with their notes`(policy: LockPolicy) async throws {
         let office = try await TestOffice("Ada", "Grace", policy: policy)
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         try await ada.byline("claim a c")
         try await grace.byline("who", saying: "a, c")
         try await grace.byline("claim a b c", exits: 3, saying: "holds a;", "holds c;")

@@ -36,7 +36,8 @@ extension PastTenure.Change {
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace")
-        (ada, grace) = (office.ada, office.grace)
+        ada = office.ada
+        grace = office.grace
     }
 
     private func claimTakeAndRelease() async throws {

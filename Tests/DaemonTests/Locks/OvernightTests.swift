@@ -9,7 +9,8 @@ import Testing
     /// The first machine keeps three articles overnight. The second cannot know, and saves them.
     /// A third, if there is one, tells the first, because the second has left by then.
     private func saveBehindHerBack(in office: TestOffice) async throws {
-        let (late, early) = (office.machines[0], office.machines[1])
+        let late = office.machines[0]
+        let early = office.machines[1]
         for machine in office.machines.dropFirst() { await machine.shutDown() }
         await office.advance(by: .seconds(30))
         for article in articles { try await late.hold(article) }
@@ -70,7 +71,9 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Bo", "Cy")
-        let (ada, bo, cy) = (office.ada, office.bo, office.cy)
+        let ada = office.ada
+        let bo = office.bo
+        let cy = office.cy
         await ada.shutDown()
         try await cy.hold("story")
         try await cy.reportChanges("story") { $0.changes = isUnsaved ? .unsaved : .unchanged }

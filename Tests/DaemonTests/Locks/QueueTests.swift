@@ -8,7 +8,9 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", "Linus")
-        (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        ada = office.ada
+        grace = office.grace
+        linus = office.linus
         try await ada.hold("story")
     }
 

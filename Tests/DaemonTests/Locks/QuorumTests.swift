@@ -9,7 +9,9 @@ import Vocabulary
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", "Linus", policy: .quorum)
-        (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        ada = office.ada
+        grace = office.grace
+        linus = office.linus
     }
 
     @Test func `with a majority online, everybody sees a claim as pending and then as held`()

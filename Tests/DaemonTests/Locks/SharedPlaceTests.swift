@@ -9,7 +9,8 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace")
-        (ada, grace) = (office.ada, office.grace)
+        ada = office.ada
+        grace = office.grace
         try await ada.hold("story")
     }
 

@@ -8,7 +8,8 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace")
-        (ada, grace) = (office.ada, office.grace)
+        ada = office.ada
+        grace = office.grace
     }
 
     @Test func `taking from an active holder needs confirmation, and she sees the reason`()

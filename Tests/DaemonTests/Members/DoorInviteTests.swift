@@ -62,7 +62,8 @@ import Wire
     }
 
     private func door(of newsroom: LocalNewsroom) async throws -> DoorService {
-        let (node, identity) = (newsroom.node, newsroom.identity)
+        let node = newsroom.node
+        let identity = newsroom.identity
         return try await DoorService(
             node: node, newsroom: newsroom,
             transport: node.makeTransport(

@@ -7,7 +7,10 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace", "Linus", "Joan")
-        let (ada, grace, linus, joan) = (office.ada, office.grace, office.linus, office.joan)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
+        let joan = office.joan
         try await grace.hold("budget")
         await joan.stop()
         try await ada.byline("remove Grace", exits: 1, saying: "released immediately: budget")
@@ -42,7 +45,8 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Sam", "Sam")
-        let (ada, sam) = (office.ada, office.sam)
+        let ada = office.ada
+        let sam = office.sam
         try await sam.byline("remove host-3 --yes", exits: 1, saying: "ask Ada on host-1")
         try await ada.byline("promote Sam --yes", exits: 64, saying: "one of host-2, host-3")
         try await sam.byline("invite", exits: 1)
@@ -59,7 +63,9 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace", "Linus")
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         await ada.crash()
         let code = office.recoveryCode
         try await grace.byline(
@@ -77,7 +83,8 @@ import Testing
 
     @Test func `an editor changes her names, and leaves`() async throws {
         let office = try await TestOffice("Ada", "Grace")
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         try await grace.byline("rename 'Grace Hopper' --device laptop")
         #expect(ada.events.map(\.text).contains("Grace on host-2 is now Grace Hopper on laptop"))
         try await ada.byline("leave --yes", exits: 1, saying: "you are an admin")

@@ -17,7 +17,8 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Noor", "Noor")
-        let (laptop, desktop) = (office.machines[0], office.machines[1])
+        let laptop = office.machines[0]
+        let desktop = office.machines[1]
         try await laptop.byline("devices --add host-2")
         try await desktop.byline("devices --add host-1")
         announceMove(to: laptop)

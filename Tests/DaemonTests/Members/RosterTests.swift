@@ -8,10 +8,12 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace")
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         let code = try await ada.client.invite().code
         try await office.agree()
-        let (linus, mallory) = try (office.addMachine("Linus"), office.addMachine("Mallory"))
+        let linus = try office.addMachine("Linus")
+        let mallory = try office.addMachine("Mallory")
         await office.cut([ada, linus], from: [grace, mallory])
         for machine in [mallory, linus] {
             try await machine.join(with: code)
@@ -39,7 +41,9 @@ import Testing
         async throws
     {
         let office = try await TestOffice("Ada", "Grace", "Linus")
-        let (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        let ada = office.ada
+        let grace = office.grace
+        let linus = office.linus
         await office.cut([ada, linus], from: [grace])
         try await office.advance(until: "Grace is cut off", within: .seconds(15)) {
             try await grace.status.cutOff

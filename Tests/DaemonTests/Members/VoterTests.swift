@@ -15,13 +15,16 @@ extension TestDaemon {
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", "Linus", policy: .quorum)
-        (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        ada = office.ada
+        grace = office.grace
+        linus = office.linus
     }
 
     @Test func `a minority gains no majority by admitting members, who vote after healing`()
         async throws
     {
-        let (joan, mary) = try (office.addMachine("Joan"), office.addMachine("Mary"))
+        let joan = try office.addMachine("Joan")
+        let mary = try office.addMachine("Mary")
         await office.cut([ada, joan, mary], from: [grace, linus])
         for machine in [joan, mary] {
             try await machine.join(with: ada.client.invite().code)

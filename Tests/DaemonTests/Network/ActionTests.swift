@@ -8,7 +8,8 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace")
-        (ada, grace) = (office.ada, office.grace)
+        ada = office.ada
+        grace = office.grace
     }
 
     @Test func `each action is listed once and in order, also by a member who was offline`()

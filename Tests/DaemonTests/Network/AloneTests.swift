@@ -9,7 +9,9 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", "Linus")
-        (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        ada = office.ada
+        grace = office.grace
+        linus = office.linus
     }
 
     private func save(_ revision: String, on machine: TestDaemon) async throws {

@@ -9,7 +9,9 @@ import Testing
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", "Linus")
-        (ada, grace, linus) = (office.ada, office.grace, office.linus)
+        ada = office.ada
+        grace = office.grace
+        linus = office.linus
     }
 
     @Test func `after a short sleep, a lock is unverified until a peer is reached`() async throws {

@@ -30,7 +30,9 @@ final class DaemonRun: @unchecked Sendable {
     private var visible = Refresher.VisibleState()
 
     init(_ machine: TestDaemon) async throws {
-        let (logger, network, location) = (Self.logger, machine.world.network, machine.home)
+        let logger = Self.logger
+        let network = machine.world.network
+        let location = machine.home
         let home = try Home.open(at: location.state)
         clock = machine.clock
         disk = TestDisk(try home.repository(), on: network)

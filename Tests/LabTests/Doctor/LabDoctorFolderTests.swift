@@ -7,7 +7,8 @@ extension LabSuite {
         @Test func `a colleague who watches an unsafe share with 0.5.0 is named`() async throws {
             try await Lab.withFolder("--share") { ada, grace in
                 // The same daemon, but with the old number: building a release takes too long.
-                let (current, old) = (try grace.host.succeed("--version").lastWord, grace.home)
+                let current = try grace.host.succeed("--version").lastWord
+                let old = grace.home
                 // A number of another length would shift the rest of the program.
                 let number = "0.\(String(repeating: "0", count: current.count - 5))5.0"
                 try await grace.host.stop()

@@ -8,7 +8,8 @@ struct Terminal {
 
     /// Starts a shell command in the folder.
     init(_ station: Workstation, _ command: String) throws {
-        (self.station, socket) = (station, "\(station.home)/tmux-\(UUID().uuidString.prefix(8))")
+        self.station = station
+        socket = "\(station.home)/tmux-\(UUID().uuidString.prefix(8))"
         try station.sh(#"tmux -u -S "$1" new-session -d -x 200 -y 50 "exec $2""#, socket, command)
     }
 

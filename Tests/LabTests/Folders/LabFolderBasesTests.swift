@@ -88,7 +88,8 @@ extension LabSuite {
         )
         func names() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
-                let (old, new) = (#""$(printf 'Cafe\314\201.md')""#, "Caf\u{E9}.md")
+                let old = #""$(printf 'Cafe\314\201.md')""#
+                let new = "Caf\u{E9}.md"
                 try ada.sh("mkdir desk; echo One > desk/\(old)")
                 let vim = try Terminal(ada, "vim -u NONE -N -i NONE desk/\(old)")
                 try await grace.sees("Ada", holding: "desk/\(new)")

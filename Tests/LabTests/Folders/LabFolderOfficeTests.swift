@@ -20,7 +20,8 @@ extension LabSuite {
         @Test("on a share, the lock survives saves, and a crash ends it although the marker stays")
         func share() async throws {
             try await Lab.withFolder("--share") { ada, grace in
-                let (first, second) = (try Office(ada), try Office(grace))
+                let first = try Office(ada)
+                let second = try Office(grace)
                 defer { for office in [first, second] { office.kill() } }
                 try await create(with: first, on: ada)
                 #expect(try await first("open", ada.path("story.odt")) == "editable")
@@ -51,7 +52,8 @@ extension LabSuite {
         @Test("in a copy, a held document opens read-only, and a take-over blocks saving")
         func takeOver() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
-                let (first, second) = (try Office(ada), try Office(grace))
+                let first = try Office(ada)
+                let second = try Office(grace)
                 defer { for office in [first, second] { office.kill() } }
                 let marker = ".~lock.story.odt#"
                 try await create(with: first, on: ada)

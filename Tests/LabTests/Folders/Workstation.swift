@@ -18,8 +18,10 @@ final class Workstation {
     private(set) var fileServer: Child?
 
     init(_ host: Host, folder: String, in scratch: String) throws {
-        (self.host, self.folder) = (host, folder)
-        (account, programs) = (Self.accounts[host.number - 1], "\(scratch)/bin")
+        self.host = host
+        self.folder = folder
+        account = Self.accounts[host.number - 1]
+        programs = "\(scratch)/bin"
         home = "\(scratch)/\(account)"
         try Command.run("install", "-d", "-m", "2775", "-o", account, "-g", "users", home, folder)
         try Command.run("chown", "-R", account, host.home.path)

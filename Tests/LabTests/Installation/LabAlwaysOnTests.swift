@@ -33,7 +33,8 @@ extension LabSuite {
         @Test("an always-on member passes a save and history to an editor who arrives later")
         func overnight() async throws {
             try await withSpare(["Ada", "Grace"]) { lab, spare in
-                let (ada, grace) = (lab[1], lab[2])
+                let ada = lab[1]
+                let grace = lab[2]
                 try await grace.shutDown()
                 for revision in ["41", "42"] {
                     try ada.succeed("claim", "story")
@@ -71,7 +72,8 @@ extension LabSuite {
         @Test("editors keep working, together and alone, after the always-on member fails")
         func switchedOff() async throws {
             try await withSpare(["Ada", "Grace"]) { lab, spare in
-                let (ada, grace) = (lab[1], lab[2])
+                let ada = lab[1]
+                let grace = lab[2]
                 try await ada.learnNetwork()
                 try ada.succeed("claim", "story")
                 try lab.unplug(spare.number)
@@ -94,7 +96,8 @@ extension LabSuite {
         @Test("under quorum, one of two editors needs the always-on member, but both do not")
         func voter() async throws {
             try await withSpare(["Ada", "Grace"], policy: "quorum") { lab, spare in
-                let (ada, grace) = (lab[1], lab[2])
+                let ada = lab[1]
+                let grace = lab[2]
                 try await grace.stop()
                 #expect(try ada.claim("story", "--wait", "20s").outcome == "held")
                 try await spare.stop()
@@ -121,7 +124,8 @@ extension LabSuite {
         @Test("under quorum, two of three editors suffice once a dead always-on member is removed")
         func oddNumber() async throws {
             try await withSpare(["Ada", "Grace", "Linus"], policy: "quorum") { lab, spare in
-                let (ada, linus) = (lab[1], lab[3])
+                let ada = lab[1]
+                let linus = lab[3]
                 try await spare.stop()
                 try await linus.stop()
                 #expect(try ada.claim("story").outcome == "pending")

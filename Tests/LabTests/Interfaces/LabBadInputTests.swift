@@ -71,7 +71,8 @@ extension LabSuite {
         @Test("other processes of the user cannot read the daemon's memory; root can query it")
         func memory() async throws {
             try await Lab.with(hosts: 1) { lab in
-                let (host, user) = (lab[1], "4711")
+                let host = lab[1]
+                let user = "4711"
                 // /run is private to this host, and all its users can access it.
                 let home = "/run/editor"
                 #expect(try host.run("install", "-d", "-o", user, "-m", "700", home).status == 0)

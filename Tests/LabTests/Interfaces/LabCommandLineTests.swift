@@ -106,7 +106,8 @@ extension LabSuite {
                         }
                 }
                 try await eventually("Ada and Grace alone agree", within: .seconds(10)) {
-                    let (ada, grace) = try (lab[1].status(), lab[2].status())
+                    let ada = try lab[1].status()
+                    let grace = try lab[2].status()
                     return ada.members == 2 && ada.stateDigest == grace.stateDigest
                 }
                 #expect(try lab[1].claim("front-page").outcome == "held")

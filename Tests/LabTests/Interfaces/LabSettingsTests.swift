@@ -75,7 +75,8 @@ extension LabSuite {
         @Test("a daemon whose home was moved aside leaves the new home's files alone")
         func movedHome() async throws {
             try await Lab.with(hosts: 1) { lab in
-                let (old, new) = (lab[1], try Host(1, of: lab))
+                let old = lab[1]
+                let new = try Host(1, of: lab)
                 try old.succeed("init", "Old", "--name", "Ada")
                 try await old.start()
                 #expect(try old.claim("before").outcome == "held")

@@ -19,7 +19,8 @@ extension LabSuite {
             arguments: ["advisory", "quorum"])
         func hook(policy: String) async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"], policy: policy) { lab in
-                let (ada, grace) = (lab[1], lab[2])
+                let ada = lab[1]
+                let grace = lab[2]
                 try ada.hook("on-yield", "byline saved \"$BYLINE_ARTICLE\" --revision 42")
                 try ada.succeed("claim", "story")
                 try ada.succeed("unsaved", "story")

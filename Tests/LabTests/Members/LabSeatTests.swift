@@ -39,12 +39,12 @@ extension LabSuite {
             async throws
         {
             try await Lab.withGuestMachine { lab, machine in
-                let (ada, grace) = (lab[1], lab[2])
+                let ada = lab[1]
+                let grace = lab[2]
                 #expect(try ada.byline("seats", "add", "Mia").errors.contains("seats enable"))
                 try ada.succeed("seats", "enable", "--listen", "8443")
-                let (mia, noor) = (
-                    try ada.addGuest("Mia", on: machine), try ada.addGuest("Noor", on: machine)
-                )
+                let mia = try ada.addGuest("Mia", on: machine)
+                let noor = try ada.addGuest("Noor", on: machine)
                 #expect(try ada.byline("seats", "add", "mia").errors.contains("has a seat already"))
                 #expect(try ada.seats().seats.map(\.state) == ["asleep", "asleep"])
 
@@ -78,7 +78,8 @@ extension LabSuite {
                     try mia.send("POST", "/v1/locks/lead/check").status == 200
                 }
 
-                let (hers, other) = (try await mia.watch(), try await noor.watch())
+                let hers = try await mia.watch()
+                let other = try await noor.watch()
                 let again = try Guest(ada.succeed("seats", "link", "Mia", "--json"), on: machine)
                 try await eventually("her stream ends") { !hers.process.isRunning }
                 #expect(try mia.claim("lead").status == 401 && again.claim("lead").status == 200)
@@ -102,7 +103,8 @@ extension LabSuite {
             async throws
         {
             try await Lab.withGuestMachine { lab, machine in
-                let (ada, grace) = (lab[1], lab[2])
+                let ada = lab[1]
+                let grace = lab[2]
                 try grace.succeed("seats", "enable")
                 #expect(try grace.byline("seats", "add", "Mia").errors.contains("--with-code"))
                 let guests = try ["Mia", "Noor"].map { name in

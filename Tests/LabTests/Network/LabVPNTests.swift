@@ -8,7 +8,8 @@ extension LabSuite {
         @Test("one peer address joins two sites, which work apart while the tunnel is down")
         func advisory() async throws {
             try await Lab.withSecondSite(policy: "advisory") { lab in
-                let (grace, barbara) = (lab[2], lab[5])
+                let grace = lab[2]
+                let barbara = lab[5]
                 try await lab.workTogether(grace, barbara)
                 try await lab.establish("site", by: barbara)
 
@@ -31,7 +32,8 @@ extension LabSuite {
         @Test("while the tunnel is down, only the site with the majority claims and saves")
         func quorum() async throws {
             try await Lab.withSecondSite(policy: "quorum") { lab in
-                let (grace, barbara) = (lab[2], lab[5])
+                let grace = lab[2]
+                let barbara = lab[5]
                 try await lab.workTogether(grace, barbara)
                 try await lab.establish("site", by: barbara)
 
@@ -56,7 +58,9 @@ extension LabSuite {
         @Test("editors who reach only a hub work with everybody, and are cut off without it")
         func advisory() async throws {
             try await Lab.withHomeOffices(policy: "advisory") { lab in
-                let (grace, linus, ken) = (lab[2], lab[3], lab[4])
+                let grace = lab[2]
+                let linus = lab[3]
+                let ken = lab[4]
                 try await lab.workTogether(linus, ken)
                 try await lab.establish("office", by: grace)
                 try await lab.establish("home", by: linus)
@@ -83,7 +87,9 @@ extension LabSuite {
         @Test("a majority forms through a hub, and a pending claim completes after an outage")
         func quorum() async throws {
             try await Lab.withHomeOffices(policy: "quorum") { lab in
-                let (grace, linus, ken) = (lab[2], lab[3], lab[4])
+                let grace = lab[2]
+                let linus = lab[3]
+                let ken = lab[4]
                 try await lab.workTogether(linus, ken)
                 try await lab.establish("office", by: grace)
 

@@ -28,9 +28,8 @@ extension LabSuite {
                 try await ada.start("--no-board", "--allow-origin", "https://cms.example")
                 try await lab.meet()
                 try ada.succeed("seats", "enable")
-                let (mia, noor) = (
-                    try ada.addGuest("Mia", on: machine), try ada.addGuest("Noor", on: machine)
-                )
+                let mia = try ada.addGuest("Mia", on: machine)
+                let noor = try ada.addGuest("Noor", on: machine)
                 #expect(try ada.claim("a").outcome == "held" && noor.claim("b").status == 200)
 
                 var stranger = mia
@@ -126,7 +125,8 @@ extension LabSuite {
             async throws
         {
             try await Lab.withGuestMachine { lab, machine in
-                let (ada, stem) = (lab[1], try certificate(on: lab[1]))
+                let ada = lab[1]
+                let stem = try certificate(on: lab[1])
                 try ada.succeed(
                     "seats", "enable", "--listen", "0.0.0.0:443", "--certificate", stem + ".pem",
                     "--key", stem + ".key")

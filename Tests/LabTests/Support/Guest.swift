@@ -22,7 +22,8 @@ struct Guest {
     /// Redeems the link that `byline seats add` or `link` has printed as JSON.
     init(_ printed: Outcome, on machine: Host, trust: [String] = ["--insecure"]) throws {
         let link: Link = try printed.decoded()
-        (self.machine, self.trust) = (machine, trust)
+        self.machine = machine
+        self.trust = trust
         url = link.url.components(separatedBy: "/#")[0]
         let answer = try send("POST", "/v1/board/token", #"{"code":"\#(link.code)"}"#)
         let fields = try JSONDecoder().decode([String: String].self, from: Data(answer.body.utf8))

@@ -15,7 +15,9 @@ public struct DaemonWarning: Codable, Hashable, Sendable {
 
     /// Creates a warning.
     public init(_ code: WarningCode, _ text: String, member: String? = nil) {
-        (self.code, self.text, self.member) = (code, text, member)
+        self.code = code
+        self.text = text
+        self.member = member
     }
 }
 

@@ -52,7 +52,9 @@ public struct HandoverReport: Codable, Hashable, Sendable {
     /// Creates a report; `changes` is nil if they are unknown.
     public init(from: Holder, changes: ChangeStatus?, note: String?) {
         self.from = from
-        (state, since, revision) = (changes?.state ?? .unknown, changes?.since, changes?.revision)
+        state = changes?.state ?? .unknown
+        since = changes?.since
+        revision = changes?.revision
         self.note = note
         text = Wording.terminal.text(of: self).withoutControls
     }

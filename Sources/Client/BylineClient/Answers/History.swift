@@ -30,8 +30,12 @@ public struct HistoryQuery: Hashable, Sendable {
         article: String? = nil, editor: String? = nil, desk: String? = nil, at: Timestamp? = nil,
         since: Timestamp? = nil, evidence: Bool = false
     ) {
-        (self.article, self.editor, self.desk) = (article, editor, desk)
-        (self.at, self.since, self.evidence) = (at, since, evidence)
+        self.article = article
+        self.editor = editor
+        self.desk = desk
+        self.at = at
+        self.since = since
+        self.evidence = evidence
     }
 }
 

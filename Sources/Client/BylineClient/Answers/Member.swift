@@ -35,8 +35,11 @@ public struct Member: Codable, Hashable, Sendable {
         _ who: Holder, role: String, joined: Timestamp?, provisional: Bool = false,
         votes: Bool? = nil
     ) {
-        (member, editor, device) = (who.member, who.editor, who.device)
-        (isSelf, kind) = (who.isSelf, who.kind)
+        member = who.member
+        editor = who.editor
+        device = who.device
+        isSelf = who.isSelf
+        kind = who.kind
         self.role = role
         self.joined = joined
         self.provisional = provisional

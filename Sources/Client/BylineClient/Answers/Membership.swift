@@ -54,7 +54,8 @@ public struct Uninvited: Codable, Hashable, Sendable {
         public let device: String
 
         package init(editor: String, device: String) {
-            (self.editor, self.device) = (editor, device)
+            self.editor = editor
+            self.device = device
         }
     }
 
@@ -64,6 +65,7 @@ public struct Uninvited: Codable, Hashable, Sendable {
     public let guests: [String]
 
     package init(colleagues: [Machine], guests: [String]) {
-        (self.colleagues, self.guests) = (colleagues, guests)
+        self.colleagues = colleagues
+        self.guests = guests
     }
 }

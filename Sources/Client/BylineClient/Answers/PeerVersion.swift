@@ -14,7 +14,9 @@ public struct PeerVersion: Codable, Hashable, Sendable {
 
     /// Creates a value from its fields.
     public init(_ who: Holder, version: String?, tooOld: Bool) {
-        (member, editor, device) = (who.member, who.editor, who.device)
+        member = who.member
+        editor = who.editor
+        device = who.device
         self.version = version
         self.tooOld = tooOld
     }

@@ -72,8 +72,11 @@ public struct Presence: Codable, Hashable, Sendable {
         activity: ActivityState? = nil, lastActive: Timestamp? = nil, viewing: [String] = [],
         agents: [AgentWork] = [], role: String? = nil, isOwn: Bool = false
     ) {
-        (member, editor, device) = (who.member, who.editor, who.device)
-        (isSelf, kind) = (who.isSelf, who.kind)
+        member = who.member
+        editor = who.editor
+        device = who.device
+        isSelf = who.isSelf
+        kind = who.kind
         self.state = state
         self.editing = editing
         self.lastHeard = lastHeard

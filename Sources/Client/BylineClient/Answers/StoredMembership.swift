@@ -13,7 +13,9 @@ package struct StoredMembership: Codable, Sendable {
     package var guestArticles: [String] = []
 
     package init(newsroom: String, member: Holder?, colleagues: Int) {
-        (self.newsroom, self.member, self.colleagues) = (newsroom, member, colleagues)
+        self.newsroom = newsroom
+        self.member = member
+        self.colleagues = colleagues
     }
 
     package var isOnlyMember: Bool { member != nil && colleagues == 0 }

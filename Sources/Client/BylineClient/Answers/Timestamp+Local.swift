@@ -32,7 +32,8 @@ extension Timestamp {
 
     /// Returns whether both timestamps fall on the same local day.
     package func isSameDay(as other: Timestamp) -> Bool {
-        let (day, otherDay) = (local, other.local)
+        let day = local
+        let otherDay = other.local
         return (day.tm_year, day.tm_yday) == (otherDay.tm_year, otherDay.tm_yday)
     }
 
@@ -45,7 +46,8 @@ extension Timestamp {
     /// the editor may travel while the daemon runs.
     package var local: tm {
         tzset()
-        var (seconds, parts) = (time_t(milliseconds / 1_000), tm())
+        var seconds = time_t(milliseconds / 1_000)
+        var parts = tm()
         localtime_r(&seconds, &parts)
         return parts
     }

@@ -16,7 +16,9 @@ extension Timestamp {
             let offset = reader.offset(), reader.rest.isEmpty
         else { return nil }
         var date = tm()
-        (date.tm_year, date.tm_mon, date.tm_mday) = (year - 1_900, month - 1, day)
+        date.tm_year = year - 1_900
+        date.tm_mon = month - 1
+        date.tm_mday = day
         let midnight = Int64(timegm(&date))
         // timegm(3) turns February 30 into a day of March.
         guard date.tm_mday == day else { return nil }

@@ -27,17 +27,20 @@ public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringCo
     /// The time in RFC 3339 format, in UTC with milliseconds.
     public var description: String {
         // Foundation's formatter would take longer than the rest of encoding an event.
-        var (seconds, utc) = (time_t(milliseconds / 1_000), tm())
+        var seconds = time_t(milliseconds / 1_000)
+        var utc = tm()
         gmtime_r(&seconds, &utc)
         var text = Array("0000-00-00T00:00:00.000Z".utf8)
         for (number, end) in [
             (utc.tm_year + 1_900, 3), (utc.tm_mon + 1, 6), (utc.tm_mday, 9), (utc.tm_hour, 12),
             (utc.tm_min, 15), (utc.tm_sec, 18), (Int32(milliseconds % 1_000), 22),
         ] {
-            var (rest, place) = (number, end)
+            var rest = number
+            var place = end
             while rest > 0 {
                 text[place] += UInt8(rest % 10)
-                (rest, place) = (rest / 10, place - 1)
+                rest = rest / 10
+                place = place - 1
             }
         }
         return String(decoding: text, as: UTF8.self)

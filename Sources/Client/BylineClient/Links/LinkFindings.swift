@@ -126,7 +126,8 @@ package struct LinkFindings {
     /// Describes the pairs in groups that share a member, so that one faulty machine takes one
     /// sentence.
     private func sentences(_ pairs: [Pair], _ describe: ([Pair]) -> String) -> [String] {
-        var (rest, lines) = (pairs, [String]())
+        var rest = pairs
+        var lines = [String]()
         while !rest.isEmpty, lines.count < Self.listed {
             let groups = map.members.indices.flatMap { member in
                 [rest.filter { $0.from == member }, rest.filter { $0.to == member }]

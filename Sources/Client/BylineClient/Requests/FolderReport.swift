@@ -97,7 +97,9 @@ public struct FolderReport: Codable, Hashable, Sendable {
 
         /// Creates an entry.
         public init(article: String, authors: [String], text: String) {
-            (self.article, self.authors, self.text) = (article, authors, text)
+            self.article = article
+            self.authors = authors
+            self.text = text
         }
     }
 

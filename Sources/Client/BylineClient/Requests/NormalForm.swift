@@ -6,7 +6,8 @@ extension String {
     /// Foundation's normalization would link all of ICU into `byline`.
     package var normalFormC: String {
         guard !isPrintableASCII else { return self }
-        var (bytes, run) = ([UInt8](), "")
+        var bytes = [UInt8]()
+        var run = ""
         for scalar in unicodeScalars {
             if scalar.properties.age?.major ?? .max <= 15 {
                 run.unicodeScalars.append(scalar)

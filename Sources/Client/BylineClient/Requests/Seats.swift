@@ -32,8 +32,11 @@ package struct SeatList: Codable, Hashable, Sendable {
         package init(
             name: String, member: String, state: State, signedIn: Bool, linkExpires: Timestamp?
         ) {
-            (self.name, self.member, self.state) = (name, member, state)
-            (self.signedIn, self.linkExpires) = (signedIn, linkExpires)
+            self.name = name
+            self.member = member
+            self.state = state
+            self.signedIn = signedIn
+            self.linkExpires = linkExpires
         }
     }
 
@@ -58,7 +61,10 @@ package struct SeatRequest: Codable, Hashable, Sendable {
     /// An invite code, with which a host that is not an admin adds a seat.
     package let code: String?
 
-    package init(name: String, code: String? = nil) { (self.name, self.code) = (name, code) }
+    package init(name: String, code: String? = nil) { 
+    self.name = name
+    self.code = code
+ }
 }
 
 /// A link that signs one browser in to a seat.
@@ -71,9 +77,10 @@ package struct SeatLink: Codable, Hashable, Sendable {
     package var warnings: [String] = []
 
     package init(name: String, origin: String, code: String, expires: Timestamp) {
-        (self.name, self.url, self.code, self.expires) = (
-            name, "\(origin)/#code=\(code)", code, expires
-        )
+        self.name = name
+        self.url = "\(origin)/#code=\(code)"
+        self.code = code
+        self.expires = expires
     }
 }
 

@@ -12,7 +12,8 @@ public struct SessionRequest: Codable, Hashable, Sendable {
 
     /// Creates a request.
     public init(session: String? = nil, agent: String? = nil) {
-        (self.session, self.agent) = (session, agent)
+        self.session = session
+        self.agent = agent
     }
 }
 

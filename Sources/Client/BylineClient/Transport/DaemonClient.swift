@@ -174,9 +174,8 @@ extension DaemonClient {
         do {
             let answer = try await send(
                 path, body, method, silence: seconds ?? Limits.responseSeconds)
-            (status, data) = (
-                answer.head.status, Data(try await answer.collect().readableBytesView)
-            )
+            status = answer.head.status
+            data = Data(try await answer.collect().readableBytesView)
         } catch {
             throw ClientError(error, socket: socketPath)
         }

@@ -19,7 +19,8 @@ public enum PathSegment {
     /// Decodes a percent-encoded segment. Returns nil if an escape is truncated or not hexadecimal,
     /// if a byte that must be escaped is not, or if the result is not UTF-8.
     public static func decode(_ segment: some StringProtocol) -> String? {
-        var (rest, decoded) = (Array(segment.utf8)[...], [UInt8]())
+        var rest = Array(segment.utf8)[...]
+        var decoded = [UInt8]()
         while let byte = rest.popFirst() {
             guard byte > 0x20, byte < 0x7F else { return nil }
             guard byte == UInt8(ascii: "%") else {

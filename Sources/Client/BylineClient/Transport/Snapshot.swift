@@ -130,7 +130,8 @@ package struct Snapshot: Sendable {
     }
 
     private func change(of place: LockKey, to next: Snapshot) -> Event? {
-        let (before, after) = (locks[place], next.locks[place])
+        let before = locks[place]
+        let after = next.locks[place]
         guard !Self.isSame(before, after) else { return nil }
         if let claimant = place.claimant {
             let lock = after ?? next.locks[LockKey(article: place.article)]

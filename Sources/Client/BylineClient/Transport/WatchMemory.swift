@@ -27,7 +27,8 @@ public struct WatchMemory: Sendable {
             let newest = Snapshot(event)
             let emitted = (event.actions ?? []).filter { actions.insert($0.emission) }
             guard hasBegun else {
-                (reported, hasBegun) = (newest, true)
+                reported = newest
+                hasBegun = true
                 return [event]
             }
             current = newest
@@ -37,7 +38,8 @@ public struct WatchMemory: Sendable {
         case .caughtUp:
             guard let current else { return [] }
             let missed = reported.changes(to: current)
-            (reported, self.current) = (current, nil)
+            reported = current
+            self.current = nil
             return missed
         default:
             return isNew(event) ? [event] : []

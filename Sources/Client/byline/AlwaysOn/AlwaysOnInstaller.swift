@@ -53,7 +53,8 @@ struct AlwaysOnInstaller {
     private func join() async throws {
         let arguments = try options.joinArguments
         try DaemonProgram.putOnStandardInput(try InviteCodeInput.read() + "\n")
-        let (existing, hadHome) = (ServiceAccount(), home.isAlwaysOn)
+        let existing = ServiceAccount()
+        let hadHome = home.isAlwaysOn
         let account = if let existing { existing } else { try await ServiceAccount.create() }
         do {
             if !hadHome { try createHome(for: account) }

@@ -15,7 +15,8 @@ struct ServiceAccount {
     /// Looks the account up. Returns nil if it does not exist.
     init?() {
         guard let entry = getpwnam(Self.name)?.pointee else { return nil }
-        (user, group) = (entry.pw_uid, entry.pw_gid)
+        user = entry.pw_uid
+        group = entry.pw_gid
     }
 
     /// Returns the account if `location` is its home. Another user may have a home at that path.

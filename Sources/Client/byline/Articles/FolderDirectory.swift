@@ -24,7 +24,8 @@ struct FolderDirectory {
         guard case let (below, inside)?? = found, !below.isEmpty || inside != nil else {
             return nil
         }
-        (typed, isInFolder) = (argument, inside != nil)
+        typed = argument
+        isInFolder = inside != nil
         prefixes = (below + [inside].compactMap(\.self)).map { $0.normalFormC + "/" }
     }
 

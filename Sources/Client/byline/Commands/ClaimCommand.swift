@@ -86,7 +86,9 @@ struct ClaimCommand: AsyncParsableCommand {
             Output.error("byline: \(remark)")
         }
         let request = BatchRequest(articles) {
-            ($0.desk, $0.note, $0.offline) = (claim.desk, claim.note, claim.offline)
+            $0.desk = claim.desk
+            $0.note = claim.note
+            $0.offline = claim.offline
             $0.agent = claim.agent.name
         }
         try await daemon.home.ask { client in

@@ -78,7 +78,8 @@ struct ReleaseCommand: AsyncParsableCommand {
                 json: daemon.json)
         }
         try await daemon.perform(.release, daemon.home.articleID(of: article)) {
-            ($0.revision, $0.note) = (revision, note)
+            $0.revision = revision
+            $0.note = note
         }
     }
 }

@@ -30,9 +30,8 @@ struct SavedCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let (article, request) = (
-            try argument.id(in: daemon.home), LockRequest { $0.revision = revision }
-        )
+        let article = try argument.id(in: daemon.home)
+        let request = LockRequest { $0.revision = revision }
         try await daemon.home.ask { try await $0.saved(article, request) }.print(json: daemon.json)
     }
 }

@@ -50,7 +50,9 @@ struct SeatsCommand: ParsableCommand {
 
         func run() async throws {
             let settings = GatewaySettings {
-                ($0.listen, $0.url, $0.plainHTTP) = (listen, url, plainHttp ? true : nil)
+                $0.listen = listen
+                $0.url = url
+                $0.plainHTTP = plainHttp ? true : nil
                 $0.certificate = certificate.map { URL(fileURLWithPath: $0).path }
                 $0.key = key.map { URL(fileURLWithPath: $0).path }
             }

@@ -51,7 +51,8 @@ struct ReplaceOptions: ParsableArguments {
         guard former != nil else {
             return (try await DaemonProgram.ask(command, with: inherited), false)
         }
-        let (startup, client) = (Startup(home: home), DaemonClient(socketPath: home.socket))
+        let startup = Startup(home: home)
+        let client = DaemonClient(socketPath: home.socket)
         let restarts = await client.isListening() && startup.isService
         let result: Result<Membership, any Error>
         do {

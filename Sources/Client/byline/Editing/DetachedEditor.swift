@@ -27,7 +27,10 @@ struct DetachedEditor {
     let id: String
     private let start = ContinuousClock.now
 
-    init(command: [String], id: String) { (self.command, self.id) = (command, id) }
+    init(command: [String], id: String) { 
+    self.command = command
+    self.id = id
+ }
 
     /// The warning for a command that has just ended successfully; nil if its work seems finished.
     func warning(about article: String, hasLeftProcesses: Bool) -> String? {

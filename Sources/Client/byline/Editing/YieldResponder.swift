@@ -16,7 +16,9 @@ struct YieldResponder: Sendable {
     /// is repeated when the session reopens.
     func markPossiblyUnsaved(cannotSave: Bool = false) async {
         let request = LockRequest {
-            ($0.session, $0.changes, $0.cannotSave) = (session, .possiblyUnsaved, cannotSave)
+            $0.session = session
+            $0.changes = .possiblyUnsaved
+            $0.cannotSave = cannotSave
         }
         _ = try? await client.reportChanges(article, request)
     }

@@ -20,7 +20,9 @@ struct EditedFile {
             return nil
         }
         file = WrittenFile(named, home: home, client: client, session: session)
-        (self.lock, self.client, self.isAlone) = (lock, client, isAlone)
+        self.lock = lock
+        self.client = client
+        self.isAlone = isAlone
         _ = try? await file.observe(.commandStarts(isIdle: isAlone && lock.state == .held))
     }
 

@@ -32,7 +32,8 @@ struct PeerLists {
             }
             daemon = running == nil ? .older : .running
         } else {
-            (daemon, settings) = (.absent, nil)
+            daemon = .absent
+            settings = nil
         }
         let all: [Setting] =
             if let settings { settings.settings } else {

@@ -38,7 +38,8 @@ extension CompletionKind {
     /// Formats a completion in the shell's syntax, with its description if the shell shows one.
     /// Both come from other members, so they are sanitized.
     private static func offer(_ word: String, _ about: String) -> String {
-        let (word, about) = (word.withoutControls, about.withoutControls)
+        let word = word.withoutControls
+        let about = about.withoutControls
         switch CompletionShell.requesting {
         case .fish?: return "\(word)\t\(about)"
         case .zsh?:

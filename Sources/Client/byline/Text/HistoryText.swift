@@ -70,7 +70,8 @@ enum HistoryText {
     ])
 
     static func csvRecord(_ tenure: PastTenure) -> String {
-        let (holder, end) = (tenure.holder, tenure.end)
+        let holder = tenure.holder
+        let end = tenure.end
         let what = [tenure.article, tenure.desk, tenure.title, tenure.note].map { $0 ?? "" }
         let who = [holder.editor, holder.device, holder.member, "\(tenure.token)"]
         let times = [tenure.since, tenure.learned].map(\.description)

@@ -26,7 +26,8 @@ enum PastedText {
         // Without line buffering, a last line without a line break can be read too. `VMIN` 0 and
         // `VTIME` 2 end the reading after a pause of 0.2 s.
         modes.c_lflag &= ~tcflag_t(ICANON)
-        (modes.c_cc.6, modes.c_cc.5) = (0, 2)
+        modes.c_cc.6 = 0
+        modes.c_cc.5 = 2
         tcsetattr(STDIN_FILENO, TCSANOW, &modes)
         while bytes.count < CommandLimits.inputBytes, case let chunk = readChunk(), !chunk.isEmpty {
             bytes += chunk

@@ -25,7 +25,8 @@ enum PeerText {
 
     /// Prints the result of a change, and anything that keeps it from taking effect.
     static func finish(_ lists: PeerLists, json: Bool, _ lines: [String]) throws {
-        let (home, override) = (lists.home, lists.setting?.override)
+        let home = lists.home
+        let override = lists.setting?.override
         if json {
             try Output.json(lists.peers)
         } else {

@@ -14,7 +14,8 @@ enum PointInTime {
         guard let clock = words.last.flatMap({ numbers($0, ":", 2...3) }), words.count <= 2,
             var parts = day(words.count == 2 ? String(words[0]) : "today", now)
         else { return nil }
-        (parts.tm_hour, parts.tm_min) = (clock[0], clock[1])
+        parts.tm_hour = clock[0]
+        parts.tm_min = clock[1]
         parts.tm_sec = clock.dropFirst(2).first ?? 0
         return Timestamp(local: parts)
     }
@@ -63,6 +64,9 @@ extension tm {
     /// Creates the start of a day, with the year and month numbered as in mktime(3).
     fileprivate init(year: Int32, month: Int32, day: Int32) {
         self.init()
-        (tm_year, tm_mon, tm_mday, tm_isdst) = (year, month, day, -1)
+        tm_year = year
+        tm_mon = month
+        tm_mday = day
+        tm_isdst = -1
     }
 }

@@ -35,7 +35,9 @@ enum Table {
         let paths: [String: [String]]
 
         init(index: Int, width: Int, cells: [Cell]) {
-            (self.index, self.width, self.cells) = (index, width, cells)
+            self.index = index
+            self.width = width
+            self.cells = cells
             let texts = cells.filter { $0.fit == .end }.flatMap(\.shortLines)
             paths = Dictionary(grouping: Set(texts), by: \.fileName)
         }

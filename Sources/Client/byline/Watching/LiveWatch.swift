@@ -30,7 +30,8 @@ struct LiveWatch {
     }
 
     init(client: DaemonClient, desk: String?) {
-        (self.client, self.desk) = (client, desk)
+        self.client = client
+        self.desk = desk
     }
 
     func run() async throws {

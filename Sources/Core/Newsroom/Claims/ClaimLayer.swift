@@ -28,7 +28,8 @@ public struct ClaimLayer: Hashable, Sendable {
     private let rulebook: Rulebook
 
     package init(on log: LogLayer, rulebook: Rulebook, retention: RetentionPolicy) {
-        (self.log, self.rulebook) = (log, rulebook)
+        self.log = log
+        self.rulebook = rulebook
         tombstones = Tombstones(limits: retention)
     }
 

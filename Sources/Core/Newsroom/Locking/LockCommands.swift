@@ -35,10 +35,12 @@ extension LockLayer {
     /// Returns the articles whose claim shows that the editor is back. An agent's claim, or a claim
     /// that a program repeats after reconnecting, does not count.
     private func articlesClaimedByHand(in command: Command) -> [ArticleID] {
-        var (articles, details) = (
-            command.requirements.article.map { [$0] } ?? [], command.claimDetails
-        )
-        if case .claimAll(let all, let common, _) = command { (articles, details) = (all, common) }
+        var articles = command.requirements.article.map { [$0] } ?? []
+        var details = command.claimDetails
+        if case .claimAll(let all, let common, _) = command { 
+        articles = all
+        details = common
+ }
         guard let details = details.map(sessionTable.attributed), details.agent == nil,
             details.resumes == nil
         else { return [] }

@@ -7,7 +7,8 @@ extension LockLayer {
     /// Restores what the last run persisted, and returns the claims that this member keeps. No
     /// stamp may be issued before, because it must be above every promised one.
     package mutating func restore(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
-        (hasInherited, ownAway) = (boot.hasInherited, boot.away)
+        hasInherited = boot.hasInherited
+        ownAway = boot.away
         mutableClaims.restore(boot, &out)
         let kept = keepClaims(boot, &out)
         giftQuota.restore(kept)

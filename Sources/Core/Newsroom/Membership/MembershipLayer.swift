@@ -18,7 +18,8 @@ public struct MembershipLayer: Hashable, Sendable {
     var adminHeard: WallTime?
 
     package init(of newsroom: NewsroomID, on node: LocalNode) {
-        (self.node, facts) = (node, FactSet(newsroom: newsroom))
+        self.node = node
+        facts = FactSet(newsroom: newsroom)
     }
 
     var member: MemberID { node.member }

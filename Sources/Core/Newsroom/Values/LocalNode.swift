@@ -27,11 +27,14 @@ public struct LocalNode: Hashable, Sendable {
     package private(set) var rareBranches: Set<RareBranch> = []
 
     package init(member: MemberID, at time: Time) {
-        (self.member, now, started) = (member, time, time.monotonic)
+        self.member = member
+        now = time
+        started = time.monotonic
     }
 
     package mutating func restore(_ boot: Boot) {
-        (port, software) = (boot.port, boot.software)
+        port = boot.port
+        software = boot.software
         clock = LamportClock(restartingFrom: boot.ceiling)
         random = SplitMix64(seed: boot.entropy)
     }

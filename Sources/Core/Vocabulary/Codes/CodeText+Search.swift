@@ -37,7 +37,8 @@ extension CodeText {
     private static func candidates(in text: String) -> [ArraySlice<String>] {
         let words = text.unicodeScalars.split { !isLetterOrDigit($0) }.map { String($0) }
         var runs: [ArraySlice<String>] = []
-        var (start, count) = (0, 0)
+        var start = 0
+        var count = 0
         for end in words.indices {
             count += words[end].utf8.count
             while count > length {

@@ -5,7 +5,9 @@ enum DNSMessage {
         Array($0.utf8)
     }
     /// The record types PTR, SRV, A and AAAA.
-    private static let (pointerType, serverType, addressTypes) = (12, 33, [1, 28])
+    private static let pointerType = 12
+    private static let serverType = 33
+    private static let addressTypes = [1, 28]
 
     /// A query with one question, for PTR records of class IN, and without known answers.
     static let query = query(for: serviceName, type: pointerType)

@@ -52,7 +52,8 @@ final class QuerySocket {
             if joinsGroup { options.append((level, IPV6_JOIN_GROUP, Self.ipv6Group + index)) }
         } else {
             // A struct ip_mreqn.
-            let (level, membership) = (CInt(IPPROTO_IP), Self.ipv4Group + source.bytes + index)
+            let level = CInt(IPPROTO_IP)
+            let membership = Self.ipv4Group + source.bytes + index
             options = [
                 (level, IP_MULTICAST_IF, membership), (level, IP_MULTICAST_TTL, hops),
                 (level, Self.multicastAll, bytes(of: CInt(0))),
@@ -83,7 +84,8 @@ final class QuerySocket {
     func receive() -> Datagram? {
         var buffer = [UInt8](repeating: 0, count: DiscoveryLimits.messageBytes)
         var host = [CChar](repeating: 0, count: Int(NI_MAXHOST))
-        var (sender, size) = (group, socklen_t(group.count))
+        var sender = group
+        var size = socklen_t(group.count)
         let count = sender.withUnsafeMutableBytes { bytes in
             let address = bytes.baseAddress?.assumingMemoryBound(to: sockaddr.self)
             let count = recvfrom(descriptor, &buffer, buffer.count, 0, address, &size)

@@ -82,7 +82,9 @@ extension Diagnosis {
             let isAlone = seen.membership == .member && seen.view?.status.members == 1
             return isAlone ? (.ok, "you are the only member") : (.skipped, "none is known")
         }
-        let (near, far, away) = (machines(.reachable), machines(.notJudged), machines(.absent))
+        let near = machines(.reachable)
+        let far = machines(.notJudged)
+        let away = machines(.absent)
         guard near.count + far.count + away.count == seen.machines.count else {
             return (.skipped, "fix the problem on this machine first")
         }
@@ -113,7 +115,9 @@ extension Diagnosis {
 
     private var diskOutcome: Outcome {
         guard let bytes = seen.freeBytes else { return (.skipped, "its free space is unknown") }
-        let (giga, mega): (UInt64, UInt64) = (1_000_000_000, 1_000_000)
+        let (giga, mega): 
+        UInt64 = 1_000_000_000
+        UInt64 = 1_000_000
         return (.ok, bytes >= 10 * giga ? "\(bytes / giga) GB free" : "\(bytes / mega) MB free")
     }
 

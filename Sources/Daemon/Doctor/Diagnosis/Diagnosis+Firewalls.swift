@@ -38,7 +38,8 @@ extension Diagnosis {
     var firewallHere: Finding? {
         // A rule may admit only certain senders, and then drops the test datagram.
         let isHeard = seen.machines.contains { $0.sendsBeacons && $0.route != .own }
-        var (incoming, outgoing) = ([String](), [String]())
+        var incoming = [String]()
+        var outgoing = [String]()
         let lans = officeLANs
         for (port, passages, arrives) in [
             ("UDP port \(Self.usualPort)", lans.map(\.beacons), isHeard),

@@ -83,7 +83,8 @@ extension Diagnosis {
             affected.isEmpty
             ? "Colleagues on this network cannot be reached."
             : "That affects the way to \(affected.map(\.name).listed)."
-        let (subnet, table) = (network.subnet, TransportConfiguration.usualPort)
+        let subnet = network.subnet
+        let table = TransportConfiguration.usualPort
         let ip = subnet.contains(":") ? "ip -6" : "ip"
         return Finding(
             .vpnCapturesRoute, isCertain ? .problem : .note, about: affected.map(\.name),

@@ -82,9 +82,8 @@ extension Diagnosis {
             guard let version = peer.version, !shares.isEmpty, !Self.numbers(version).isEmpty,
                 Self.numbers(version).lexicographicallyPrecedes(DoctorLimits.firstSafeWatcher)
             else { return nil }
-            let (name, isSMB) = (
-                "\(peer.editor) on \(peer.device)", shares.contains(where: \.mayBeSMB)
-            )
+            let name = "\(peer.editor) on \(peer.device)"
+            let isSMB = shares.contains(where: \.mayBeSMB)
             let condition = isSMB ? "On SMB" : "If that machine opens the share through SMB"
             return Finding(
                 .unsafeWatcher, isSMB ? .problem : .note, about: [name],

@@ -18,7 +18,9 @@ struct Firewall: Equatable {
             let words = ruleset.split(separator: "\n").flatMap { line in
                 line.prefix { $0 != "#" }.split { $0.isWhitespace || "{};".contains($0) }
             }
-            var (table, chain, chains) = ("", "", [Chain]())
+            var table = ""
+            var chain = ""
+            var chains = [Chain]()
             for (index, word) in words.enumerated() {
                 let next = words.dropFirst(index + 1).prefix(3).map(String.init)
                 if word == "table" { table = next.prefix(2).joined(separator: " ") }
@@ -52,7 +54,8 @@ struct Firewall: Equatable {
 
     /// Returns the commands that let a daemon on `port` receive, or else send.
     func opening(_ port: UInt16, isInput: Bool = true) -> [String] {
-        let (usual, mdns) = (TransportConfiguration.usualPort, GroupProbe.mdns.port)
+        let usual = TransportConfiguration.usualPort
+        let mdns = GroupProbe.mdns.port
         let extra = Self.profileOpens(port) ? [] : ["\(port)/tcp"]
         func ports(range separator: String) -> [String] {
             ["\(usual)/tcp", "\(Self.further(separator))/tcp", "\(usual)/udp", "\(mdns)/udp"]

@@ -91,7 +91,8 @@ struct Census {
                 ?? entry.known.first { probes[$0]?.tcp == .refused } ?? entry.known.first
             machine.route = machine.address.map { map.route(to: $0.host) }
             let probe = machine.address.flatMap { probes[$0] }
-            (machine.tcp, machine.udp) = (probe?.tcp, probe?.udp)
+            machine.tcp = probe?.tcp
+            machine.udp = probe?.udp
             return machine
         }
     }

@@ -17,7 +17,8 @@ extension Firewall {
         } else if let zone = await within(DoctorLimits.listening, { await zone(of: interface) })
             ?? nil
         {
-            (firewall.tool, firewall.zone) = (.firewalld, zone)
+            firewall.tool = .firewalld
+            firewall.zone = zone
             firewall.hasProfile = ["/usr/lib", "/etc"].contains {
                 exists("\($0)/firewalld/services/byline.xml")
             }

@@ -29,7 +29,8 @@ struct LANProbe {
                 answers: !survey.answers.isEmpty, isBlocked: survey.isBlocked,
                 networks: probe.networks)
         }
-        let (heard, passages) = await (beacons, mdns)
+        let heard = await beacons
+        let passages = await mdns
         let answers = Set(await sightings.flatMap(\.answers))
         let reflectors = Set(await sightings.flatMap(\.senders)).subtracting(answers.map(\.host))
         return await LANProbe(

@@ -60,10 +60,12 @@ enum LoopbackPeer {
         init?(_ socket: SocketAddress?) {
             switch socket {
             case .v4(let ipv4):
-                (family, port) = (AF_INET, ipv4.address.sin_port)
+                family = AF_INET
+                port = ipv4.address.sin_port
                 address = bytes(of: ipv4.address.sin_addr) + [UInt8](repeating: 0, count: 12)
             case .v6(let ipv6):
-                (family, port) = (AF_INET6, ipv6.address.sin6_port)
+                family = AF_INET6
+                port = ipv6.address.sin6_port
                 address = withUnsafeBytes(of: ipv6.address.sin6_addr) { Array($0) }
             case .unixDomainSocket, nil: return nil
             }

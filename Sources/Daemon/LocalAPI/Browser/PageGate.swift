@@ -64,7 +64,8 @@ extension PageGate {
 
     /// The time as in RFC 9110, section 5.6.7. The daemon never leaves the C locale.
     private var httpDate: String {
-        var (now, parts) = (time(nil), tm())
+        var now = time(nil)
+        var parts = tm()
         gmtime_r(&now, &parts)
         return String(unsafeUninitializedCapacity: 32) { buffer in
             buffer.baseAddress.map { strftime($0, buffer.count, "%a, %d %b %Y %T GMT", &parts) }

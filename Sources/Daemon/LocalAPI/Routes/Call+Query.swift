@@ -97,7 +97,8 @@ extension Call {
     private func readings<Value>(
         of known: Set<String>, _ parse: (Fields) throws(APIError) -> Value
     ) throws(APIError) -> [Value] {
-        let (literal, spaced) = (try fields(known), try fields(known, plusIsBlank: true))
+        let literal = try fields(known)
+        let spaced = try fields(known, plusIsBlank: true)
         let first = try parse(literal)
         guard spaced != literal, let second = try? parse(spaced) else { return [first] }
         return [first, second]

@@ -23,7 +23,8 @@ final class PinnedFile: Sendable {
 
     /// Whether the path still names the same file.
     var isInPlace: Bool {
-        var (pinned, current) = (stat(), stat())
+        var pinned = stat()
+        var current = stat()
         return fstat(descriptor, &pinned) == 0 && lstat(path, &current) == 0
             && (pinned.st_dev, pinned.st_ino) == (current.st_dev, current.st_ino)
     }

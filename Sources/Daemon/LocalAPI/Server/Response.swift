@@ -19,7 +19,9 @@ package struct Response: Sendable {
         status: HTTPResponseStatus = .ok, headers: HTTPHeaders = [:],
         body: Body = .bytes(ByteBuffer())
     ) {
-        (self.status, self.headers, self.body) = (status, headers, body)
+        self.status = status
+        self.headers = headers
+        self.body = body
     }
 
     /// Returns a stream of server-sent events.

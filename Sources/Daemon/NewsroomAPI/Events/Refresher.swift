@@ -64,7 +64,8 @@ public struct Refresher: Service {
         init?(_ article: ArticleID, _ contest: Contest, in state: NewsroomState) {
             let lock = contest.lock
             guard lock != nil || !contest.pending.isEmpty else { return nil }
-            (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
+            claim = lock?.claim.id
+            isEstablished = lock?.isEstablished
             isUnverified =
                 lock.flatMap { state.locking.claims.unverifiedReason(about: $0.claim) } != nil
             saved = state.locking.claims.lastRevision(of: article)?.at

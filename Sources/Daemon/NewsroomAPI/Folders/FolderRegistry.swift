@@ -43,7 +43,9 @@ final class FolderRegistry: Sendable {
 
     func replace(with folders: [FolderReport], from session: SessionID) {
         contents.withLock {
-            ($0.session, $0.folders, $0.version) = (session, folders, $0.version + 1)
+            $0.session = session
+            $0.folders = folders
+            $0.version = $0.version + 1
         }
     }
 

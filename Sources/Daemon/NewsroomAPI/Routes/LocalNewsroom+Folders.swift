@@ -98,12 +98,14 @@ extension LocalNewsroom {
         }
         let editorText = try self.text(
             "editorText", alert.editorText, NewsroomAPILimits.fileAlertBytes)
-        let (article, session) = (try id(alert.article), try sessionID(alert.session))
+        let article = try id(alert.article)
+        let session = try sessionID(alert.session)
         return await node.read { state in
             let views = Views(state: state)
             let event = Event(alert.event, "\(text)", of: "\(article)") {
                 $0.lock = views.lock(of: article)
-                ($0.session, $0.conflict) = (session?.description, alert.conflict)
+                $0.session = session?.description
+                $0.conflict = alert.conflict
                 $0.at = views.timestamp(state.now.wall)
                 $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }

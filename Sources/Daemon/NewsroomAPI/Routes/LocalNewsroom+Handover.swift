@@ -67,8 +67,10 @@ extension LocalNewsroom {
 
     private func claimAll(_ request: BatchRequest) async throws(APIError) -> BatchAnswer {
         let common = LockRequest {
-            ($0.desk, $0.note) = (request.desk, request.note)
-            ($0.session, $0.agent) = (request.session, request.agent)
+            $0.desk = request.desk
+            $0.note = request.note
+            $0.session = request.session
+            $0.agent = request.agent
         }
         return try await performBatch(
             .claimAll(

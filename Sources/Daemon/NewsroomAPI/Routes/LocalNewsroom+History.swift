@@ -75,9 +75,9 @@ extension LocalNewsroom {
         filter.articles = try queries.compactMap(\.article).map(id)
         filter.members = try members(called: queries.compactMap(\.editor), among: people)
         filter.desks = queries.compactMap(\.desk)
-        (filter.at, filter.since, filter.until) = (
-            wall(query.at), wall(query.since), wall(query.until)
-        )
+        filter.at = wall(query.at)
+        filter.since = wall(query.since)
+        filter.until = wall(query.until)
         filter.wantsChanges = query.evidence
         return filter
     }

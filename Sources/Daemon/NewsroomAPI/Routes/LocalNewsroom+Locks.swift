@@ -70,12 +70,14 @@ extension LocalNewsroom {
         _ article: String, _ request: LockRequest
     ) async throws(APIError) -> LockAnswer {
         var details = try details(request)
-        (details.metadata.desk, details.metadata.title) = (nil, nil)
+        details.metadata.desk = nil
+        details.metadata.title = nil
         details.reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
         if let holder = request.from {
             details.from = try await member(called: holder, as: .colleague)
         }
-        (details.skipsYield, details.takesBack) = (request.now, request.undo)
+        details.skipsYield = request.now
+        details.takesBack = request.undo
         let isConfirmed = request.confirmed == true || request.undo == true
         let takeoverMode: TakeoverMode =
             request.force == true ? .forced : isConfirmed ? .confirmed : .asking
@@ -163,13 +165,15 @@ extension APIError {
         let (cause, known): (String, [String])
         switch error {
         case .unknown(let word, let others):
-            (cause, known) = ("nobody here is called \"\(word)\"", others)
+            cause = "nobody here is called \"\(word)\""
+            known = others
         case .partial(let word, let names):
             let quoted = names.map { "\"\($0)\"" }.joined(separator: " or ")
             return APIError(
                 .noEditor, "this needs a whole name, not \"\(word)\"; did you mean \(quoted)?")
         case .removed(let word, let others):
-            (cause, known) = ("\"\(word)\" was removed from this newsroom", others)
+            cause = "\"\(word)\" was removed from this newsroom"
+            known = others
         case .ambiguous(let word, let choices):
             return .badRequest(
                 "\"\(word)\" matches more than one member; specify one of "

@@ -59,7 +59,8 @@ extension PrometheusText {
     }
 
     fileprivate mutating func addMembers(of state: NewsroomState) {
-        let (members, here) = (state.roster.orderedIDs, state.peers.membersHere)
+        let members = state.roster.orderedIDs
+        let here = state.peers.membersHere
         add("members", .gauge, "Members of the newsroom.", members.count)
         add("members_here", .gauge, "Members that are reachable, including this one.", here.count)
         add(

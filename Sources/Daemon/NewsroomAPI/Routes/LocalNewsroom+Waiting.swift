@@ -20,7 +20,8 @@ extension LocalNewsroom {
     ) async throws(APIError) -> Feed {
         let session = try sessionID(request.session) ?? .random
         let entry = try entry(article, request, in: session)
-        let (article, copy) = (try id(article), try revision(request.revision))
+        let article = try id(article)
+        let copy = try revision(request.revision)
         let question = try request.question.map(noticeID)
         let patience = try request.seconds.map(waitTimeout)
         let isEntering = request.acksOnly != true

@@ -102,7 +102,8 @@ public struct LocalNewsroom: Sendable {
     /// Subscribes to a snapshot followed by live events. A reconnecting client instead resumes
     /// after its last event, if possible.
     private func subscribe(_ query: Call.EventQuery) async -> EventHub.Cursor {
-        let (filters, id) = (query.filters, query.after)
+        let filters = query.filters
+        let id = query.after
         let admits: @Sendable (Event) -> Bool = { event in filters.contains { $0.admits(event) } }
         if let id, let cursor = hub.subscribe(after: id, where: admits) { return cursor }
         let (cursor, state) = await node.read {

@@ -155,7 +155,8 @@ extension Views {
     }
 
     private func released(_ claim: Claim, by command: Command) -> LockAnswer {
-        let (article, lock) = (claim.article, lock(of: claim.article))
+        let article = claim.article
+        let lock = lock(of: claim.article)
         let next = claim.offer.map { holder($0.member) }
         let unsaved =
             claim.changes?.state == .unsaved
@@ -206,7 +207,8 @@ extension Views {
     }
 
     private func asked(_ claim: Claim) -> LockAnswer {
-        let (article, lock) = (claim.article, lock(claim))
+        let article = claim.article
+        let lock = lock(claim)
         let wish = state.ownWait(for: article)
         let seconds = wish?.ask.map { Int($0.within.milliseconds / 1_000) }
         let time = seconds.map(Wording.terminal.length(seconds:)) ?? "some time"

@@ -261,13 +261,16 @@ extension Views {
 
     func answer(_ heard: ReceivedAnswer) -> Event {
         guard !heard.isExpiry else { return expiry(heard) }
-        let (answer, holder) = (heard.answer, holder(heard.by))
-        let (article, said) = ("\(answer.article)", quoted(answer.message))
+        let answer = heard.answer
+        let holder = holder(heard.by)
+        let article = "\(answer.article)"
+        let said = quoted(answer.message)
         let (word, text): (AnswerWord, String)
         var seconds: Int?
         switch answer.word {
         case .declined:
-            (word, text) = (.decline, "\(holder) declines to hand over \(article)\(said)")
+            word = .decline
+            text = "\(holder) declines to hand over \(article)\(said)"
         case .busy where state.locking.claims.lock(of: answer.article)?.claim.isUnsaved == true:
             let verb =
                 state.locking.claims.lock(of: answer.article)?.claim.mayHave(or: "has")
@@ -282,7 +285,8 @@ extension Views {
             let time = Wording.terminal.length(seconds: count)
             seconds = count
             let line = state.ownWait(for: answer.article) == nil ? "" : "; you stay in line"
-            (word, text) = (.later, "\(holder) will hand over \(article) in \(time)\(said)\(line)")
+            word = .later
+            text = "\(holder) will hand over \(article) in \(time)\(said)\(line)"
         }
         return Event(.answered, text, of: article) {
             $0.by = holder

@@ -7,7 +7,8 @@ internal import Replication
 extension Views {
     /// Returns the event for a fact that changed a member's role or membership.
     func membership(of id: MemberID, by fact: Fact) -> Event? {
-        let (who, author) = (holder(id), self.author(of: fact))
+        let who = holder(id)
+        let author = self.author(of: fact)
         let change: (name: EventName, text: String, why: Text?)
         switch fact.body {
         case .removal where fact.author == id:

@@ -61,7 +61,9 @@ extension Views {
     }
 
     func notice(of fork: RevisionFork) -> Event {
-        let (article, own, other) = (fork.own.article, fork.own.revision, fork.other.revision)
+        let article = fork.own.article
+        let own = fork.own.revision
+        let other = fork.other.revision
         let colleague = holder(other.member)
         let base = own.base.map { "revision \($0.name)" } ?? "the same revision"
         let saves = [own, other].map { revision($0, of: article) }
@@ -75,7 +77,9 @@ extension Views {
                 + "both from \(base)"
         let text = facts + "; compare the two, because one may lack the other's changes"
         return Event(.revisionForked, text, of: "\(article)") {
-            ($0.by, $0.saves, $0.conflict) = (colleague, saves, isFile ? true : nil)
+            $0.by = colleague
+            $0.saves = saves
+            $0.conflict = isFile ? true : nil
             $0.lock = lock(of: article)
             $0.notice = "\(fork.own.id)"
             $0.at = timestamp(fork.at)

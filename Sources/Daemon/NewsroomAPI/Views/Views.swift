@@ -19,7 +19,8 @@ struct Views {
     var haveColleaguesMoved = false
 
     init(state: NewsroomState, openOutside: [FolderReport.OpenOutside] = []) {
-        (self.state, self.openOutside) = (state, openOutside)
+        self.state = state
+        self.openOutside = openOutside
         people = Self.people(of: state.facts)
     }
 

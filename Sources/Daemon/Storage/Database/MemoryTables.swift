@@ -27,7 +27,8 @@ extension RecordWriter {
         case .candidateNetworks(let candidates):
             try run("DELETE FROM candidate_networks", [])
             for (position, candidate) in candidates.enumerated() {
-                let (network, time) = (candidate.network, candidate.connected.milliseconds)
+                let network = candidate.network
+                let time = candidate.connected.milliseconds
                 try run(
                     "INSERT INTO candidate_networks VALUES (?, ?, ?, ?)",
                     [position, network.subnet.description, network.gateway.description, time])
@@ -47,7 +48,8 @@ extension RecordWriter {
     }
 
     private func store(_ entry: NewsroomEntry) throws {
-        let (statement, claim) = (entry.payload.statement, StoredEntry.certifiedClaim(of: entry))
+        let statement = entry.payload.statement
+        let claim = StoredEntry.certifiedClaim(of: entry)
         try run(
             "INSERT OR REPLACE INTO peer_entries VALUES (?, ?, ?, ?, ?, ?)",
             [

@@ -22,7 +22,9 @@ enum SQLiteLibrary {
         for path: String, version: Int32 = Database.sqliteLibVersionNumber
     ) throws(StorageError) {
         guard version < oldest else { return }
-        let (major, minor, patch) = (version / 1_000_000, version / 1_000 % 1_000, version % 1_000)
+        let major = version / 1_000_000
+        let minor = version / 1_000 % 1_000
+        let patch = version % 1_000
         throw .oldSQLite(path: path, version: "\(major).\(minor).\(patch)")
     }
 }

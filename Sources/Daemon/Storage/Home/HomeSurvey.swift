@@ -10,7 +10,8 @@ public enum HomeSurvey {
     ///
     /// - Throws: `StorageError.noNewsroom`, or the error with which a daemon would refuse the home.
     public static func boot(at home: String) throws(StorageError) -> Boot? {
-        let (key, path) = (home + "/identity.key", home + "/byline.sqlite")
+        let key = home + "/identity.key"
+        let path = home + "/byline.sqlite"
         try SQLiteLibrary.requireSupport(for: path)
         guard try Files.directoryExists(home) else { throw .noNewsroom(home: home) }
         try Files.requireOwnDirectory(home)

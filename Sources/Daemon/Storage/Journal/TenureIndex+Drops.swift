@@ -31,7 +31,8 @@ extension TenureIndex {
         var removalTimes: [LamportStamp: WallTime] = [:]
         for row in try Row.fetchAll(unreleased, arguments: [only?.data]) {
             let cells = CheckedRow(row: row, table: "past_tenures", path: journal.path)
-            let (claim, article) = (try cells.claimID(), try cells.article("article"))
+            let claim = try cells.claimID()
+            let article = try cells.article("article")
             let isRecorded = !cells.isNull("way")
             let drop = locks.findDrop(claim, article, isRecorded)
             guard (drop != nil) != isRecorded else { continue }

@@ -8,7 +8,8 @@ internal import Wire
 
 extension TenureIndex {
     func insert(_ tenure: PastTenure, isCut: Bool, into db: Database) throws {
-        let (claim, end) = (tenure.claim, tenure.end)
+        let claim = tenure.claim
+        let end = tenure.end
         let stamps = Set(tenure.changes.map(\.claim.id.lamport.value)).sorted()
         let isReleased = tenure.changes.contains { $0.claim.id == claim.id && !$0.claim.isHeld }
         let start: [(any DatabaseValueConvertible)?] = [

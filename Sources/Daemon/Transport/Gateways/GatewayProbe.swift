@@ -51,7 +51,8 @@ public final class GatewayProbe: Sendable {
         meanwhile()
         let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
         // Read again: the machine may have lost its carrier, or slept, in the meantime.
-        let (gateways, neighbours) = (DefaultGateway.all(on: interfaces), Neighbour.all())
+        let gateways = DefaultGateway.all(on: interfaces)
+        let neighbours = Neighbour.all()
         let now = SuspendingClock.now
         return history.withLock { history in
             history.recordSleep(slept: Self.timeAsleep, at: now)

@@ -3,12 +3,18 @@ internal import Glibc
 /// A unicast route of the kernel. Addresses are 4 or 16 bytes in network order.
 struct KernelRoute: Equatable {
     /// `RTA_DST`, `RTA_OIF` and `RTA_GATEWAY` (linux/rtnetlink.h).
-    private static let (destinationKey, interfaceKey, gatewayKey): (UInt16, UInt16, UInt16) =
-        (1, 4, 5)
+    private static let (destinationKey, interfaceKey, gatewayKey): 
+    UInt16 = 1
+    UInt16 = 4
+    UInt16 = 5
     /// `RTA_MULTIPATH`, and `RTA_VIA` for a next hop of another address family.
-    private static let (multipathKey, viaKey): (UInt16, UInt16) = (9, 18)
+    private static let (multipathKey, viaKey): 
+    UInt16 = 9
+    UInt16 = 18
     /// `RTN_UNICAST` and `RT_TABLE_MAIN`.
-    private static let (unicastType, mainTable): (UInt8, UInt8) = (1, 254)
+    private static let (unicastType, mainTable): 
+    UInt8 = 1
+    UInt8 = 254
 
     let destination: [UInt8]
     /// The prefix length in bits, 0 for a default route.
@@ -67,7 +73,8 @@ extension KernelRoute {
             return [route(interface, entry.attributes)]
         }
         // Each `struct rtnexthop` has its length, two bytes of flags, the interface and attributes.
-        var (rest, routes) = (entry.attributes[multipathKey] ?? [], [KernelRoute]())
+        var rest = entry.attributes[multipathKey] ?? []
+        var routes = [KernelRoute]()
         while let length = rest.integer(as: UInt16.self).map(Int.init), length >= 8,
             length <= rest.count, let interface = rest.integer(at: 4, as: UInt32.self)
         {

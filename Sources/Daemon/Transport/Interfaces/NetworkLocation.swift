@@ -36,7 +36,8 @@ struct NetworkLocation: Equatable {
 
     /// Returns the connections, each with the network that the kernel's tables show behind it.
     func cards(among interfaces: [NetworkInterface]) -> [NetworkCard] {
-        let (gateways, neighbours) = (DefaultGateway.all(on: interfaces), Neighbour.all())
+        let gateways = DefaultGateway.all(on: interfaces)
+        let neighbours = Neighbour.all()
         return connections.map { connection in
             let index = interfaces.first { $0.name == connection.interface }?.index
             let networks = gateways.filter { $0.interface == index }.compactMap { gateway in

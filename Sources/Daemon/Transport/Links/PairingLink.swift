@@ -19,7 +19,9 @@ package struct PairingLink: Sendable, Hashable {
     /// Takes over a connection that has completed its handshake. Call it on the channel's loop.
     init(_ channel: any Channel, peer: MemberID) throws {
         let (frames, continuation) = AsyncStream<[UInt8]>.makeStream()
-        (self.channel, self.peer, self.frames) = (channel, peer, frames)
+        self.channel = channel
+        self.peer = peer
+        self.frames = frames
         let pipeline = channel.pipeline.syncOperations
         let decoder = try pipeline.handler(type: ByteToMessageHandler<FrameDecoder>.self)
         try pipeline.addHandler(FrameReader(continuation), position: .after(decoder))

@@ -45,7 +45,8 @@ public struct GroupProbe: Sendable {
     public func listen(on interfaces: [String], for time: Duration) -> Result {
         let chosen = ((try? NetworkInterface.scan()) ?? []).filter { interfaces.contains($0.name) }
         let sockets = MulticastPath.paths(on: chosen).compactMap { try? GroupSocket($0, of: self) }
-        let (start, map) = (ContinuousClock.now, NetworkMap())
+        let start = ContinuousClock.now
+        let map = NetworkMap()
         var requests = sockets.map { pollfd(fd: $0.number, events: Int16(POLLIN), revents: 0) }
         var result = Result()
         var nextTest = start + time / 2

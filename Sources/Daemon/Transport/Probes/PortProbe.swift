@@ -89,7 +89,8 @@ public struct PortProbe: Hashable, Sendable {
 
         func collect(_ ready: Set<CInt>) {
             if ready.contains(stream.number) {
-                (result.tcp, isPending.tcp) = (Self.outcome(of: stream.number), false)
+                result.tcp = Self.outcome(of: stream.number)
+                isPending.tcp = false
             }
             if ready.contains(datagrams.number) {
                 finishDatagrams(Self.outcome(of: datagrams.number))
@@ -97,11 +98,13 @@ public struct PortProbe: Hashable, Sendable {
         }
 
         private func finishDatagrams(_ outcome: Outcome) {
-            (result.udp, isPending.udp) = (outcome, false)
+            result.udp = outcome
+            isPending.udp = false
         }
 
         private static func outcome(of socket: CInt) -> Outcome {
-            var (code, size) = (CInt(0), socklen_t(MemoryLayout<CInt>.size))
+            var code = CInt(0)
+            var size = socklen_t(MemoryLayout<CInt>.size)
             getsockopt(socket, SOL_SOCKET, SO_ERROR, &code, &size)
             return Outcome(errorCode: code)
         }

@@ -129,36 +129,43 @@ enum EntryCodec {
         let body: EntryBody
         switch field.body {
         case .presence(let presence):
-            (key, body) = (.presence, .presence(try value(of: presence, in: field)))
+            key = .presence
+            body = .presence(try value(of: presence, in: field))
         case .claim(let claim):
             let claim = try ClaimCodec.value(of: claim, member: member)
             // Clocks merge only the entry's stamp, so a higher claim stamp would be ahead of every
             // clock.
             guard claim.id.lamport.value <= field.lamport else { throw .malformed }
-            (key, body) = (.claim(claim.article), .claim(claim))
+            key = .claim(claim.article)
+            body = .claim(claim)
         case .action(let action):
             key = try self.key(of: bytes)
             guard case .action = key else { throw .malformed }
             body = try self.body(of: action, field, member: member)
         case .devices(let devices):
             guard devices.members.count <= NewsroomLimits.devices else { throw .tooMany }
-            (key, body) = (.devices, .devices(try devices.members.map(MemberID.init(field:))))
+            key = .devices
+            body = .devices(try devices.members.map(MemberID.init(field:)))
         case .status(let status):
-            (key, body) = (.status, .status(MemberStatus(field: status, written: field.lamport)))
+            key = .status
+            body = .status(MemberStatus(field: status, written: field.lamport))
         case .wish(let wish):
             let article = try ArticleID(
                 field: String(decoding: bytes.dropFirst(), as: UTF8.self))
-            (key, body) = (.wish(article), try self.body(of: wish, field, article, member))
+            key = .wish(article)
+            body = try self.body(of: wish, field, article, member)
         case .answer(let answer):
             do {
                 let answer = try AnswerCodec.value(of: answer)
-                (key, body) = (.answer(answer.article, answer.asker), .answer(answer))
+                key = .answer(answer.article, answer.asker)
+                body = .answer(answer)
             } catch {
                 guard error == .unknownVersion else { throw error }
                 return (try self.key(of: bytes), .unknown)
             }
         case nil:
-            (key, body) = (try self.key(of: bytes), .unknown)
+            key = try self.key(of: bytes)
+            body = .unknown
             // A known key requires a body, even one that only a later version can decode.
             if case .other = key { break }
             // Earlier versions accept this key without a body.

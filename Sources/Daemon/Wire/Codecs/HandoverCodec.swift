@@ -10,7 +10,8 @@ extension Changes {
             $0.state = state.rawValue
             $0.since = since.millisecondsSinceEpoch
             $0.revision = revision?.description ?? ""
-            ($0.byScript, $0.bySession) = (isByScript, isBySession)
+            $0.byScript = isByScript
+            $0.bySession = isBySession
         }
     }
 
@@ -20,7 +21,8 @@ extension Changes {
         self.init(
             state, since: WallTime(millisecondsSinceEpoch: field.since),
             revision: try? Text(field: field.revision, limit: NewsroomLimits.revisionBytes))
-        (isByScript, isBySession) = (field.byScript, field.bySession)
+        isByScript = field.byScript
+        isBySession = field.bySession
     }
 }
 

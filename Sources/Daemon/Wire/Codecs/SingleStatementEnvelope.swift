@@ -21,9 +21,14 @@ struct SingleStatementEnvelope {
     init?(_ message: Message) {
         switch message {
         case .entries(let all) where all.count == 1:
-            (kind, statement) = (.entry, all[0].payload.statement)
-        case .beacons(let all) where all.count == 1: (kind, statement) = (.beacon, all[0].statement)
-        case .acks(let all) where all.count == 1: (kind, statement) = (.ack, all[0].statement)
+            kind = .entry
+            statement = all[0].payload.statement
+        case .beacons(let all) where all.count == 1: 
+        kind = .beacon
+        statement = all[0].statement
+        case .acks(let all) where all.count == 1: 
+        kind = .ack
+        statement = all[0].statement
         default: return nil
         }
         guard Self.sizes.contains(statement.content.count),
@@ -39,7 +44,8 @@ struct SingleStatementEnvelope {
         var start = 0
         for _ in 0..<3 { start += bytes[start + 1] < 0x80 ? 2 : 3 }
         guard Self.sizes.contains(end - start) else { return nil }
-        var (place, isAlike) = (0, true)
+        var place = 0
+        var isAlike = true
         Self.writeHead(kind, size: end - start) { byte in
             isAlike = isAlike && bytes[place] == byte
             place += 1

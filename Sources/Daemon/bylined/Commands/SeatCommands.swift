@@ -41,7 +41,9 @@ struct SeatCommand: AsyncParsableCommand {
     func run() async throws {
         var options = daemon
         // Only its host can tell whether the office is empty.
-        (options.noBoard, options.noNotify, options.alone) = (true, true, false)
+        options.noBoard = true
+        options.noNotify = true
+        options.alone = false
         let location = try HomeLocation(home: daemon.home)
         try await runAsChild { logger in
             try await Daemon(options: options, settings: nil, location: location, logger: logger)

@@ -66,7 +66,8 @@ final class ActionLog: Sendable {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Obstacle("cannot read \(path); specify a file written by --record")
         }
-        let (decoder, lines) = (JSONDecoder(), data.split(separator: UInt8(ascii: "\n")))
+        let decoder = JSONDecoder()
+        let lines = data.split(separator: UInt8(ascii: "\n"))
         let header = lines.first.flatMap { try? JSONText(checking: $0) }
         let isFirstFormat = header?.description.contains(/"version":1[,}]/) == true
         do {

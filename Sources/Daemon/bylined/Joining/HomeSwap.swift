@@ -50,7 +50,8 @@ struct HomeSwap {
     /// Creates the directory beside the home by moving it there, as the files will be moved.
     private func makeAside() throws -> String {
         let paths = (1...).lazy.map { "\(home).left" + ($0 > 1 ? "-\($0)" : "") }
-        let (aside, new) = (paths.first { !Self.exists($0) } ?? home, staging + "/aside")
+        let aside = paths.first { !Self.exists($0) } ?? home
+        let new = staging + "/aside"
         for directory in [staging, new] { mkdir(directory, 0o700) }
         do {
             try DurableFile.move(new, to: aside)
@@ -71,7 +72,8 @@ struct HomeSwap {
     /// Moves the files of a swap that is under way, and returns where the old newsroom is. Every
     /// step can be repeated. The caller holds the lock.
     func complete() throws -> String {
-        let (old, new) = ("\(home)/\(Self.database)", "\(staging)/\(Self.database)")
+        let old = "\(home)/\(Self.database)"
+        let new = "\(staging)/\(Self.database)"
         if Self.exists(leaving) {
             let aside = try String(contentsOfFile: leaving, encoding: .utf8)
             let kept = "\(aside)/\(Self.database)"

@@ -16,7 +16,9 @@ struct NewsroomChange {
 
     /// Returns nil for a home without a newsroom.
     init?(of home: HomeLocation, isConfirmed: Bool) async throws {
-        (self.home, self.isConfirmed, swap) = (home, isConfirmed, HomeSwap(home: home.state))
+        self.home = home
+        self.isConfirmed = isConfirmed
+        swap = HomeSwap(home: home.state)
         try await Self.resume(at: home)
         guard StoredMembership(of: home) != nil else { return nil }
         try requireFreedom()
@@ -53,7 +55,8 @@ struct NewsroomChange {
             if staged != nil { try swap.discardStaging() }
             var attempt = attempt
             // The daemon may be listening on the configured port.
-            (attempt.home, attempt.options.port) = (swap.staging, nil)
+            attempt.home = swap.staging
+            attempt.options.port = nil
             try await attempt.join(within: limit)
         }
         return try await finish(

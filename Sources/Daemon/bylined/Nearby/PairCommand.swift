@@ -87,7 +87,9 @@ struct PairCommand: AsyncParsableCommand {
     }
 
     private func pair(_ showing: DoorQueue.Showing) async throws -> DeliveredInvite {
-        let (visit, digits, door) = (showing.visit, showing.digits, showing.door)
+        let visit = showing.visit
+        let digits = showing.digits
+        let door = showing.door
         try say("To join \(door.newsroom), read these digits to \(door.editor): \(digits)")
         try await visit.awaitAcceptance()
         let reply = try await ask("Does \(door.editor)'s screen say that the digits match? [y/N]")

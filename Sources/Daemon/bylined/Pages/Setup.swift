@@ -49,7 +49,9 @@ final class Setup: Service {
     private var helper: Helper { Helper(home: home) }
 
     init(home: HomeLocation, idleTime: Duration, logger: Logger) {
-        (self.home, self.idleTime, self.logger) = (home, idleTime, logger)
+        self.home = home
+        self.idleTime = idleTime
+        self.logger = logger
     }
 
     var routes: [Route] {
@@ -126,7 +128,10 @@ final class Setup: Service {
         } catch {
             throw APIError(.failed, "\(error)")
         }
-        state.withLock { ($0.progress, $0.isReplacing) = (Progress(founded: founded), false) }
+        state.withLock { 
+        $0.progress = Progress(founded: founded)
+        $0.isReplacing = false
+ }
         // The last step reports a failure.
         try? await helper.perform(.install)
         return progress()
@@ -154,7 +159,8 @@ final class Setup: Service {
     private func begin(_ attempt: JoinAttempt, keeping address: String?) {
         state.withLock { state in
             guard !state.progress.isJoining else { return }
-            (state.progress, state.nextJoin) = (Progress(isJoining: true), (attempt, address))
+            state.progress = Progress(isJoining: true)
+            state.nextJoin = (attempt, address)
         }
     }
 
@@ -207,6 +213,9 @@ final class Setup: Service {
         } catch {
             progress.problem = JoinProblem(error)
         }
-        state.withLock { [progress] in ($0.progress, $0.lastUse) = (progress, .now) }
+        state.withLock { [progress] in 
+        $0.progress = progress
+        $0.lastUse = .now
+ }
     }
 }

@@ -121,7 +121,10 @@ final class DiscoveryService: Service, Sendable {
 
     private func start(_ mode: DiscoveryMode) {
         let formerTag = storedTag(DatedTag.former)
-        backlog.withLock { ($0.formerTag, $0.moved) = (formerTag, []) }
+        backlog.withLock { 
+        $0.formerTag = formerTag
+        $0.moved = []
+ }
         let discovery = Discovery(
             mode: mode,
             advertisement: Advertisement(

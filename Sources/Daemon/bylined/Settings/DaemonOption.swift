@@ -15,7 +15,9 @@ struct DaemonOption {
     let defaultValue: String
 
     init(_ name: String, _ kind: Kind = .single, default defaultValue: String) {
-        (self.name, self.kind, self.defaultValue) = (name, kind, defaultValue)
+        self.name = name
+        self.kind = kind
+        self.defaultValue = defaultValue
     }
 
     /// All options of ``Bylined`` but `--home` and `--record`. A test compares the list with the

@@ -17,7 +17,8 @@ struct PeerListEditor {
     private(set) var addresses: [String]
 
     init(_ text: String, at path: String) throws(Obstacle) {
-        (self.text, self.path) = (text, path)
+        self.text = text
+        self.path = path
         addresses = try Self.values(in: text, at: path)[Setting.peer] ?? []
     }
 
@@ -38,7 +39,8 @@ struct PeerListEditor {
                 "cannot change `peer` in \(path) without changing other settings; write it as "
                     + "`peer = [\"HOST:PORT\"]` on a line of its own, and try again")
         }
-        (text, addresses) = (edited, wanted)
+        text = edited
+        addresses = wanted
     }
 
     private static func values(
@@ -67,7 +69,9 @@ struct PeerListEditor {
     private func value(at start: String.Index) -> (rows: [Row], end: String.Index) {
         let token = /"""(?s:.*?)"""|'''(?s:.*?)'''|"(?:[^"\\]|\\.)*"|'[^']*'|#.*|\]|\R/
         let isArray = text[start...].hasPrefix("[")
-        var (rows, remaining, isAfterAddress) = ([Row](), addresses[...], false)
+        var rows = [Row]()
+        var remaining = addresses[...]
+        var isAfterAddress = false
         for match in text[start...].matches(of: token) {
             let word = String(match.output)
             if word == "]" { return (rows, match.range.upperBound) }

@@ -23,7 +23,8 @@ extension Settings {
     ) -> DaemonSettings {
         let coming = (try? next.get().all) ?? all
         let peers = peers.map(PeerAddress.canonical)
-        var (current, changed) = ([Setting](), [String]())
+        var current = [Setting]()
+        var changed = [String]()
         for (started, coming) in zip(all, coming) {
             guard started.name == Setting.peer else {
                 current.append(started)

@@ -91,7 +91,8 @@ extension AgentSession {
     // MARK: Getting an article
 
     private func claim(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
-        let (article, session) = (arguments.article, try await open())
+        let article = arguments.article
+        let session = try await open()
         let lock = try await client.lock(of: article)
         switch identity.claims.serverStep(at: lock) {
         case .share: return try await holding(arguments, lock, warning: nil)
@@ -99,7 +100,8 @@ extension AgentSession {
         case .claim: break
         }
         let request = LockRequest {
-            ($0.session, $0.note) = (session, arguments.text("note"))
+            $0.session = session
+            $0.note = arguments.text("note")
             $0.context = identity.claims.context(.mcp, session: session)
         }
         let answer = try await client.claimAndSettle(article, request)
@@ -176,7 +178,10 @@ extension AgentSession {
         defer { waits[call] = nil }
         while waits[call] != nil {
             let session = try await open()
-            let request = LockRequest { ($0.session, $0.note) = (session, arguments.text("note")) }
+            let request = LockRequest { 
+            $0.session = session
+            $0.note = arguments.text("note")
+ }
             // Repeating the request keeps the place in line.
             let answer = try await client.perform(.wait, article, request)
             guard waits[call] != nil else {
@@ -193,7 +198,8 @@ extension AgentSession {
             if answer.outcome == .refused, isLate || isAsking { return refusal(answer, arguments) }
             if isAsking, question == nil, answer.outcome == .waiting, answer.lock != nil {
                 let request = LockRequest {
-                    ($0.session, $0.message) = (session, arguments.text("message"))
+                    $0.session = session
+                    $0.message = arguments.text("message")
                     $0.seconds = AgentLimits.askSeconds
                 }
                 let asked = try await client.perform(.ask, article, request)
@@ -274,7 +280,10 @@ extension AgentSession {
         var permission = try await observe(
             .asksToWrite(claim: lock.claim, revision: revision), arguments)
         if permission == nil {
-            let request = LockRequest { ($0.claim, $0.revision) = (lock.claim, revision) }
+            let request = LockRequest { 
+            $0.claim = lock.claim
+            $0.revision = revision
+ }
             let outcome = try await client.check(arguments.article, request).outcome
             permission = outcome == .current ? .granted : .unconfirmed(outcome)
         }
@@ -312,7 +321,8 @@ extension AgentSession {
         let revision =
             arguments.text("article") == arguments.article ? named ?? hash : hash ?? named
         let request = LockRequest {
-            ($0.claim, $0.revision) = (lock?.claim, revision)
+            $0.claim = lock?.claim
+            $0.revision = revision
             $0.base = revision == hash ? base : nil
             $0.session = held.contains(arguments.article) ? session : nil
         }

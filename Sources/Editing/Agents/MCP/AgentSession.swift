@@ -21,7 +21,9 @@ actor AgentSession {
     var waitCount = 0
 
     init(home: HomeLocation, identity: AgentIdentity) {
-        (self.home, client, self.identity) = (home, DaemonClient(socketPath: home.socket), identity)
+        self.home = home
+        client = DaemonClient(socketPath: home.socket)
+        self.identity = identity
     }
 
     /// Runs a tool. A call also reports losses and, unless it is read-only, grants the requests of

@@ -90,16 +90,22 @@ struct MCPResult: Encodable {
     init(isStateless: Bool, fill: (inout MCPResult) -> Void = { _ in }) {
         fill(&self)
         guard isStateless else { return }
-        (resultType, meta) = ("complete", ["io.modelcontextprotocol/serverInfo": .byline])
+        resultType = "complete"
+        meta = ["io.modelcontextprotocol/serverInfo": .byline]
         // The tools change only with an upgrade.
-        if tools != nil || supportedVersions != nil { (ttlMs, cacheScope) = (3_600_000, "public") }
+        if tools != nil || supportedVersions != nil { 
+        ttlMs = 3_600_000
+        cacheScope = "public"
+ }
     }
 
     mutating func describeServer() {
-        (capabilities, instructions) = (["tools": Connection.Empty()], Tool.instructions)
+        capabilities = ["tools": Connection.Empty()]
+        instructions = Tool.instructions
     }
 
     mutating func setText(_ text: String, isError: Bool) {
-        (content, self.isError) = ([["type": "text", "text": text]], isError)
+        content = [["type": "text", "text": text]]
+        self.isError = isError
     }
 }

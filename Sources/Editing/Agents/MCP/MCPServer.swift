@@ -30,7 +30,9 @@ public actor MCPServer {
     public init(
         connection: Connection, home: HomeLocation, agent name: String?, idleLimit: Duration
     ) {
-        (self.connection, self.home, self.idleLimit) = (connection, home, idleLimit)
+        self.connection = connection
+        self.home = home
+        self.idleLimit = idleLimit
         session = AgentSession(home: home, identity: AgentIdentity(name: name))
     }
 
@@ -110,7 +112,8 @@ public actor MCPServer {
     private func initialize(_ call: Call, _ id: RequestID) throws(RPCError) {
         guard !isInitialized else { throw .invalidRequest("the server is already initialized") }
         let parameters = try call.parameters(as: InitializeParameters.self)
-        (isInitialized, clientName) = (true, parameters.clientInfo?.name)
+        isInitialized = true
+        clientName = parameters.clientInfo?.name
         if parameters.protocolVersion == ProtocolVersion.withBatches { connection.allowBatches() }
         let known = ProtocolVersion.withHandshake
         let result = MCPResult(isStateless: false) {

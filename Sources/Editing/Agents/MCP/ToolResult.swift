@@ -22,7 +22,8 @@ struct ToolResult: Encodable, Sendable {
     var lost: [String]?
 
     init(_ outcome: String, next: StaticString, fill: (inout ToolResult) -> Void = { _ in }) {
-        (self.outcome, self.next) = (outcome, next.description)
+        self.outcome = outcome
+        self.next = next.description
         fill(&self)
     }
 
@@ -66,7 +67,9 @@ struct MemberData: Encodable, Sendable {
     let isOnThisMachine: Bool
 
     init(_ holder: Holder) {
-        (editor, device, isOnThisMachine) = (holder.editor, holder.device, holder.isSelf)
+        editor = holder.editor
+        device = holder.device
+        isOnThisMachine = holder.isSelf
         agent = holder.agent ?? (holder.kind == .agent ? holder.editor : nil)
     }
 
@@ -99,12 +102,20 @@ struct LockData: Encodable, Sendable {
     let handoverNote: String?
 
     init(_ lock: Lock, isYours: Bool) {
-        (article, state, holder) = (lock.article, lock.state.rawValue, MemberData(lock.holder))
-        (self.isYours, since, token) = (isYours, lock.since, lock.token)
+        article = lock.article
+        state = lock.state.rawValue
+        holder = MemberData(lock.holder)
+        self.isYours = isYours
+        since = lock.since
+        token = lock.token
         hasUnsavedChanges = lock.changes?.state.isUnsaved == true
-        (line, lastRevision) = (lock.line.map { MemberData($0.who) }, lock.lastRevision?.revision)
-        (desk, title, note) = (lock.desk, lock.title, lock.note)
-        (awayNote, handoverNote) = (lock.away?.note, lock.handover?.note)
+        line = lock.line.map { MemberData($0.who) }
+        lastRevision = lock.lastRevision?.revision
+        desk = lock.desk
+        title = lock.title
+        note = lock.note
+        awayNote = lock.away?.note
+        handoverNote = lock.handover?.note
     }
 
     static let schema = Schema.object(
@@ -137,10 +148,15 @@ struct PresenceData: Encodable, Sendable {
     let awayNote: String?
 
     init(_ member: Presence) {
-        (editor, device, state) = (member.editor, member.device, member.state.rawValue)
-        (activity, isOnThisMachine) = (member.activity?.rawValue, member.isSelf)
-        (editing, viewing) = (member.editing, member.viewing)
-        (agents, awayNote) = (member.agents, member.away?.note)
+        editor = member.editor
+        device = member.device
+        state = member.state.rawValue
+        activity = member.activity?.rawValue
+        isOnThisMachine = member.isSelf
+        editing = member.editing
+        viewing = member.viewing
+        agents = member.agents
+        awayNote = member.away?.note
     }
 
     private static func articles(_ text: String) -> Schema {
@@ -176,9 +192,15 @@ struct TenureData: Encodable, Sendable {
     let handoverNote: String?
 
     init(_ tenure: PastTenure) {
-        (article, holder, since) = (tenure.article, MemberData(tenure.holder), tenure.since)
-        (until, ending, revision) = (tenure.end?.at, tenure.end?.way.rawValue, tenure.end?.revision)
-        (title, note, handoverNote) = (tenure.title, tenure.note, tenure.end?.handover?.note)
+        article = tenure.article
+        holder = MemberData(tenure.holder)
+        since = tenure.since
+        until = tenure.end?.at
+        ending = tenure.end?.way.rawValue
+        revision = tenure.end?.revision
+        title = tenure.title
+        note = tenure.note
+        handoverNote = tenure.end?.handover?.note
     }
 
     static let schema = Schema.object(

@@ -17,7 +17,9 @@ public struct Folder: Hashable, Sendable {
     var mainRoot: String?
 
     package init(root: String, name: String, ignoresCase: Bool = false) {
-        (self.root, self.name, self.ignoresCase) = (root, name, ignoresCase)
+        self.root = root
+        self.name = name
+        self.ignoresCase = ignoresCase
     }
 
     /// The folder whose root is this directory; nil if it has no `.byline`.

@@ -36,7 +36,8 @@ public struct FolderCandidate: Sendable {
 
     /// Finds a folder below `root`, by a breadth-first search of a limited number of directories.
     private static func folder(below root: String) -> Folder? {
-        var (directories, index) = ([root], 0)
+        var directories = [root]
+        var index = 0
         while index < min(directories.count, FolderLimits.searchedDirectories) {
             let directory = directories[index]
             index += 1

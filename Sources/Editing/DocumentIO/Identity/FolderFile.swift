@@ -8,7 +8,8 @@ public struct FolderFile: Hashable, Sendable {
     public let relativePath: String
 
     package init(folder: Folder, relativePath: String) {
-        (self.folder, self.relativePath) = (folder, relativePath)
+        self.folder = folder
+        self.relativePath = relativePath
     }
 
     /// Its article's id.

@@ -56,7 +56,9 @@ extension Marker {
 
     /// `name,login,host,time,profile;`, where a backslash escapes the next character.
     private init?(libreOffice bytes: [UInt8]) {
-        var (fields, field, rest) = ([String](), [UInt8](), bytes[...])
+        var fields = [String]()
+        var field = [UInt8]()
+        var rest = bytes[...]
         while true {
             guard let byte = rest.popFirst() else { return nil }
             if byte == UInt8(ascii: "\\") {

@@ -34,7 +34,8 @@ package struct MarkerTable {
         clock: @escaping () -> ContinuousClock.Instant = { .now }
     ) {
         self.clock = clock
-        (self.folder, self.listings) = (folder, listings)
+        self.folder = folder
+        self.listings = listings
     }
 
     /// Reads these markers again if they have changed.

@@ -26,7 +26,8 @@ package struct PlantedMarker: Hashable, Sendable {
 
     /// The markers that show a lock on the document at an absolute path.
     package static func all(for lock: Lock, at path: String) -> [PlantedMarker] {
-        let (document, holder) = (Path.split(path).name, lock.holder)
+        let document = Path.split(path).name
+        let holder = lock.holder
         func marker(_ kind: MarkerName.Kind, _ bytes: [UInt8]) -> Self {
             Self(name: MarkerName(kind, of: document), bytes: bytes, since: lock.since)
         }
@@ -75,7 +76,8 @@ package struct PlantedMarker: Hashable, Sendable {
 
     private static func libreOffice(_ holder: Holder, since: Timestamp, profile: String) -> [UInt8]
     {
-        var (time, buffer) = (since.local, [CChar](repeating: 0, count: 32))
+        var time = since.local
+        var buffer = [CChar](repeating: 0, count: 32)
         let length = strftime(&buffer, buffer.count, "%d.%m.%Y %H:%M", &time)
         let stamp = String(decoding: buffer[..<length].map(UInt8.init(bitPattern:)), as: UTF8.self)
         let fields = [

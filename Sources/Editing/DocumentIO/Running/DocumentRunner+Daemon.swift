@@ -28,9 +28,10 @@ extension DocumentRunner {
             if let link { try? await client.report(ActivityRequest(state: .active), in: link.id) }
         case .moveClaim(let lock, let new):
             let request = LockRequest {
-                ($0.desk, $0.title, $0.note, $0.agent) = (
-                    lock.desk, lock.title, lock.note, lock.holder.agent
-                )
+                $0.desk = lock.desk
+                $0.title = lock.title
+                $0.note = lock.note
+                $0.agent = lock.holder.agent
             }
             guard let answer = try? await client.perform(.claim, new, request),
                 answer.outcome != .refused
@@ -77,16 +78,25 @@ extension DocumentRunner {
             records.merges = services.conflicts.conflict(of: article)?.merges ?? []
             return .lookedUp(records)
         case .check(let claim, let revision):
-            let body = LockRequest { ($0.claim, $0.revision) = (claim, revision) }
+            let body = LockRequest { 
+            $0.claim = claim
+            $0.revision = revision
+ }
             return .checked(try await client.check(article, body).outcome)
         case .claim(let context, let isExplicit):
-            (body.context, body.confirmed) = (context, isExplicit)
+            body.context = context
+            body.confirmed = isExplicit
             let answer = try await client.perform(.claim, article, body)
             if answer.outcome == .held { services.log("holding \(article)") }
             return .answered(answer)
         case .save(let save, let remaining):
-            (body.revision, body.base, body.changes) = (save.revision, save.base, remaining)
-            if let claim = save.claim { (body.claim, body.session) = (claim, nil) }
+            body.revision = save.revision
+            body.base = save.base
+            body.changes = remaining
+            if let claim = save.claim { 
+            body.claim = claim
+            body.session = nil
+ }
             let answer = try await client.saved(article, body)
             if answer.outcome == .saved {
                 services.log(
@@ -94,7 +104,8 @@ extension DocumentRunner {
             }
             return .answered(answer)
         case .changes(let changes, let cannotSave):
-            (body.changes, body.cannotSave) = (changes, cannotSave)
+            body.changes = changes
+            body.cannotSave = cannotSave
             return .answered(try await client.reportChanges(article, body))
         case .endSession(let releases):
             guard let link = takeLink() else { return .answered(nil) }

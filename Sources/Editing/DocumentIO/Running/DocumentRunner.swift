@@ -22,7 +22,9 @@ package final class DocumentRunner {
         package var wording: (String) -> Wording = { Wording(about: $0) }
 
         package init(home: HomeLocation, client: DaemonClient, versions: VersionStore?) {
-            (self.client, notes, self.versions) = (client, DocumentNotes(in: home.state), versions)
+            self.client = client
+            notes = DocumentNotes(in: home.state)
+            self.versions = versions
             conflicts = ConflictStore(in: home.state)
         }
     }
@@ -56,7 +58,9 @@ package final class DocumentRunner {
     private var revertAnswer: (stamp: FileStamp, isRevert: Bool)?
 
     package init(_ file: FolderFile, _ document: Document, services: Services) {
-        (self.file, self.document, self.services) = (file, document, services)
+        self.file = file
+        self.document = document
+        self.services = services
     }
 
     package var storedBase: Base? { services.notes.base(of: document.article, in: writer) }
@@ -187,7 +191,8 @@ package final class DocumentRunner {
     }
 
     private func openSession() {
-        let (mailbox, wake) = (Mailbox(), services.wake)
+        let mailbox = Mailbox()
+        let wake = services.wake
         self.mailbox = mailbox
         link = SessionLink(id: sessionID ?? SessionLink.randomID, client: services.client) {
             update in

@@ -52,9 +52,9 @@ package final class NewsroomMirror: Sendable {
 
         package func view(of article: String, in folder: Folder) -> ArticleView {
             var view = ArticleView()
-            (view.lock, view.absence, view.isConnected) = (
-                lock(of: article), absence, connectivity == .connected
-            )
+            view.lock = lock(of: article)
+            view.absence = absence
+            view.isConnected = connectivity == .connected
             view.isOffline = isOffline
             guard let holder = view.lock?.holder.member else { return view }
             view.isHolderHere = snapshot.member(holder)?.state == .here

@@ -24,7 +24,8 @@ package final class WrittenFile {
         runner = DocumentRunner(
             file, Document(file.article, .init(.writer, access: Mount(of: file.path).access)),
             services: .init(home: home, client: client, versions: versions))
-        (runner.sessionID, runner.writer) = (session, agent)
+        runner.sessionID = session
+        runner.writer = agent
         runner.shell = { [weak self] effect in
             if case .permit(let permission) = effect { self?.permission = permission }
             return nil

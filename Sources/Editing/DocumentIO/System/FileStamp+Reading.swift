@@ -12,7 +12,8 @@ extension FileStamp {
             identity: Identity(device: UInt64(status.st_dev), inode: UInt64(status.st_ino)),
             size: Int64(status.st_size), modified: Duration(status.st_mtim),
             changed: Duration(status.st_ctim))
-        (owner, mode) = (status.st_uid, status.st_mode)
+        owner = status.st_uid
+        mode = status.st_mode
     }
 
     package var isFile: Bool { mode & S_IFMT == S_IFREG }

@@ -18,7 +18,8 @@ package enum Files {
     ) {
         guard let directory = opendir(path) else { throw FolderError(cannot: "read \(path)") }
         defer { closedir(directory) }
-        var (entries, undecodable) = ([Entry](), 0)
+        var entries = [Entry]()
+        var undecodable = 0
         let offset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 0
         func next() -> UnsafeMutablePointer<dirent>? {
             errno = 0
@@ -103,7 +104,8 @@ package enum Files {
         guard fstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
             throw FolderError("\(path) is not a regular file; replace it with one")
         }
-        var (buffer, left) = ([UInt8](repeating: 0, count: min(limit, 128 * 1_024)), limit)
+        var buffer = [UInt8](repeating: 0, count: min(limit, 128 * 1_024))
+        var left = limit
         while left > 0 {
             let count = Glibc.read(file, &buffer, min(left, buffer.count))
             if count == 0 { return }

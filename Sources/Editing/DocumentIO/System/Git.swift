@@ -88,7 +88,8 @@ struct Git {
     }
 
     private static func read(_ socket: Int32, until end: ContinuousClock.Instant) -> [UInt8]? {
-        var (output, part) = ([UInt8](), [UInt8](repeating: 0, count: Int(PATH_MAX)))
+        var output = [UInt8]()
+        var part = [UInt8](repeating: 0, count: Int(PATH_MAX))
         while case let left = (end - .now) / .milliseconds(1), left > 0 {
             var wanted = pollfd(fd: socket, events: Int16(POLLIN), revents: 0)
             guard poll(&wanted, 1, Int32(left) + 1) > 0 else { continue }

@@ -21,7 +21,8 @@ public struct LocalProcess: Hashable, Sendable {
         else { return nil }
         let fields = status[nameEnd...].dropFirst().split(separator: " ")
         guard fields.count > 19, fields[0] != "Z", let ticks = Int64(fields[19]) else { return nil }
-        (self.pid, startTicks) = (pid, ticks)
+        self.pid = pid
+        startTicks = ticks
     }
 
     /// This user's processes, except the current one.
@@ -127,7 +128,8 @@ public struct LocalProcess: Hashable, Sendable {
         _ path: String, in folder: Folder, forWriting: Bool = false,
         known: inout FileStamp.Identity?
     ) -> Bool {
-        let (all, key) = (descriptors, folder.key(folder.absolute(path)))
+        let all = descriptors
+        let key = folder.key(folder.absolute(path))
         let counts = { (descriptor: Descriptor) in !forWriting || descriptor.isWritable }
         if let found = all.first(where: { folder.key($0.path) == key && counts($0) }) {
             known = found.identity
@@ -194,9 +196,8 @@ package struct LocalUser: Hashable, Sendable {
 
     /// Whether a marker's host is this machine. Programs add the domain, or cut a long name.
     package func isOn(host other: String) -> Bool {
-        let (own, other) = (
-            host.lowercased().prefix { $0 != "." }, other.lowercased().prefix { $0 != "." }
-        )
+        let own = host.lowercased().prefix { $0 != "." }
+        let other = other.lowercased().prefix { $0 != "." }
         return own == other || other.utf8.count >= 31 && own.hasPrefix(other)
     }
 }

@@ -87,7 +87,8 @@ extension Mount {
         guard
             let index = above.max(by: { (lines[$0].point.count, $0) < (lines[$1].point.count, $1) })
         else { return .local }
-        let (source, type) = (lines[index].source, lines[index].type)
+        let source = lines[index].source
+        let type = lines[index].type
         switch type {
         case "cifs", "smb3": return .cifs
         case "nfs", "nfs4", "fuse.encfs", "fuse.cryfs", "fuse.mergerfs", "fuse.fuse-overlayfs":

@@ -122,7 +122,8 @@ public struct SyncTool: Hashable, Sendable {
     /// that runs under its own account could not read a replacement.
     private func editRules(_ edit: (inout [ArraySlice<UInt8>]) -> Void) throws(FolderError) {
         guard let file = rulesFile.map(Path.resolved) else { return }
-        let (stamp, lineBreak) = (FileStamp(file), UInt8(ascii: "\n"))
+        let stamp = FileStamp(file)
+        let lineBreak = UInt8(ascii: "\n")
         let old: [UInt8] = stamp == nil ? [] : try Files.read(file, limit: .max)
         var lines = old.split(separator: lineBreak, omittingEmptySubsequences: false)
         if lines.last?.isEmpty == true { lines.removeLast() }

@@ -11,7 +11,8 @@ private final class Slot<Value: Sendable>: Sendable {
 package func unlessHung<Value: Sendable>(
     after limit: Duration = FolderLimits.serverAnswer, _ work: @escaping @Sendable () -> Value
 ) -> Value? {
-    let (slot, finished) = (Slot<Value>(), DispatchSemaphore(value: 0))
+    let slot = Slot<Value>()
+    let finished = DispatchSemaphore(value: 0)
     DispatchQueue(label: "byline.server").async {
         let value = work()
         slot.value.withLock { $0 = value }

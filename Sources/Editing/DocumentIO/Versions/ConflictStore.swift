@@ -72,7 +72,9 @@ package struct ConflictStore: Sendable {
         try edit([new.article, old.article]) {
             var conflict = $0[0].conflict
             $0[1].conflict.move(to: &conflict, from: Path.split(old.path).directory)
-            ($0[0].conflict, $0[0].path, $0[0].movedTo) = (conflict, new.path, nil)
+            $0[0].conflict = conflict
+            $0[0].path = new.path
+            $0[0].movedTo = nil
             $0[1].movedTo = new.article
         }
     }

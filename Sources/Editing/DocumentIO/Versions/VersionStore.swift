@@ -111,7 +111,8 @@ public struct VersionStore: Sendable {
 
     /// Reads a document that may be opened at any time. Its bytes are nil if there are too many.
     package static func bytes(of path: String, limit: Int) -> (digest: String, bytes: [UInt8]?)? {
-        var (hasher, bytes) = (SHA256(), Optional([UInt8]()))
+        var hasher = SHA256()
+        var bytes = Optional([UInt8]())
         let isRead: Void? = try? Files.stream(document: path) { part in
             hasher.update(bufferPointer: part)
             if bytes?.count ?? 0 > limit { bytes = nil } else { bytes?.append(contentsOf: part) }
@@ -188,7 +189,8 @@ public struct VersionStore: Sendable {
         if let problem = content.problem { throw FolderError(problem) }
         let last = versions(of: article).last
         if last?.digest == content.digest, reason == .opened || reason == last?.reason { return }
-        let (object, directory) = (Path.join(objects, content.digest), directory(of: article))
+        let object = Path.join(objects, content.digest)
+        let directory = directory(of: article)
         try Files.makeDirectory(directory)
         let order = max(time.milliseconds, (last?.at.milliseconds ?? 0) + 1)
         let path = Path.join(directory, "\(order)-\(reason)-\(content.digest)")
@@ -214,7 +216,8 @@ public struct VersionStore: Sendable {
     /// - Parameter inUse: the digests of captured content that may still be kept.
     package func prune(sparing inUse: Set<String>, at now: Timestamp = .now) {
         let directories = Files.names(in: articles).map { Path.join(articles, $0) }
-        var (room, kept) = (Double(limits.totalMiB) * 1_048_576, Set<String>())
+        var room = Double(limits.totalMiB) * 1_048_576
+        var kept = Set<String>()
         var expired = Set<String>()
         let needed = Set(conflicts.all.flatMap(\.conflict.neededRevisions))
         for version in directories.flatMap(versions(in:)).sorted(by: { $0.at > $1.at }) {
@@ -247,7 +250,8 @@ public struct VersionStore: Sendable {
 
     private func versions(in directory: String) -> [Version] {
         Files.names(in: directory).compactMap { name -> Version? in
-            let (parts, path) = (name.split(separator: "-"), Path.join(directory, name))
+            let parts = name.split(separator: "-")
+            let path = Path.join(directory, name)
             guard parts.count == 3, let time = Int64(parts[0]),
                 let reason = VersionReason(rawValue: String(parts[1])), let stamp = FileStamp(path)
             else { return nil }
@@ -264,7 +268,8 @@ public struct VersionStore: Sendable {
     private static func hash(
         _ path: String, isIdle: Bool?, copyingTo file: Int32?
     ) throws(FolderError) -> (digest: String, isCopied: Bool) {
-        var (hasher, failure) = (SHA256(), Int32(0))
+        var hasher = SHA256()
+        var failure = Int32(0)
         let take = { (bytes: UnsafeRawBufferPointer) in
             hasher.update(bufferPointer: bytes)
             if let file, failure == 0, !Files.write(bytes, to: file) { failure = errno }

@@ -47,7 +47,9 @@ package struct ConflictEdit {
     /// Tells the colleagues whether her window has work that a hand-over would waste.
     package func report(_ changes: ChangeState) async {
         let request = LockRequest {
-            ($0.session, $0.changes, $0.cannotSave) = (session, changes, changes.isUnsaved)
+            $0.session = session
+            $0.changes = changes
+            $0.cannotSave = changes.isUnsaved
         }
         _ = try? await conflict.client.reportChanges(file.article, request)
     }
@@ -69,7 +71,9 @@ package struct ConflictEdit {
         }
         if let merge = resolution.merge, merge.result != merge.file {
             let request = LockRequest {
-                ($0.session, $0.revision, $0.base) = (session, merge.result, merge.file)
+                $0.session = session
+                $0.revision = merge.result
+                $0.base = merge.file
             }
             _ = try? await conflict.client.saved(file.article, request)
         }

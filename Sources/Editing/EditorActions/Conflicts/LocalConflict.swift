@@ -19,7 +19,8 @@ package struct LocalConflict {
     /// The conflicts of a home, the newest first. Without a watcher, only the daemon knows a fork.
     package static func all(in home: HomeLocation, of article: String? = nil) async throws -> [Self]
     {
-        let (store, client) = (ConflictStore(in: home.state), DaemonClient(socketPath: home.socket))
+        let store = ConflictStore(in: home.state)
+        let client = DaemonClient(socketPath: home.socket)
         DocumentNotes(in: home.state).removeAbandonedFiles()
         for notice in (try? await client.notices()) ?? [] { store.apply(notice) }
         guard !store.all.isEmpty else { return [] }
@@ -30,7 +31,8 @@ package struct LocalConflict {
         for var entry in store.all where article ?? entry.conflict.article == entry.conflict.article
         {
             let name = entry.conflict.article
-            var (path, revision) = (String?.none, String?.none)
+            var path = String?.none
+            var revision = String?.none
             if !away.contains(where: { $0.remainder(of: name) != nil }) {
                 path = entry.path ?? folders.lazy.compactMap { $0.path(ofArticle: name) }.first
                 entry.path = path

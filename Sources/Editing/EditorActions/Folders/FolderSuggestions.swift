@@ -54,7 +54,8 @@ package struct FolderSuggestions: Encodable {
         path: String, isNamed: Bool
     )] {
         let end = ContinuousClock.now + ActionLimits.folderSearch
-        var (directories, index) = ([place], 0)
+        var directories = [place]
+        var index = 0
         var visited: Set<String> = []
         var found: [(path: String, isNamed: Bool)] = []
         while index < min(directories.count, FolderLimits.searchedDirectories), .now < end {

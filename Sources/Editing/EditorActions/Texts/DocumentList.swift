@@ -41,7 +41,9 @@ extension Folder {
         files: [FolderFile], isCut: Bool
     ) {
         let end = ContinuousClock.now + time
-        var (directories, index, files) = ([""], 0, [FolderFile]())
+        var directories = [""]
+        var index = 0
+        var files = [FolderFile]()
         while index < directories.count, files.count < ActionLimits.listedDocuments,
             index == 0 || .now < end
         {

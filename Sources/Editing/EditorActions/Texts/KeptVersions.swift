@@ -33,14 +33,18 @@ package struct KeptVersions {
             let named = try FolderSettings.load(from: home).folders.lazy.compactMap(\.folder)
                 .first { argument.hasPrefix($0.name + "/") }
             if let id, named != nil || isKept {
-                (article, folder, givenPath) = (id, named, nil)
+                article = id
+                folder = named
+                givenPath = nil
                 return
             }
             // A deleted file whose name has no extension.
             if !argument.hasPrefix("/") { file = try FolderFile.named("./" + argument, in: home) }
         }
         guard let file else { throw Problem(.notInFolder, argument) }
-        (article, folder, givenPath) = (file.article, file.folder, file.path)
+        article = file.article
+        folder = file.folder
+        givenPath = file.path
     }
 
     /// The oldest first.

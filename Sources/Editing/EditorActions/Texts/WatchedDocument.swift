@@ -23,7 +23,10 @@ package struct WatchedDocument {
         {
             path = Path.resolved(file.path)
         }
-        (self.path, self.article, self.folder, self.home) = (path, article, folder, home)
+        self.path = path
+        self.article = article
+        self.folder = folder
+        self.home = home
         guard contains(path), !path.contains("\0") else { throw outside }
     }
 

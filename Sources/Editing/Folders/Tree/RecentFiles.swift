@@ -27,7 +27,9 @@ struct RecentFiles {
         count += 1
         guard count > 4 * FolderLimits.listedFiles else { return }
         let kept = newest.prefix(2 * FolderLimits.listedFiles)
-        (times, count, floor) = ([:], kept.count, kept.last?.modified)
+        times = [:]
+        count = kept.count
+        floor = kept.last?.modified
         for (path, modified) in kept {
             times[Path.split(path).directory, default: [:]][Path.split(path).name] = modified
         }

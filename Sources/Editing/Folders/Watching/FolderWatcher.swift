@@ -58,9 +58,12 @@ public final class FolderWatcher {
     /// Watches until `stop` ends. The sessions of open documents stay behind, so a watcher that
     /// starts within ten seconds keeps their locks.
     public func run(until stop: AsyncStream<Void>) async {
-        let (mirror, client, wake) = (NewsroomMirror(), context.client, context.services.wake)
+        let mirror = NewsroomMirror()
+        let client = context.client
+        let wake = context.services.wake
         async let _: Void = mirror.follow(client, keeping: Self.needs, wake: wake)
-        let (stalls, endWakes) = (stalls, endWakes)
+        let stalls = stalls
+        let endWakes = endWakes
         async let _: Void = stalls.run(reportingTo: client)
         async let _: Void = {
             for await _ in stop {}
@@ -177,7 +180,8 @@ public final class FolderWatcher {
             return context.log("warning: \(error)")
         }
         context.versions = VersionStore(in: home.state, limits: settings.versions)
-        (outages, nextReport) = ([:], context.now)
+        outages = [:]
+        nextReport = context.now
         for (path, folder) in folders {
             let entry = entries.first { $0.path == path }
             // With other options, the folder is read again and continues its sessions.
@@ -307,7 +311,8 @@ public final class FolderWatcher {
         let contents = Set(files.flatMap(\.document.contentsInUse))
         let pause = Duration.seconds(context.hasCopied || contents != sparedContents ? 5 : 3_600)
         guard lastPrune.map({ $0.duration(to: .now) > pause }) ?? true else { return }
-        (lastPrune, context.hasCopied) = (.now, false)
+        lastPrune = .now
+        context.hasCopied = false
         sparedContents = contents
         context.versions.prune(sparing: contents)
         context.services.notes.prune()

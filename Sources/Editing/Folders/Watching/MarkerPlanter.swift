@@ -31,7 +31,8 @@ final class MarkerPlanter {
 
     /// - Parameter isConfirmed: the editor says that an unrecognized sync tool ignores markers.
     init(folder: Folder, isConfirmed: Bool) {
-        (self.folder, self.isConfirmed) = (folder, isConfirmed)
+        self.folder = folder
+        self.isConfirmed = isConfirmed
     }
 
     /// Which markers the sync tools of a directory leave alone.

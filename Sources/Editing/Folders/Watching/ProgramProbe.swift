@@ -21,10 +21,12 @@ final class ProgramProbe {
         guard let marker = seen.marker, let document = seen.document, marker.author != .planted,
             let process = Self.process(of: seen, at: markerPath, in: folder, user: user)
         else { return nil }
-        (self.id, program, self.markerPath, self.process) = (
-            id, marker.program, markerPath, process
-        )
-        (originalPath, readsMarker) = (document, marker.wasRead)
+        self.id = id
+        program = marker.program
+        self.markerPath = markerPath
+        self.process = process
+        originalPath = document
+        readsMarker = marker.wasRead
         bypassesWatch = process.misspells(Path.split(document).directory, in: folder)
         if program.rules.opensDocument {
             openFile = process.openFile(movedFrom: folder.absolute(document))
@@ -45,9 +47,12 @@ final class ProgramProbe {
     /// - Parameter path: where the document is now.
     func signs(at path: String, in watched: WatchedFolder) -> ProgramSigns {
         var signs = ProgramSigns(id: id, program)
-        (signs.readsMarker, signs.bypassesWatch) = (readsMarker, bypassesWatch)
-        (signs.isRunning, signs.bytesWritten) = (process.isRunning, process.bytesWritten)
-        (signs.wasSaving, signs.storedBase) = (wasSaving, storedBase)
+        signs.readsMarker = readsMarker
+        signs.bypassesWatch = bypassesWatch
+        signs.isRunning = process.isRunning
+        signs.bytesWritten = process.bytesWritten
+        signs.wasSaving = wasSaving
+        signs.storedBase = storedBase
         // After a crash, the marker is older than the process.
         signs.hasWritten =
             program.rules.saves != .output && path == originalPath
@@ -55,8 +60,10 @@ final class ProgramProbe {
         guard watched.isAvailable else { return signs }
         // The marker of a program that has just ended may have gone since the kernel's last report.
         if !signs.isRunning { watched.table.refresh(own: markerPath) }
-        let (folder, seen) = (watched.folder, watched.table.markers[markerPath])
-        (signs.marker, signs.markerStamp) = (seen.map { kind(of: $0.marker) }, seen?.stamp)
+        let folder = watched.folder
+        let seen = watched.table.markers[markerPath]
+        signs.marker = seen.map { kind(of: $0.marker) }
+        signs.markerStamp = seen?.stamp
         if program.rules.opensDocument {
             signs.hasFileOpen = process.hasOpen(
                 path, in: folder, forWriting: !readsMarker, known: &openFile)

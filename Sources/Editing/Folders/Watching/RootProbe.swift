@@ -34,7 +34,9 @@ final class RootProbe: Sendable {
         root: String, isOnNetwork: Bool, isCopy: Bool = false,
         contact: @escaping @Sendable (String) -> Bool = Files.askForFreeSpace
     ) {
-        (self.root, self.isOnNetwork, self.isCopy) = (root, isOnNetwork, isCopy)
+        self.root = root
+        self.isOnNetwork = isOnNetwork
+        self.isCopy = isCopy
         self.contact = contact
     }
 

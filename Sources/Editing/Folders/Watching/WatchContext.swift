@@ -29,7 +29,8 @@ final class WatchContext {
         self.versions = versions
         services = .init(
             home: home, client: DaemonClient(socketPath: home.socket), versions: versions)
-        (services.wake, services.log) = (wake, log)
+        services.wake = wake
+        services.log = log
         services.clock = clock
         isUnattended = home.state == HomeLocation.alwaysOn
     }
@@ -57,7 +58,8 @@ final class WatchContext {
 
     func beginPass(_ newsroom: NewsroomMirror.View) {
         gap = exchange(&lastPass, with: now).map { now - $0 } ?? .zero
-        (self.newsroom, pause) = (newsroom, DocumentLimits.idlePause)
+        self.newsroom = newsroom
+        pause = DocumentLimits.idlePause
         services.wording = newsroom.wording
     }
 

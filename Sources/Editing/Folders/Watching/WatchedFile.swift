@@ -22,9 +22,11 @@ final class WatchedFile {
 
     /// - Parameter isNew: the file has appeared during a tenure, so its content counts as a change.
     init(_ article: String, at path: String, in folder: WatchedFolder, isNew: Bool) {
-        (self.path, self.folder) = (path, folder)
+        self.path = path
+        self.folder = folder
         var setup = Document.Setup(.watcher, access: folder.listings.mount.access)
-        (setup.isCopy, setup.quietTime) = (folder.mode == .copy, folder.entry.quietTime)
+        setup.isCopy = folder.mode == .copy
+        setup.quietTime = folder.entry.quietTime
         setup.recognizesArrivals = folder.recognizesArrivals
         runner = DocumentRunner(
             FolderFile(folder: folder.folder, relativePath: path),
@@ -49,7 +51,8 @@ final class WatchedFile {
 
     /// One pass.
     func update(reports: [(notice: ChangeNotice, by: Holder)]) async {
-        let (context, wasShown) = (folder.context, document.shownLock != nil)
+        let context = folder.context
+        let wasShown = document.shownLock != nil
         runner.services = context.services
         runner.receiveEvents()
         await runner.flush()

@@ -36,7 +36,9 @@ final class WatchedFolder {
     private var lastOpening: [String: ContinuousClock.Instant] = [:]
 
     init(_ folder: Folder, _ entry: FolderSettings.Entry, context: WatchContext) {
-        (self.folder, self.entry, self.context) = (folder, entry, context)
+        self.folder = folder
+        self.entry = entry
+        self.context = context
         planter = MarkerPlanter(folder: folder, isConfirmed: entry.markersExcluded == true)
         table = MarkerTable(folder: folder, clock: context.services.clock)
     }
@@ -56,7 +58,8 @@ final class WatchedFolder {
     ///
     /// - Parameter outage: why the folder is unavailable now.
     func update(outage: RootProbe.Outage?, reports: [(notice: ChangeNotice, by: Holder)]) async {
-        (isHung, planter.problems) = (outage?.isHung == true, [])
+        isHung = outage?.isHung == true
+        planter.problems = []
         // The directory may still be there without its name.
         if outage != nil, !isHung { planter.plant(for: [], in: &table, user: context.user) }
         readDisk(isAvailable: outage == nil)
@@ -102,18 +105,16 @@ final class WatchedFolder {
 
     private func readDisk(isAvailable: Bool) {
         let identity = isAvailable ? FileStamp(folder.root)?.identity : nil
-        let (isNewTree, overflow) = (
-            exchange(&rootIdentity, with: identity) != identity, tree?.lastOverflow
-        )
+        let isNewTree = exchange(&rootIdentity, with: identity) != identity
+        let overflow = tree?.lastOverflow
         if isNewTree {
             tree = identity.map { _ in
                 FolderTree(
                     root: folder.root, pollsOnly: entry.poll == true, wake: context.services.wake)
             }
             listings = tree?.listings ?? listings
-            (table, listed) = (
-                MarkerTable(folder: folder, listings: listings, clock: context.services.clock), nil
-            )
+            table = MarkerTable(folder: folder, listings: listings, clock: context.services.clock)
+            listed = nil
             for file in files.values where file.document.shownLock != nil {
                 reportOpens(of: file.path)
             }
@@ -175,7 +176,8 @@ final class WatchedFolder {
             guard
                 last.map({ isNew && $0.duration(to: context.now) > DocumentLimits.settle }) ?? true
             else { continue }
-            (lastSearch[path], probeCount) = (context.now, probeCount + 1)
+            lastSearch[path] = context.now
+            probeCount = probeCount + 1
             guard let document = seen.document,
                 let probe = ProgramProbe(
                     seen, at: path, id: probeCount, in: folder, user: context.user)

@@ -23,7 +23,8 @@ final class SimulatedAgent {
         let name = SimulatedClient.text("Scribe")
         machine.send(.openSession(client.session, agent: name, isExclusive: true))
         guard !waits else {
-            (text, isWorking) = (machine.directory.text(of: client.name), false)
+            text = machine.directory.text(of: client.name)
+            isWorking = false
             machine.send(.wait(article, ClaimDetails(session: client.session), isLasting: false))
             return
         }
@@ -54,7 +55,8 @@ final class SimulatedAgent {
             claim = claim ?? lock.claim
         }
         guard let claim, let old = text, !exchange(&isWorking, with: true) else { return }
-        let (office, seen) = (machine.office, machine.directory.text(of: client.name))
+        let office = machine.office
+        let seen = machine.directory.text(of: client.name)
         let wasOpenInWord = office.isOpenInWord
         ask(.asksToWrite(claim: claim, revision: nil)) { [self] permission in
             isWorking = false

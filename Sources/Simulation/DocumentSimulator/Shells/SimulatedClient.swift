@@ -29,7 +29,8 @@ final class SimulatedClient {
 
     /// - Parameter session: the number of a session that a later process continues.
     init(_ document: Document, on machine: Machine, session: UInt64? = nil) {
-        (self.document, self.machine) = (document, machine)
+        self.document = document
+        self.machine = machine
         self.session = SessionID(
             high: session ?? 0, low: session == nil ? UInt64(machine.office.nextNumber()) : 0)
         machine.clients.append(self)
@@ -44,7 +45,10 @@ final class SimulatedClient {
     /// The process ends, or drops the document.
     func end() {
         closeConnection()
-        (isRunning, shell, wake, bufferText) = (false, { _ in nil }, {}, { nil })
+        isRunning = false
+        shell = { _ in nil }
+        wake = {}
+        bufferText = { nil }
         machine.clients.removeAll { $0 === self }
     }
 
@@ -54,7 +58,8 @@ final class SimulatedClient {
             lastView.absence = office.now - lastLive
             return lastView
         }
-        (lastView, lastLive) = (machine.view(of: name), office.now)
+        lastView = machine.view(of: name)
+        lastLive = office.now
         return lastView
     }
 
@@ -118,7 +123,8 @@ final class SimulatedClient {
         guard let file = machine.directory.files[name] else { return nil }
         // A file that has just been created is empty.
         var content = FileContent(digest: file.text.map(Texts.revision) ?? "e3b0c44298fc1c14")
-        (content.stamp, content.isComparable) = (file.stamp, true)
+        content.stamp = file.stamp
+        content.isComparable = true
         content.text = file.text.map { TextID(UInt64($0) + 1) } ?? .empty
         return content
     }
@@ -151,7 +157,9 @@ final class SimulatedClient {
 
     func closeConnection() {
         if isConnected { office.newsroom.disconnect(session, on: machine.index) }
-        (wantsSession, isConnected, events) = (false, false, [])
+        wantsSession = false
+        isConnected = false
+        events = []
     }
 
     func hear(_ event: BylineClient.Event) {

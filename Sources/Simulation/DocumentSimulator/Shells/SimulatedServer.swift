@@ -9,10 +9,12 @@ final class SimulatedServer {
     private var hasNews = true
 
     init(for program: SimulatedProgram, on machine: Machine) {
-        (self.machine, self.program) = (machine, program)
+        self.machine = machine
+        self.program = program
         client = SimulatedClient(
             Document(program.name, .init(.buffer, access: machine.access)), on: machine)
-        (client.bufferText, client.writer) = ({ program.text }, program.id)
+        client.bufferText = { program.text }
+        client.writer = program.id
         client.wake = { [self] in wake(hasNews: false) }
         client.shell = { effect in
             machine.later(machine.office.latency()) { program.perform(effect) }
@@ -30,7 +32,8 @@ final class SimulatedServer {
 
     func report(_ event: Buffer.Event) {
         guard let program else { return }
-        let (signs, text) = (signs(), program.text)
+        let signs = signs()
+        let text = program.text
         var reported = BufferText(TextID(UInt64(text) + 1))
         reported.storedBase = machine.bases[program.id]
         if case .saved = event, machine.office.bug == .savedIsTrue {

@@ -77,7 +77,9 @@ final class SimulatedWatcher {
             file.observe(.scan(scan(at: file)))
             pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
         }
-        (activity, reports, hadFolder) = ([:], [], machine.hasFolder)
+        activity = [:]
+        reports = []
+        hadFolder = machine.hasFolder
         sendAncestry()
         schedule(in: pause)
     }
@@ -127,7 +129,8 @@ final class SimulatedWatcher {
     private func watch(_ name: String, isNew: Bool = false) -> SimulatedClient {
         if let file = files[name] { return file }
         var setup = Document.Setup(.watcher, access: machine.access)
-        (setup.isCopy, setup.quietTime) = (machine.storage.isCopy, .seconds(20))
+        setup.isCopy = machine.storage.isCopy
+        setup.quietTime = .seconds(20)
         setup.recognizesArrivals = setup.isCopy
         let file = SimulatedClient(
             Document(name, setup, isNew: isNew), on: machine,
@@ -170,10 +173,10 @@ final class SimulatedWatcher {
     private func signs(of program: SimulatedProgram, at name: String) -> ProgramSigns {
         let kinds: [Scenario.Program: EditorProgram] = [.vim: .vim, .nano: .nano, .emacs: .emacs]
         var signs = ProgramSigns(id: program.id, kinds[program.kind] ?? .libreOffice)
-        (signs.isRunning, signs.hasFileOpen) = (program.isRunning, program.isRunning)
-        (signs.bytesWritten, signs.readsMarker) = (
-            program.isRunning ? program.output : nil, machine.access == .always
-        )
+        signs.isRunning = program.isRunning
+        signs.hasFileOpen = program.isRunning
+        signs.bytesWritten = program.isRunning ? program.output : nil
+        signs.readsMarker = machine.access == .always
         signs.storedBase = machine.bases[program.id]?.revision
         signs.hasWritten = exchange(&program.isSavingAs, with: false)
         if let file = directory.files[program.markerName] {

@@ -50,8 +50,10 @@ final class Directory {
                 stamp: FileStamp(identity: identity, size: 0, modified: now, changed: now))
         case .write(let name):
             guard var file = files[name] else { return }
-            (file.text, file.stamp.size) = (text, text.map(texts.size) ?? 1_024)
-            (file.stamp.modified, file.stamp.changed) = (now, now)
+            file.text = text
+            file.stamp.size = text.map(texts.size) ?? 1_024
+            file.stamp.modified = now
+            file.stamp.changed = now
             files[name] = file
         case .rename(let old, let new):
             guard var file = files.removeValue(forKey: old) else { return }

@@ -85,7 +85,8 @@ extension Machine {
     }
 
     private func disturb(_ act: Scenario.Act) {
-        (office.record.lastDisturbance, lastDisturbance) = (office.now, office.now)
+        office.record.lastDisturbance = office.now
+        lastDisturbance = office.now
         switch act {
         case .lid:
             isAsleep.toggle()
@@ -217,7 +218,8 @@ extension Machine {
         }
         let own = head
         func switchTo(_ text: Int) {
-            (head, isOnOtherBranch) = (text, text != own)
+            head = text
+            isOnOtherBranch = text != own
             office.recordWrite(of: text, to: Directory.article, on: self, by: .git)
             replace(Directory.article, with: text)
         }

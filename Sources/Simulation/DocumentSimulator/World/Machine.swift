@@ -48,7 +48,9 @@ final class Machine {
     private(set) var fileEvents: [String] = []
 
     init(_ index: Int, in office: Office, directory: Directory) {
-        (self.index, self.office, self.directory) = (index, office, directory)
+        self.index = index
+        self.office = office
+        self.directory = directory
         member = office.newsroom.state(of: index).map { "\($0.member)" } ?? ""
         for operation in [FileOperation.create(Directory.article), .write(Directory.article)] {
             directory.apply(
@@ -60,7 +62,10 @@ final class Machine {
 
     func end() {
         for client in clients { client.end() }
-        (program, watcher, agent, storedSaves) = (nil, nil, nil, [:])
+        program = nil
+        watcher = nil
+        agent = nil
+        storedSaves = [:]
     }
 
     var storage: Scenario.Storage { office.scenario.storage }
@@ -101,7 +106,8 @@ final class Machine {
     func view(of name: String) -> ArticleView {
         var view = ArticleView()
         guard let state, let article = try? ArticleID(name) else { return view }
-        (view.lock, view.absence) = (lock(of: name), nil)
+        view.lock = lock(of: name)
+        view.absence = nil
         if let lock = view.lock { seenClaims.insert(lock.claim) }
         view.isConnected = state.peers.connectivity == .connected
         view.isOffline = ![nil, .listening, .sleeping, .syncing].contains(

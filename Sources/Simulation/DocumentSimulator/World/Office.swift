@@ -23,7 +23,9 @@ final class Office {
     private let trace: ((String) -> Void)?
 
     init(_ scenario: Scenario, bug: DocumentInvariant?, trace: ((String) -> Void)?) {
-        (self.scenario, self.bug, self.trace) = (scenario, bug, trace)
+        self.scenario = scenario
+        self.bug = bug
+        self.trace = trace
         random = SplitMix64(seed: scenario.timing)
         newsroom = SimulatedNewsroom(
             seed: scenario.timing, members: scenario.programs.count,

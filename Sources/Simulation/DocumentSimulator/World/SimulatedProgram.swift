@@ -40,17 +40,21 @@ final class SimulatedProgram {
         guard !isMarked || [.vim, .emacs, .neovim, .window].contains(kind) else { return nil }
         markerName =
             isMarked && kind == .vim ? ".\(name).sw\(["o", "n", "m"][machine.index])" : usual
-        (self.kind, self.machine, id, opened) = (
-            kind, machine, machine.office.nextNumber(), machine.office.now
-        )
-        (self.text, loaded, loadedTime) = (text, text, file.stamp.modified)
+        self.kind = kind
+        self.machine = machine
+        id = machine.office.nextNumber()
+        opened = machine.office.now
+        self.text = text
+        loaded = text
+        loadedTime = file.stamp.modified
         isViewer =
             machine.office.isSettled && machine.lock(of: name).map { !$0.holder.isSelf } == true
         let marker = [FileOperation.create(markerName), .write(markerName)]
         let probe = ".\(name).swx"
         switch kind {
         case _ where isSavingAs:
-            (self.isSavingAs, self.text) = (true, machine.office.texts.make(from: text))
+            self.isSavingAs = true
+            self.text = machine.office.texts.make(from: text)
             run(marker) { [self] in write {} }
         case .vim:
             run(
@@ -61,7 +65,8 @@ final class SimulatedProgram {
             server = SimulatedServer(for: self, on: machine)
             report(.opened)
         case .window:
-            (server, isReadOnly) = (SimulatedServer(for: self, on: machine), true)
+            server = SimulatedServer(for: self, on: machine)
+            isReadOnly = true
             reportLoading(from: nil)
         }
     }
@@ -100,9 +105,11 @@ final class SimulatedProgram {
         guard kind != .emacs || isDirty || !Self.isTaken(markerName, on: machine) else { return }
         // Emacs asks before the first change of a buffer whose file has changed.
         if kind == .emacs, !isDirty { reload() }
-        let (wasDirty, wasChanged) = (isDirty, exchange(&hasEverChanged, with: true))
+        let wasDirty = isDirty
+        let wasChanged = exchange(&hasEverChanged, with: true)
         text = edit(text)
-        (isViewer, lastTyped) = (false, machine.office.now)
+        isViewer = false
+        lastTyped = machine.office.now
         isUnprotectedByChoice =
             isUnprotectedByChoice
             && (wasDirty || kind == .libreOffice || kind == .nano || machine.storage == .smb)
@@ -163,7 +170,9 @@ final class SimulatedProgram {
             let new = file.text
         else { return }
         let wasDirty = isDirty
-        (text, loaded, loadedTime) = (new, new, file.stamp.modified)
+        text = new
+        loaded = new
+        loadedTime = file.stamp.modified
         switch kind {
         case .vim: run([.write(markerName)])
         case .libreOffice: run([.delete(markerName), .create(markerName), .write(markerName)])
@@ -232,7 +241,8 @@ final class SimulatedProgram {
         else { return }
         report(.window(.willLoad(isViewOnly: false)))
         let wasReadOnly = exchange(&isReadOnly, with: server?.document.shouldBeReadOnly == true)
-        (text, loaded) = (new, new)
+        text = new
+        loaded = new
         if isReadOnly != wasReadOnly {
             run(isReadOnly ? [.delete(markerName)] : [.create(markerName), .write(markerName)])
         }

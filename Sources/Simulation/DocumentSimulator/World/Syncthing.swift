@@ -33,7 +33,8 @@ extension Office {
                 ?? SyncedFile(version: machines.map { _ in 0 }, modified: .zero)
             guard known.text != file?.text else { continue }
             known.version[machine.index] += 1
-            (known.text, known.modified) = (file?.text, file?.stamp.modified ?? known.modified)
+            known.text = file?.text
+            known.modified = file?.stamp.modified ?? known.modified
             machine.syncIndex[name] = known
         }
     }

@@ -40,7 +40,8 @@ final class LastRevisions: Checker {
     private func forgetExpired(_ effects: [Effect], in known: inout Known) {
         for case .write(_, let records) in effects {
             for case .memory(.forgetSave(let article, _)) in records {
-                (known.last[article], known.durable[article]) = (nil, nil)
+                known.last[article] = nil
+                known.durable[article] = nil
             }
         }
     }
@@ -51,9 +52,8 @@ final class LastRevisions: Checker {
         for article in Set(known.last.keys).union(state.locking.claims.lockTable.contests.keys)
             .sorted()
         {
-            let (before, now) = (
-                known.last[article], state.locking.claims.lastRevision(of: article)
-            )
+            let before = known.last[article]
+            let now = state.locking.claims.lastRevision(of: article)
             guard now != before else { continue }
             known.last[article] = now
             if let now, saved[now] == nil { saved[now] = simulation.now }

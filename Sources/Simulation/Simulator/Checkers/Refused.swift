@@ -42,7 +42,8 @@ final class Refused: Checker {
     }
 
     private static func progress(of state: NewsroomState, after last: Progress?) -> Progress {
-        let (instance, version) = (state.node.instance, state.log.version)
+        let instance = state.node.instance
+        let version = state.log.version
         let unchanged = last?.instance == instance && last?.version == version ? last?.claims : nil
         return Progress(
             instance: instance, version: version, time: state.node.now,

@@ -20,7 +20,8 @@ final class Reliability {
     }
 
     private func watchClock(of host: Host, _ simulation: Simulation) {
-        let (offset, setting) = (host.clock.wallOffset, host.clock.wallOffset - host.clock.leap)
+        let offset = host.clock.wallOffset
+        let setting = host.clock.wallOffset - host.clock.leap
         while settings.count <= host.index { settings.append(nil) }
         let wasSet = setting != settings[host.index] ?? setting
         settings[host.index] = setting

@@ -48,12 +48,16 @@ final class ReportedSaves: Checker {
         let report: ChangeReport
         switch command {
         case .release(let released, let revision?, _, _):
-            (article, report) = (released, ChangeReport(.saved))
+            article = released
+            report = ChangeReport(.saved)
             saves.insert(Save(member: host.member, article: article, revision: revision))
         case .saved(let saved, let save):
-            (article, report) = (saved, save.changes)
+            article = saved
+            report = save.changes
             saves.insert(Save(member: host.member, article: article, revision: save.revision))
-        case .reportChanges(let changed, let changes): (article, report) = (changed, changes)
+        case .reportChanges(let changed, let changes): 
+        article = changed
+        report = changes
         default: return
         }
         typing[host.index] = typing[host.index]?.filter {

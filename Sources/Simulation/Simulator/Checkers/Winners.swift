@@ -25,7 +25,9 @@ final class Winners: Checker {
         var isUncertain = false
 
         init(_ claim: Claim, at now: Instant) {
-            (first, began, wasMadeCutOff) = (claim, now, claim.wasCutOff == true)
+            first = claim
+            began = now
+            wasMadeCutOff = claim.wasCutOff == true
         }
 
         /// The lower value must win.

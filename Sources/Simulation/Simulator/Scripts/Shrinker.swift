@@ -18,7 +18,9 @@ public struct Shrinker {
     /// Returns nil if the script does not fail.
     public init?(_ script: Script, bug: PlantedBug? = nil) {
         guard let violation = Run.play(script, bug: bug).violation else { return nil }
-        (self.script, self.violation, self.bug) = (script, violation, bug)
+        self.script = script
+        self.violation = violation
+        self.bug = bug
     }
 
     /// Shrinks the script. `progress` receives the number of steps after each pass.
@@ -51,7 +53,8 @@ public struct Shrinker {
             if retry > 0 { candidate.timing = (candidate.timing &+ 4) & 1_023 }
             guard let found = Run.play(candidate, bug: bug).violation, found.isLike(violation)
             else { continue }
-            (script, violation) = (candidate, found)
+            script = candidate
+            violation = found
             return true
         }
         return false
@@ -86,7 +89,8 @@ public struct Shrinker {
     /// - Parameter remove: removes a run if the failure remains, and returns the new end of
     ///   `range`.
     package static func removeRuns(within range: Range<Int>, _ remove: (Range<Int>) -> Int) {
-        var (size, last) = (range.count + 2, range.upperBound)
+        var size = range.count + 2
+        var last = range.upperBound
         while size > 1 {
             size = (size + 1) / 2
             var end = last

@@ -56,7 +56,8 @@ final class OfficeEditor {
 
     private func begin() {
         guard let article = store.articles.randomElement(using: &random) else { return }
-        let (copy, earlierLosses) = (store.revision(of: article), losses.notices.count)
+        let copy = store.revision(of: article)
+        let earlierLosses = losses.notices.count
         claim(article, from: copy)
         guard
             host.process?.state.locking.claims.lockTable.contests[article]?.contenders[host.member]?
@@ -71,7 +72,8 @@ final class OfficeEditor {
 
     private func claim(_ article: ArticleID, from copy: Text?, above token: LamportStamp? = nil) {
         var details = ClaimDetails()
-        (details.revision, details.above) = (copy, token)
+        details.revision = copy
+        details.above = token
         simulation.ask(.claim(article, details, offline: false), host)
     }
 

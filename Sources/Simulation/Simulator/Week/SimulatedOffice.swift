@@ -144,7 +144,8 @@ final class SimulatedOffice {
             }
         }
         guard happens(0.15) else { return }
-        let (host, start) = (Int.random(in: editors.indices, using: &random), time(in: 10...50))
+        let host = Int.random(in: editors.indices, using: &random)
+        let start = time(in: 10...50)
         at(start) { $0.silence(host) }
         at(start + 30) { $0.silence(nil) }
     }

@@ -88,7 +88,8 @@ final class AgentWorkload: Workload {
     private func connect(_ agent: Agent, on host: Host) {
         let session = agent.session ?? runner.newSession()
         if agent.session == nil { agent.isExclusive = Int.random(in: 0..<5, using: &random) > 0 }
-        (agent.session, agent.run) = (session, host.runs)
+        agent.session = session
+        agent.run = host.runs
         runner.act(
             .open, host, nil, .value(.session, session), .flag(.agent),
             .flag(.exclusive, if: agent.isExclusive))

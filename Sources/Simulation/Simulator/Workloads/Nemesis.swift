@@ -103,7 +103,8 @@ final class Nemesis {
     }
 
     private func reject() {
-        let (host, kind) = (someHost, Int.random(in: 0..<4, using: &random))
+        let host = someHost
+        let kind = Int.random(in: 0..<4, using: &random)
         runner.perform(
             .network(.reject),
             [.host(host), .flag(.remote, if: kind == 0), .flag(.silent, if: kind == 1)])

@@ -61,7 +61,9 @@ final class Programs: Workload {
     private func open(_ program: Program, on host: Host) {
         let last = Bool.random(using: &random) ? program.session : nil
         let session = last ?? runner.newSession()
-        (program.session, program.run, program.isOpen) = (session, host.runs, true)
+        program.session = session
+        program.run = host.runs
+        program.isOpen = true
         runner.act(.open, host, nil, .value(.session, session))
     }
 }

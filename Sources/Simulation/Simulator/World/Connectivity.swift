@@ -27,7 +27,8 @@ struct Connectivity {
 
     mutating func heal() {
         isAnyCut = false
-        (routers, firewalls) = ([:], [:])
+        routers = [:]
+        firewalls = [:]
         datagramsCut = Array(repeating: false, count: count * count)
         streamsCut = datagramsCut
     }

@@ -24,7 +24,8 @@ package final class SimulatedNewsroom: Checker {
 
     /// Breaks the reference cycles, and drops what is still scheduled.
     package func end() {
-        (replies, onAnnouncement) = ([], { _, _, _ in })
+        replies = []
+        onAnnouncement = { _, _, _ in }
         simulation.end()
     }
 

@@ -120,7 +120,8 @@ public final class Simulation {
 
     /// Drops the checkers, the scheduled events and the daemons, which refer to one another.
     func end() {
-        (checkers, queue) = ([], EventQueue())
+        checkers = []
+        queue = EventQueue()
         for host in hosts { host.process = nil }
     }
 

@@ -74,7 +74,8 @@ final class TestNewsroom: Sendable {
     func format1Facts(_ count: Int, inviting invited: Int) -> [Fact] {
         var old = [genesis]
         for index in 1..<count {
-            let (invite, redemption) = (facts[3 * index - 2], facts[3 * index - 1])
+            let invite = facts[3 * index - 2]
+            let redemption = facts[3 * index - 1]
             guard case .member(let joined) = redemption.body else { continue }
             let oldInvite = Signer(identity: identities[0], newsroom: newsroom)
                 .sign(invite.body, lamport: invite.lamport, format1ID: genesis.id.digest)

@@ -103,7 +103,8 @@ package struct LookalikeIndex: Hashable, Sendable {
     /// Returns nil for a spelling without an extension.
     private static func stem(of spelling: String) -> Key? {
         guard let dot = spelling.lastIndex(of: "."), dot > spelling.startIndex else { return nil }
-        let (stem, ending) = (String(spelling[..<dot]), spelling[dot...].dropFirst())
+        let stem = String(spelling[..<dot])
+        let ending = spelling[dot...].dropFirst()
         if textExtensions.contains(ending) { return Key(spelling: stem, kind: .text) }
         let isAlphanumeric = ending.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber) }
         guard isAlphanumeric, ending.first?.isLetter == true, ending.count <= longestExtension

@@ -147,8 +147,10 @@ extension ClaimLayer {
         }
         var again = makeClaim(
             article, ClaimDetails(of: mine), naming: named, since: mine.since, skipsTerm: skipsTerm)
-        (again.changes, again.yielded) = (mine.changes, mine.yielded)
-        (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
+        again.changes = mine.changes
+        again.yielded = mine.yielded
+        again.handover = mine.handover
+        again.takesBack = mine.takesBack
         again.clockCorrection = mine.clockCorrection
         again.wasCutOff = mine.wasCutOff
         if !needsMajority { again.tenure = mine.origin }

@@ -11,7 +11,8 @@ package struct Promises: Hashable, Sendable {
     package private(set) var forgotten: LamportStamp
 
     init(_ terms: [ArticleID: [Term: StampID]] = [:], forgotten: LamportStamp = .zero) {
-        (self.terms, self.forgotten) = (terms, forgotten)
+        self.terms = terms
+        self.forgotten = forgotten
         // order-free: counts
         for claim in terms.values.flatMap(\.values) { counts[claim.member, default: 0] += 1 }
     }

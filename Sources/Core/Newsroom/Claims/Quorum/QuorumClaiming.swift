@@ -60,7 +60,9 @@ extension ClaimLayer {
             moment + node.random.attemptPause(round: (rounds.attempt(for: article)?.round ?? 0) + 1)
         var attempt = rounds.attempt(for: article) ?? ClaimAttempt(claim: claim.id, next: next)
         // Keep the obstacles of the previous claim, which may still apply.
-        (attempt.claim, attempt.isOutranked, attempt.next) = (claim.id, false, next)
+        attempt.claim = claim.id
+        attempt.isOutranked = false
+        attempt.next = next
         rounds.track(attempt, for: article)
     }
 

@@ -144,7 +144,8 @@ extension ClaimLayer {
     private mutating func forgetPromises() -> [Record] {
         // An ack may still be waiting for its promise to be persisted.
         guard hasManyPromises, log.gate.areOwnClaimsDurable else { return [] }
-        let (roster, heard) = (roster, log.syncedStamps)
+        let roster = roster
+        let heard = log.syncedStamps
         return promises.forget(outside: lockTable) {
             !roster.includes($0.member) || $0.lamport <= heard[$0.member] ?? .zero
         }

@@ -46,7 +46,8 @@ struct Tombstones: Hashable, Sendable {
     }
 
     mutating func recordCollection(at moment: Moment, remaining: CollectionPlan? = nil) {
-        (lastCollection, collection) = (moment, remaining)
+        lastCollection = moment
+        collection = remaining
     }
 }
 
@@ -75,7 +76,8 @@ package struct RetentionPolicy: Hashable, Sendable {
     /// The smallest limits, for tests.
     package static let minimal: RetentionPolicy = {
         var keeping = RetentionPolicy()
-        (keeping.releases, keeping.promises) = (0, 0)
+        keeping.releases = 0
+        keeping.promises = 0
         return keeping
     }()
 }

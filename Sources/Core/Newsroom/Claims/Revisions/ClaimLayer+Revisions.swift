@@ -80,7 +80,8 @@ extension ClaimLayer {
     mutating func learnSave(from entry: NewsroomEntry, isNewest: Bool = false, _ out: inout Outbox)
     {
         guard let save = Save(in: entry, learned: now.wall) else { return }
-        let (evidence, context) = (entry.payload.statement, context(of: save.article))
+        let evidence = entry.payload.statement
+        let context = context(of: save.article)
         let wasKnown = revisions.ledger.contains(save.revision, of: save.article)
         dispatch(.reported(save, evidence: evidence, isNewest: isNewest, context), &out)
         if !wasKnown, revisions.ledger.contains(save.revision, of: save.article) { noteSave(save) }

@@ -16,7 +16,8 @@ struct ArticleHistory {
         let chains = chains(from: start)
         return chains.enumerated().map { place, chain in
             let index = chain[chain.count - 1]
-            let (first, last) = (claims[chain[0]], claims[index])
+            let first = claims[chain[0]]
+            let last = claims[index]
             let next = chains[(place + 1)...].first { $0[0] > index }.map { claims[$0[0]] }
             let drop = last.release == nil ? drop(last.claim) : last.expiry
             let later = searchLaterClaims(from: index, drop)

@@ -59,7 +59,10 @@ struct JournaledClaim {
         claim.status = .held
         claim.certificate = nil
         claim.past = nil
-        (claim.offer, claim.loss, claim.releasedAt, claim.context) = (nil, nil, nil, nil)
+        claim.offer = nil
+        claim.loss = nil
+        claim.releasedAt = nil
+        claim.context = nil
         self.claim = claim
         learned = entry.learned
         self.place = place

@@ -22,7 +22,8 @@ struct ChangeTracker: Hashable, Sendable {
     init(continuing changes: Changes? = nil, sessions: [SessionID] = []) {
         guard let changes else { return }
         guard changes.state.isUnsaved else {
-            (clean, reporters) = (changes, Set(sessions))
+            clean = changes
+            reporters = Set(sessions)
             return
         }
         if changes.isByScript { unsaved[nil] = Unsaved(changes: changes) }
@@ -113,11 +114,11 @@ struct ChangeTracker: Hashable, Sendable {
     ///   as a warning.
     mutating func close(_ session: SessionID, isLast: Bool) {
         sequences[session] = nil
-        let (state, hasReported) = (
-            unsaved[session]?.changes.state, reporters.remove(session) != nil
-        )
+        let state = unsaved[session]?.changes.state
+        let hasReported = reporters.remove(session) != nil
         if state == nil && hasReported || state == .unsaved && isLast { return }
-        (unsaved[session], clean) = (nil, nil)
+        unsaved[session] = nil
+        clean = nil
     }
 }
 
@@ -140,7 +141,8 @@ extension LockLayer {
     @discardableResult
     mutating func track(_ report: ChangeReport, revision: Text? = nil, in mine: inout Claim) -> Bool
     {
-        let (isYielding, now) = (handovers.yields[mine.article] != nil, now.wall)
+        let isYielding = handovers.yields[mine.article] != nil
+        let now = now.wall
         let sessions = sessionTable.sessions(with: mine.article)
         let reports =
             replacesAssumedChanges(report, of: mine.article)

@@ -19,7 +19,8 @@ extension LockLayer {
     }
 
     package mutating func setFolders(_ names: [Text], of session: SessionID?, _ out: inout Outbox) {
-        (ownFolders, folderSession) = (names, session)
+        ownFolders = names
+        folderSession = session
         publishStatus(&out)
     }
 

@@ -45,5 +45,8 @@ struct GiftQuota: Hashable, Sendable {
         }
     }
 
-    mutating func forget(_ member: MemberID) { (gifts[member], possibleGifts[member]) = (nil, nil) }
+    mutating func forget(_ member: MemberID) { 
+    gifts[member] = nil
+    possibleGifts[member] = nil
+ }
 }

@@ -83,7 +83,9 @@ public struct ActionWindow: Hashable, Sendable {
     mutating func enqueue(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
             // Her actions arrive again if her removal lapses. New pages must then get them.
-            (inboxes[author], delivered[author], cursors[author]) = (nil, nil, nil)
+            inboxes[author] = nil
+            delivered[author] = nil
+            cursors[author] = nil
             doubted.remove(author)
             return false
         }

@@ -55,7 +55,9 @@ public struct Quotas: Hashable, Sendable {
     }
 
     mutating func forget(_ member: MemberID) {
-        (entries[member], pausedUntil[member], excesses[member]) = (nil, nil, nil)
+        entries[member] = nil
+        pausedUntil[member] = nil
+        excesses[member] = nil
     }
 }
 

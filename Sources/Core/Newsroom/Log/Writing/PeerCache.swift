@@ -28,7 +28,8 @@ struct PeerCache: Hashable, Sendable {
 
     /// Leaves a member's entries on disk as they are, until new ones arrive.
     mutating func stopTracking(_ member: MemberID) {
-        (changed[member], stored[member]) = (nil, nil)
+        changed[member] = nil
+        stored[member] = nil
         lastKnown.remove(member)
     }
 
@@ -39,7 +40,8 @@ struct PeerCache: Hashable, Sendable {
         changed[member, default: []].formUnion(keys)
         // Bounds the set while the disk is full. The next write stores the whole namespace.
         if changed[member]?.count ?? 0 > ReplicationLimits.entriesPerMember {
-            (changed[member], stored[member]) = ([], nil)
+            changed[member] = []
+            stored[member] = nil
         }
     }
 
@@ -55,7 +57,8 @@ struct PeerCache: Hashable, Sendable {
         var records: [MemoryRecord] = []
         for member in changed.keys.sorted() {
             guard let log = replica.namespaces[member]?.current else {
-                (changed[member], stored[member]) = (nil, nil)
+                changed[member] = nil
+                stored[member] = nil
                 records.append(.forgetPeerEntries(member))
                 continue
             }

@@ -105,7 +105,8 @@ struct FactQuotas {
         {
             return first.generation > second.generation
         }
-        let (isFirst, isSecond) = (counted.contains(left.id), counted.contains(right.id))
+        let isFirst = counted.contains(left.id)
+        let isSecond = counted.contains(right.id)
         return isFirst == isSecond ? left.id < right.id : isFirst
     }
 }

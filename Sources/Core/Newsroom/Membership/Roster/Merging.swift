@@ -4,7 +4,8 @@ package import Replication
 extension MembershipLayer {
     package mutating func restore(_ boot: Boot, _ out: inout Outbox) {
         keyring = Keyring(newsroomKey: boot.newsroomKey)
-        (invitation, adminHeard) = (boot.invitation, boot.adminHeard)
+        invitation = boot.invitation
+        adminHeard = boot.adminHeard
         _ = facts.mergeWithinQuotas(
             boot.facts, for: member, hash: out.signing.hash)
         // A crash may have come between storing a fact and deleting the one that it displaced. No

@@ -358,7 +358,8 @@ extension RosterEvaluation.Redeemed {
 extension Member {
     fileprivate func promoted(_ place: Seniority) -> Member {
         var admin = self
-        (admin.role, admin.depth) = (.admin, max(place.depth, 0))
+        admin.role = .admin
+        admin.depth = max(place.depth, 0)
         admin.seniority = place
         admin.promotion = place.fact
         return admin

@@ -135,7 +135,8 @@ public struct VoterChain: Hashable, Sendable {
     /// used to take any article.
     package func certifies(_ certificate: Certificate, _ claim: Claim) -> Bool {
         guard let first = certificate.acks.first else { return false }
-        let (id, isFormat1) = (first.rosterDigest, first.format1Newsroom != nil)
+        let id = first.rosterDigest
+        let isFormat1 = first.format1Newsroom != nil
         guard
             let place = isFormat1
                 ? decided.indices.first : decided.lastIndex(where: { $0.id.digest == id })

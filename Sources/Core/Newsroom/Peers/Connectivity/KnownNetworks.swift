@@ -29,7 +29,8 @@ struct KnownNetworks: Hashable, Sendable {
     init(at now: Moment) { since = now }
 
     mutating func restore(_ memory: Memory, isEnabled: Bool) {
-        (networks, candidates) = (memory.knownNetworks, memory.candidateNetworks)
+        networks = memory.knownNetworks
+        candidates = memory.candidateNetworks
         self.isEnabled = isEnabled
     }
 
@@ -38,7 +39,8 @@ struct KnownNetworks: Hashable, Sendable {
         since = now
         survey = nil
         isSurveyOutdated = true
-        (identified, meetingPlaces) = ([:], [])
+        identified = [:]
+        meetingPlaces = []
         nextIdentification = .distantPast
         identificationPause = NewsroomLimits.surveyPeriod
     }
@@ -54,7 +56,9 @@ struct KnownNetworks: Hashable, Sendable {
             let isRepeated = isNeeded && !networks.isEmpty && now - requested >= surveyPause(now)
             guard isSurveyOutdated || isRepeated else { return false }
         }
-        (requested, isSurveyPending, isSurveyOutdated) = (now, true, false)
+        requested = now
+        isSurveyPending = true
+        isSurveyOutdated = false
         return true
     }
 
@@ -68,7 +72,10 @@ struct KnownNetworks: Hashable, Sendable {
     mutating func endSurvey(with result: NetworkSurvey, at now: Moment) {
         guard isSurveyPending else { return }
         isSurveyPending = false
-        if !isSurveyOutdated { (survey, surveyed) = (result, now) }
+        if !isSurveyOutdated { 
+        survey = result
+        surveyed = now
+ }
     }
 
     private var knownGateways: [NetworkSurvey.Gateway] {

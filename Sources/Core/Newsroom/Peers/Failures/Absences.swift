@@ -12,7 +12,8 @@ extension FailureDetector {
 
     /// Marks silent peers as quiet or gone.
     mutating func markSilentPeers(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
-        let (quietAfter, goneAfter) = (roster.quietAfter, roster.goneAfter)
+        let quietAfter = roster.quietAfter
+        let goneAfter = roster.goneAfter
         // A node that hears nobody cannot tell who is gone. It needs a live peer as a witness.
         var hasWitness = false
         var isAnyExpected = false

@@ -150,7 +150,8 @@ public struct FailureDetector: Hashable, Sendable {
             peer.heard = max(peer.heard ?? heard, heard)
             peer.heardWall = now.wall
             peer.isDown = false
-            (peer.isSuspect, peer.hasClosedLink) = (false, false)
+            peer.isSuspect = false
+            peer.hasClosedLink = false
             peer.goneSince = nil
             return peer.status == .here
         }
@@ -161,7 +162,8 @@ public struct FailureDetector: Hashable, Sendable {
 
     mutating func suspect(_ other: MemberID, hasClosedLink: Bool) {
         watch.update(other) { peer in
-            (peer.isSuspect, peer.hasClosedLink) = (true, hasClosedLink)
+            peer.isSuspect = true
+            peer.hasClosedLink = hasClosedLink
             if peer.status == .here { peer.status = .quiet }
         }
     }
@@ -211,7 +213,10 @@ public struct FailureDetector: Hashable, Sendable {
     ) -> Changes {
         var changes = Changes()
         if saysGoodbye, !ownSeats.contains(other) { hasNetworkChanged = false }
-        watch.update(other) { ($0.isDown, $0.hasClosedLink) = (true, false) }
+        watch.update(other) { 
+        $0.isDown = true
+        $0.hasClosedLink = false
+ }
         setGone(other, since: now, &changes)
         updateVerified(roster, at: now)
         return changes
@@ -258,7 +263,8 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     private mutating func regainContact(isAtStake: Bool, at now: Moment, _ changes: inout Changes) {
-        (hearsNobody, isSynced) = (false, false)
+        hearsNobody = false
+        isSynced = false
         // Every peer gets a full grace period, because the fault was this node's. Members that were
         // gone may have returned in the meantime.
         listeningSince = now
@@ -266,7 +272,10 @@ public struct FailureDetector: Hashable, Sendable {
         isVerified = isVerified && !isAtStake
         watch.scheduleScan()
         for other in peers.keys.sorted() {
-            watch.update(other) { ($0.goneSince, $0.isDown) = (nil, false) }
+            watch.update(other) { 
+            $0.goneSince = nil
+            $0.isDown = false
+ }
         }
         lapsed = []
         changes.affectsAllLocks = true
@@ -278,7 +287,8 @@ public struct FailureDetector: Hashable, Sendable {
         listensUntil = now + NewsroomLimits.orphanGrace
         guard roster.hasPeers(of: member) else { return changes }
         isVerified = isVerified && !isAtStake
-        (hasNetworkChanged, isSynced) = (true, false)
+        hasNetworkChanged = true
+        isSynced = false
         loseContact(roster, &changes)
         return changes
     }
@@ -293,7 +303,8 @@ public struct FailureDetector: Hashable, Sendable {
     /// Restores the last run's record of a peer. It applies only until a peer is heard.
     mutating func restore(_ seen: LastSeen, at now: Moment) {
         watch.update(seen.member) {
-            ($0.heardWall, $0.goneSince) = (seen.at, seen.hasLeft ? now : nil)
+            $0.heardWall = seen.at
+            $0.goneSince = seen.hasLeft ? now : nil
         }
     }
 
@@ -323,7 +334,9 @@ public struct FailureDetector: Hashable, Sendable {
 
     /// Records a completed sync, which verifies this member's claims that are still deciding.
     mutating func recordSync() {
-        (isVerified, hasSynced, isSynced) = (true, true, true)
+        isVerified = true
+        hasSynced = true
+        isSynced = true
     }
 
     mutating func expectSync() { isSynced = false }

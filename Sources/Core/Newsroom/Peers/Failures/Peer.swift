@@ -44,7 +44,8 @@ public struct Peer: Hashable, Sendable {
     /// Discards the evidence of a crash, so that only the member's silence counts.
     mutating func doubtCrash() {
         if isDown { goneSince = nil }
-        (isDown, hasClosedLink) = (false, false)
+        isDown = false
+        hasClosedLink = false
     }
 
     /// Returns whether a scan treats both values alike, ignoring new signs of life.

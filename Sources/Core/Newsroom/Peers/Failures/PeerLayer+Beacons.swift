@@ -7,7 +7,9 @@ package struct BeaconContent {
     let activity: Activity?
 
     package init(version: Version, digestHint: UInt64, activity: Activity?) {
-        (self.version, self.digestHint, self.activity) = (version, digestHint, activity)
+        self.version = version
+        self.digestHint = digestHint
+        self.activity = activity
     }
 }
 

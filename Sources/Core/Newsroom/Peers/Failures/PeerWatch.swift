@@ -27,7 +27,8 @@ struct PeerWatch: Hashable, Sendable {
     private var dues = [Moment](repeating: .distantPast, count: Scan.allCases.count)
 
     mutating func update<Result>(_ member: MemberID, _ change: (inout Peer) -> Result) -> Result {
-        var (before, after) = (Peer(), Peer())
+        var before = Peer()
+        var after = Peer()
         func changing(_ peer: inout Peer) -> Result {
             before = peer
             defer { after = peer }

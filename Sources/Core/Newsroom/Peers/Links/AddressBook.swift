@@ -129,7 +129,8 @@ public struct AddressBook: Hashable, Sendable {
         nextDue = .distantPast
         addresses = addresses.mapValues { address in
             var address = address
-            (address.failures, address.nextDial) = (0, now)
+            address.failures = 0
+            address.nextDial = now
             return address
         }
     }

@@ -32,13 +32,15 @@ struct Reception: Hashable, Sendable {
             let steps = next.sequence - min(next.sequence, beacon.sequence)
             window <<= steps
             covered = min(covered + Int(min(steps, UInt64(UInt64.bitWidth))), UInt64.bitWidth)
-            (beacon, heard) = (next, now)
+            beacon = next
+            heard = now
         }
         guard let endpoint, awaitsDatagram(of: next) else { return }
         // A long run of losses was an outage that has now ended, and says nothing about the path.
         // Nor do the beacons before the first datagram: this daemon may not have been listening.
         if window.trailingZeroBitCount > NewsroomLimits.outageBeacons {
-            (window, covered) = (0, 1)
+            window = 0
+            covered = 1
         }
         window |= 1
         heardByMulticast = now

@@ -16,7 +16,9 @@ extension Claim {
         /// Creates a tenure.
         public init(term: Term, lamport: LamportStamp, established: Term? = nil, passed: [StampID])
         {
-            (self.term, self.lamport, self.established) = (term, lamport, established)
+            self.term = term
+            self.lamport = lamport
+            self.established = established
             self.passed = passed
         }
     }

@@ -174,7 +174,10 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// The claim without anything for the next holder.
     package var withoutHandover: Claim {
         var bare = self
-        (bare.offer, bare.changes, bare.handover, bare.handoverNote) = (nil, nil, nil, nil)
+        bare.offer = nil
+        bare.changes = nil
+        bare.handover = nil
+        bare.handoverNote = nil
         return bare
     }
 }

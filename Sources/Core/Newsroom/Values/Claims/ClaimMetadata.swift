@@ -26,7 +26,10 @@ public struct ClaimMetadata: Hashable, Sendable, Codable {
 
     /// Creates metadata.
     public init(desk: Text? = nil, title: Text? = nil, note: Text? = nil, agent: Text? = nil) {
-        (self.desk, self.title, self.note, self.agent) = (desk, title, note, agent)
+        self.desk = desk
+        self.title = title
+        self.note = note
+        self.agent = agent
     }
 }
 

@@ -97,7 +97,9 @@ public struct PastTenure: Hashable, Sendable {
         package let removal: LamportStamp?
 
         package init(_ way: Way, at: WallTime, removal: LamportStamp? = nil) {
-            (self.way, self.at, self.removal) = (way, at, removal)
+            self.way = way
+            self.at = at
+            self.removal = removal
         }
     }
 

@@ -9,6 +9,8 @@ public struct NetworkCard: Hashable, Sendable, Codable {
 
     /// Creates a card.
     public init(fingerprint: String, isUsable: Bool, network: NetworkID?) {
-        (self.fingerprint, self.isUsable, self.network) = (fingerprint, isUsable, network)
+        self.fingerprint = fingerprint
+        self.isUsable = isUsable
+        self.network = network
     }
 }

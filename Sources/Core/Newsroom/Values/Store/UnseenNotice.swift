@@ -23,24 +23,35 @@ public struct UnseenNotice: Hashable, Sendable {
         self.announcement = announcement
         switch announcement {
         case .lost(let loss):
-            (id, at) = (loss.claim, loss.at)
-            (record, seenRecord) = (.notice(loss), .noticeSeen(loss.claim))
+            id = loss.claim
+            at = loss.at
+            record = .notice(loss)
+            seenRecord = .noticeSeen(loss.claim)
         case .overlapped(let release, let learned):
-            (id, at) = (release.id, learned)
+            id = release.id
+            at = learned
             record = .notice(Notice(overlapWith: release, at: learned))
             seenRecord = .noticeSeen(release.id)
         case .answered(let heard):
-            (id, at) = (heard.id, heard.at)
-            (record, seenRecord) = (.answerHeard(heard), .answerSeen(heard.answer.ask))
+            id = heard.id
+            at = heard.at
+            record = .answerHeard(heard)
+            seenRecord = .answerSeen(heard.answer.ask)
         case .revisionForked(let fork):
-            (id, at) = (fork.own.id, fork.at)
-            (record, seenRecord) = (nil, .memory(.forkSeen(fork.own.article, fork.own.id)))
+            id = fork.own.id
+            at = fork.at
+            record = nil
+            seenRecord = .memory(.forkSeen(fork.own.article, fork.own.id))
         case .membership(_, let fact):
-            (id, at) = (fact.notice, nil)
-            (record, seenRecord) = (nil, .factSeen(fact.id))
+            id = fact.notice
+            at = nil
+            record = nil
+            seenRecord = .factSeen(fact.id)
         case .cloned(let clone):
-            (id, at) = (clone.id, clone.at)
-            (record, seenRecord) = (nil, nil)
+            id = clone.id
+            at = clone.at
+            record = nil
+            seenRecord = nil
         case .claimed, .released, .uncertified, .offered, .given, .asked, .line, .taken, .amended,
             .yield, .blocked, .pending, .withdrawn, .seen, .forked, .inviteOverused, .unverified,
             .verified, .caughtUp, .moved, .orphaned, .restored, .renamed, .memberHere, .memberGone,

@@ -117,7 +117,7 @@ import Testing
     @Test(arguments: [false, true])
     mutating func `a save just after a wake waits until the lock is verified or lost`(isLost: Bool)
     {
-        document.claim.hold = .held(lock(of: .me))
+        observe(.chose(.answer(LockAnswer(.held, "", lock: lock(of: .me)))))
         see(lock(of: .me, state: .unverified))
         report(.modified(true))
         report(.willSave)

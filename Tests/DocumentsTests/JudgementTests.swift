@@ -6,11 +6,11 @@ import Testing
 @Suite struct JudgementTests {
     @Test(
         arguments: [
-            (WriteFacts(holder: .me, isByOwnProgram: true), .ownSave),
+            (WriteFacts(holder: .me, author: .ownProgram), .ownSave),
             (WriteFacts(holder: .me), .ownSave),
-            (WriteFacts(holder: .me, isByOwnProgram: false), .overwrite),
+            (WriteFacts(holder: .me, author: .otherProgram), .overwrite),
             (WriteFacts(holder: .me, origin: .remote), .overwrite),
-            (WriteFacts(holder: .me, origin: .remote, isByOwnProgram: true), .overwrite),
+            (WriteFacts(holder: .me, origin: .remote, author: .ownProgram), .overwrite),
             (WriteFacts(holder: .me, isReported: true), .overwrite),
             (WriteFacts(holder: .me, origin: .remote, isLastRevision: true), .expected),
             (WriteFacts(holder: .me, hasReporter: true), .overwrite),
@@ -19,9 +19,9 @@ import Testing
             (WriteFacts(holder: .me, predatesHandover: true), .expected),
             (WriteFacts(holder: .me, origin: .remote, predatesHandover: true), .expected),
             (WriteFacts(holder: .me, origin: .local, predatesHandover: true), .ownSave),
-            (WriteFacts(holder: .me, isByOwnProgram: false, predatesHandover: true), .overwrite),
+            (WriteFacts(holder: .me, author: .otherProgram, predatesHandover: true), .overwrite),
             (WriteFacts(holder: .colleague), .overwrite),
-            (WriteFacts(holder: .colleague, isByOwnProgram: true), .ownSave),
+            (WriteFacts(holder: .colleague, author: .ownProgram), .ownSave),
             (WriteFacts(holder: .colleague, origin: .remote), .expected),
             (WriteFacts(holder: .colleague, isLastRevision: true), .expected),
             (WriteFacts(holder: .colleague, isLateArrival: true), .expected),
@@ -29,7 +29,7 @@ import Testing
             (WriteFacts(holder: .colleague, holderRecordsSaves: false), .expected),
             (WriteFacts(holder: .colleague, origin: .local, holderRecordsSaves: false), .overwrite),
             (WriteFacts(holder: .nobody), .expected),
-            (WriteFacts(holder: .nobody, isByOwnProgram: true), .ownSave),
+            (WriteFacts(holder: .nobody, author: .ownProgram), .ownSave),
         ] as [(WriteFacts, WriteFacts.Verdict)])
     func `a write is classified by the available evidence`(
         facts: WriteFacts, verdict: WriteFacts.Verdict

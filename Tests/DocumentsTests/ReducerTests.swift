@@ -131,7 +131,7 @@ import Testing
         var document = Document("a.md", .init(.watcher, access: .never))
         var scan = Scan(view, signs)
         scan.programs = [ProgramSigns(id: 1, .libreOffice)]
-        document.claim.hold = held().lock.map(SessionClaim.Hold.held) ?? .none
+        _ = document.reduce(.chose(.answer(held())), at: time)
         for marker in [ProgramSigns.Marker.own(isDirty: false, documentTime: nil), nil] {
             scan.programs[0].marker = marker
             _ = document.reduce(.scan(scan), at: time)

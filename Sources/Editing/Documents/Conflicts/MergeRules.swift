@@ -51,7 +51,7 @@ extension ConflictView {
 
     /// Refuses while the editor has unsaved changes: saving them would overwrite the merged text.
     package func checkWindows(under lock: Lock?) throws(ReplacementRefusal) {
-        if let lock, lock.isEditorsOwn, lock.changes?.state.isUnsaved == true {
+        if let lock, lock.isEditorsOwn, lock.isUnsaved {
             throw .unsavedWindow
         }
     }

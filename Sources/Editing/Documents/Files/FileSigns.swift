@@ -65,9 +65,14 @@ package struct FileSigns: Sendable {
 
 /// What the kernel has reported about a file.
 package struct FileActivity: Sendable {
+    package enum Write: Sendable {
+        case local
+        /// A sync tool has moved its download into place.
+        case download
+    }
+
     package var wasChanged = false
-    /// Whether the last write was a sync tool moving its download into place; nil without a write.
-    package var wasDownloaded: Bool?
+    package var lastWrite: Write?
     /// Whether events may have been missed: the folder was unavailable, or the kernel dropped some.
     package var hasGap = false
 
@@ -77,13 +82,13 @@ package struct FileActivity: Sendable {
     package static var written: FileActivity {
         var activity = FileActivity()
         activity.wasChanged = true
-        activity.wasDownloaded = false
+        activity.lastWrite = .local
         return activity
     }
 
     package mutating func add(_ later: FileActivity) {
         if later.wasChanged { wasChanged = true }
-        wasDownloaded = later.wasDownloaded ?? wasDownloaded
+        lastWrite = later.lastWrite ?? lastWrite
         if later.hasGap { hasGap = true }
     }
 }

@@ -27,13 +27,19 @@ extension Lock {
     }
 
     /// Whether an ordinary claim by somebody else would be refused.
-    package var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
+    package var keepsOthersOut: Bool { state != .orphaned || isUnsaved }
+
+    /// Whether the holder has, or may have, unsaved changes.
+    var isUnsaved: Bool { if let changes { changes.state.isUnsaved } else { false } }
 
     /// Whether this machine's editor holds the lock, and not a colleague or a local agent.
     package var isEditorsOwn: Bool { holder.isThisEditor }
 
     /// Whether this machine holds the lock by a manual claim, so that no program reports its saves.
-    package var isClaimedByHand: Bool { holder.isSelf && lasting == true && context == nil }
+    package var isClaimedByHand: Bool { holder.isSelf && isLasting && context == nil }
+
+    /// Whether the claim outlasts its sessions.
+    var isLasting: Bool { lasting == true }
 
     /// Whether the folder watcher made the claim, after it found a program's marker.
     var isInferred: Bool { field("hashes") != nil }

@@ -84,13 +84,14 @@ package struct ArticleView: Sendable {
     /// hears no colleague, because the lock may have ended since.
     var colleaguesLock: Lock? {
         let hearsColleagues = isConnected || isHolderHere
-        guard isLive, hearsColleagues, obstacle?.holder.isSelf == false else { return nil }
+        guard isLive, hearsColleagues, let obstacle, !obstacle.holder.isSelf else { return nil }
         return lock
     }
 
     /// Whether this editor holds the lock through a program that reports its own saves.
     var hasReporter: Bool {
-        lock?.isEditorsOwn == true && lock?.isReportedOn == true
+        guard let lock else { return false }
+        return lock.isEditorsOwn && lock.isReportedOn
     }
 }
 

@@ -39,6 +39,8 @@ extension Buffer {
         return readOnlyReason == .held || readOnlyReason == .laterViewer
     }
 
+    var isSaving: Bool { if let window { window.isSaving } else { false } }
+
     var readOnlyReason: ReadOnlyReason? {
         guard let window, !isDirty else { return nil }
         if window.isViewOnly { return .viewOnly }
@@ -52,12 +54,12 @@ extension Buffer {
             if file.missingSave != nil, !window.ignoresWarnings { return .missingSave }
             // On a share, only one window can be editable. Give way to a colleague who opened
             // later.
-            if !isMine, window.earlierViewers?.isSuperset(of: newsroom.viewers) == false {
+            if !isMine, let earlier = window.earlierViewers, !earlier.isSuperset(of: newsroom.viewers) {
                 return .laterViewer
             }
         }
-        let isMarked = window.mode != .editable && file.signs?.hasWindowMarker == true
-        return isMarked && !window.ignoresWarnings ? .marker : nil
+        guard let signs = file.signs, signs.hasWindowMarker else { return nil }
+        return window.mode == .editable || window.ignoresWarnings ? nil : .marker
     }
 
     mutating func handleWindowEvent(_ event: WindowEvent) {
@@ -184,7 +186,7 @@ extension Buffer {
     private func canAnswerSave(askedAt since: Duration) -> Bool {
         // Just after a wake, the daemon is about to learn whether a colleague has the document.
         let lock = newsroom.lock ?? file.claim.held
-        let isVerified = lock?.isEditorsOwn == true && lock?.state != .unverified
+        let isVerified = if let lock { lock.isEditorsOwn && lock.state != .unverified } else { false }
         let expectsNoNews = isVerified || newsroom.isOffline
         let maySave = file.claim.isConfirmed && expectsNoNews
         let isDecided = refusal != nil || maySave

@@ -62,7 +62,7 @@ extension LockView {
             }
             let loss = words.t("Your changes are not in the file.")
             bar = Message(.lost, .error, words.join([loss, kept, advice]))
-        } else if isDirty, buffer.isBehindFile, buffer.window?.isSaving != true {
+        } else if isDirty, buffer.isBehindFile, !buffer.isSaving {
             bar = Message(.stale, .error, words.join([changeText, advice]))
         } else {
             return nil
@@ -75,10 +75,9 @@ extension LockView {
     private var outdatedBufferBar: Message? {
         guard buffer.window == nil else { return nil }
         if buffer.isBehindFile {
-            let isRecent = file.written.map {
-                file.age(of: $0) < DocumentLimits.flicker
+            if let written = file.written, file.age(of: written) < DocumentLimits.flicker {
+                return nil
             }
-            guard isRecent != true else { return nil }
             // The bar about her lost lock says what to do with unsaved text.
             let advice = isDirty ? nil : words.t("Reload the file before you edit it.")
             return Message(.stale, .warning, words.join([changeText, advice]))

@@ -120,10 +120,14 @@ struct Writer: DocumentRole {
         if let obstacleToWriting { return obstacleToWriting }
         copy?.listed?.follow(file.stamp, at: file.now)
         guard let copy else { return .changed }
-        let hasChanged =
-            file.isSafeToRead
-            ? copy.revision != revision : copy.listed?.isReplaced(by: file.stamp) != false
-        return hasChanged ? .changed : .granted
+        let isUnchanged = file.isSafeToRead ? copy.revision == revision : isStillListed(copy)
+        return isUnchanged ? .granted : .changed
+    }
+
+    /// Whether the file still has the size and time that it had when the writer read it.
+    private func isStillListed(_ copy: Base) -> Bool {
+        guard let listed = copy.listed else { return false }
+        return !listed.isReplaced(by: file.stamp)
     }
 
     /// Records the save that the command of `byline edit` has made. The watcher may not see it in
@@ -133,10 +137,10 @@ struct Writer: DocumentRole {
         let comparesRevisions = copy.revision != nil || file.isSafeToRead
         if let revision, comparesRevisions {
             // Ignore an unchanged file, and a known revision that a sync tool may have delivered.
-            guard revision != copy.revision, file.revisions?.known.contains(revision) == false else {
+            guard revision != copy.revision, file.revisions != nil, !file.isKnown(revision) else {
                 return
             }
-        } else if copy.listed?.isReplaced(by: file.stamp) == false {
+        } else if isStillListed(copy) {
             return
         }
         let isHeld = file.history.records?.lock?.holder.isSelf == true

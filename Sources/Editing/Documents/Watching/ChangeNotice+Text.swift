@@ -5,7 +5,7 @@ extension ChangeNotice {
     /// because her host cannot see her own copy.
     package func textForGuest(sender: String, _ words: Wording) -> String {
         let change =
-            byEditor == true
+            isByEditor
             ? words.change(self, by: sender) : words.change(self, onMachineOf: sender)
         return words.join([
             words.text(of: change, whileHeldBy: nil),

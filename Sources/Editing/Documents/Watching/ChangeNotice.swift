@@ -22,6 +22,8 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
     /// The revision that the new content was made from, if the sender knows that.
     package var base: String?
 
+    var isByEditor: Bool { byEditor == true }
+
     /// Identifies the change by its result, so that each change is reported only once.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }
 }

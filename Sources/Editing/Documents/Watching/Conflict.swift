@@ -50,7 +50,8 @@ package struct Conflict: Hashable, Sendable {
 extension Watcher {
     /// Tells the editor of each conflict that involves this editor's text or an open file.
     mutating func reportConflicts() -> Progress {
-        let files = file.signs?.conflictFiles ?? []
+        guard let signs = file.signs else { return .done }
+        let files = signs.conflictFiles
         notices.forgetConflictFiles(except: files.map(\.name))
         guard !files.isEmpty else {
             writes.replaceConflicts(with: [])
@@ -62,14 +63,12 @@ extension Watcher {
             let otherRevision = other.revision ?? ""
             return file.stamp != nil && otherRevision != revision
         }
-        let earlier = writes.replaceConflicts(with: competing.map(conflict))
+        let earlier = writes.replaceConflicts(with: competing.map { conflict(with: $0, signs) })
         for conflict in writes.conflicts where !earlier.contains(conflict) {
             file.emit(.storeConflict(conflict.texts))
         }
-        for conflict in writes.conflicts
-        where concernsEditor(conflict) {
-            let isMerged =
-                file.signs?.mergedRevisions.contains(conflict.file.revision ?? "") == true
+        for conflict in writes.conflicts where concernsEditor(conflict, signs) {
+            let isMerged = signs.mergedRevisions.contains(conflict.file.revision ?? "")
             if !isMerged, notices.markReported(.conflictFile(conflict.file.name)) {
                 file.alert(.conflict(conflict))
             }
@@ -77,17 +76,17 @@ extension Watcher {
         return .done
     }
 
-    private func concernsEditor(_ conflict: Conflict) -> Bool {
+    private func concernsEditor(_ conflict: Conflict, _ signs: FileSigns) -> Bool {
         let authors = [conflict.displaced, conflict.current]
-        let mayBeAuthor = authors.contains(.unknown) && file.signs?.mayHaveUnseenSave == true
+        let mayBeAuthor = authors.contains(.unknown) && signs.mayHaveUnseenSave
         return authors.contains(.thisEditor) || mayBeAuthor || !own.programs.isEmpty
     }
 
-    private func conflict(with other: ConflictFile) -> Conflict {
-        let displaced = author(of: other.revision)
-        let current = author(of: revision)
+    private func conflict(with other: ConflictFile, _ signs: FileSigns) -> Conflict {
+        let displaced = author(of: other.revision, signs)
+        let current = author(of: revision, signs)
         var texts = [revision, other.revision].map {
-            ConflictText($0, among: file.revisions?.saves ?? [])
+            ConflictText($0, among: file.recordedSaves)
         }
         texts[0].author = current.stored
         texts[0].isBesideFile = true
@@ -98,10 +97,10 @@ extension Watcher {
         return Conflict(file: other, displaced: displaced, current: current, texts: texts)
     }
 
-    private func author(of revision: String?) -> Conflict.Author {
+    private func author(of revision: String?, _ signs: FileSigns) -> Conflict.Author {
         guard let revision else { return .unknown }
-        if file.signs?.ownRevisions.contains(revision) == true { return .thisEditor }
-        guard let save = file.revisions?.saves?.first(where: { $0.revision == revision }) else {
+        if signs.ownRevisions.contains(revision) { return .thisEditor }
+        guard let save = file.recordedSaves.first(where: { $0.revision == revision }) else {
             return .unknown
         }
         return save.by.isSelf ? .thisEditor : .other(save.by)

@@ -67,9 +67,9 @@ struct FileWrites: Sendable {
 
     mutating func updateChange(content: FileContent) { change?.content = content }
 
-    mutating func updateChange(isByOwnProgram: Bool) { change?.isByOwnProgram = isByOwnProgram }
+    mutating func updateChange(author: WriteAuthor) { change?.author = author }
 
-    mutating func updateChange(isCheckout: Bool) { change?.isCheckout = isCheckout }
+    mutating func updateChange(isCheckout: Bool) { change?.git = isCheckout ? .checkout : .noCheckout }
 
     mutating func updateChange(newName: NewName?) { change?.newName = .some(newName) }
 
@@ -88,6 +88,9 @@ struct FileWrites: Sendable {
 
 /// A change of the file that has not yet been classified as a save or an overwrite.
 struct PendingChange: Sendable {
+    /// The answer to ``Effect/askGit``.
+    enum GitAnswer { case unasked, checkout, noCheckout }
+
     let stamp: FileStamp?
     /// When the file's metadata last changed.
     let at: Duration
@@ -101,9 +104,9 @@ struct PendingChange: Sendable {
     var content: FileContent?
     /// Whether a read since the last scan has found the file changing again.
     var isMoving = false
-    var isByOwnProgram: Bool?
-    /// The answers to ``Effect/askGit`` and ``Effect/findName(_:)``, once there are any.
-    var isCheckout: Bool?
+    var author = WriteAuthor.unknown
+    var git = GitAnswer.unasked
+    /// The answer to ``Effect/findName(_:)``, once there is one.
     var newName: NewName??
 
     /// The ``unexplainedSince`` of a write that replaces this change.

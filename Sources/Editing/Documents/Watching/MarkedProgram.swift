@@ -225,11 +225,12 @@ package struct MarkedProgram: Hashable, Sendable {
     ///   - known: the file's state after the last change that the watcher has processed.
     mutating func findBase(at stamp: FileStamp?, _ known: TrackedFile) {
         guard base == nil else { return }
-        if let stored = signs.storedBase, stamp.map(seemsToHaveRead) != true {
+        guard let stamp else { return base = signs.storedBase ?? known.revision }
+        if let stored = signs.storedBase, !seemsToHaveRead(stamp) {
             base = stored
         } else {
-            base = known.content?.revision
-            hasLoadedChange = stamp != known.stamp && stamp.map(isMarked) == true
+            base = known.revision
+            hasLoadedChange = stamp != known.stamp && isMarked(after: stamp)
         }
     }
 

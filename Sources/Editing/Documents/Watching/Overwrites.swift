@@ -43,11 +43,11 @@ extension Watcher {
         else { return }
         if notice.kind == .written, !isNew { return }
         let isKept = file.keep(file.content, because: .replaced)
-        let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
+        let source: Alert.Source = notice.isByEditor ? .colleague(sender) : .copy(sender)
         file.storeConflict(
             file.heldText(revision == notice.revision ? lock.lastRevision?.revision : revision),
             file.text(
-                notice.revision, by: notice.byEditor == true ? TextAuthor(sender) : nil,
+                notice.revision, by: notice.isByEditor ? TextAuthor(sender) : nil,
                 from: notice.base, origin: .copy(device: sender.device)))
         file.alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
@@ -60,8 +60,7 @@ extension Watcher {
             let merge = file.merge(into: notice.replaced)
             let lost = [notice.replaced, merge?.file, merge?.other]
             guard let replaced = notice.replaced,
-                file.revisions?.saves?.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
-                    == true
+                file.recordedSaves.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
             else { continue }
             file.storeConflict(
                 file.text(replaced), file.text(notice.revision, by: TextAuthor(sender), from: notice.base))

@@ -71,7 +71,7 @@ struct OwnDocument: Sendable {
                 programs[index].update(signs, at: now, quietTime: wasReportedOn ? .zero : quietTime)
             }
         }
-        if scan.file?.activity.wasDownloaded != nil, state == .closed { state = .rewritten }
+        if scan.file?.activity.lastWrite != nil, state == .closed { state = .rewritten }
     }
 
     /// Updates the editor's activity and the open or closed state after a scan.

@@ -20,7 +20,7 @@ extension Watcher {
         guard earlier == nil || earlier?.stamp != stamp else { return }
         // This write has replaced content that was not classified yet, so keep that content as a
         // version.
-        file.keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
+        file.keep(earlier?.content, because: earlier?.author == .ownProgram ? .saved : .conflicting)
         let change = PendingChange(
             stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
             ownClaim: isMine ? lock?.claim : watchedLock.lastOwnClaim,
@@ -61,13 +61,13 @@ extension Watcher {
 
     /// How long the holder's save may take to be recorded.
     var revisionDelay: Duration {
-        lock?.mayBeSaving == true
-            ? DocumentLimits.windowRevisionDelay : DocumentLimits.revisionDelay
+        guard let lock, lock.mayBeSaving else { return DocumentLimits.revisionDelay }
+        return DocumentLimits.windowRevisionDelay
     }
 
     var origin: ChangeOrigin {
-        if writes.activity.wasDownloaded == true { return .remote }
-        guard !writes.activity.hasGap, file.signs?.tellsLocalChanges == true else {
+        if writes.activity.lastWrite == .download { return .remote }
+        guard !writes.activity.hasGap, let signs = file.signs, signs.tellsLocalChanges else {
             return .unknown
         }
         if writes.activity.wasChanged { return .local }

@@ -28,7 +28,7 @@ extension Watcher {
 
     /// While the editor holds the lock, warns her if her program has an older text than the file.
     mutating func warnOfOutdatedText() -> Progress {
-        guard lock?.isEditorsOwn == true, writes.change == nil, !own.wasReportedOn
+        guard file.isEditorsOwn, writes.change == nil, !own.wasReportedOn
         else {
             return .done
         }

@@ -38,7 +38,7 @@ extension Watcher {
         let isHeld = isMine
         let lock = isHeld ? lock : change.newsroom.colleaguesLock
         let isSuspect = mayBeRemovedHere(change)
-        if !isHeld, lock != nil, isSuspect, file.setup.isCopy, change.isCheckout == nil {
+        if !isHeld, lock != nil, isSuspect, file.setup.isCopy, change.git == .unasked {
             return file.ask(.git, .askGit)
         }
         guard found == nil || file.lookUp() == .done else { return .waiting }
@@ -55,7 +55,7 @@ extension Watcher {
         let notice = ChangeNotice(
             article: file.article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true
-        let ignoresLock = isSuspect && change.isCheckout != true
+        let ignoresLock = isSuspect && change.git != .checkout
         if isHeld, found != nil, mayBeByHolder {
             // A rename by the holder is announced, and raises no alarm.
             if notices.markReported(.change(notice.outcome)) { file.emit(.broadcast(notice)) }
@@ -84,7 +84,7 @@ extension Watcher {
         // Do not move an agent's lock: it claims the new name itself, and a claim here would block
         // it.
         if let lock = file.history.records?.lock, lock.holder.isSelf, lock.agentProgram == nil {
-            if lock.lasting == true {
+            if lock.isLasting {
                 file.emit(.moveClaim(lock, to: name.article))
             } else if own.programs.isEmpty {
                 // Another program's session holds the old name. The new lock ends with that lock.
@@ -130,7 +130,7 @@ extension Watcher {
     /// Warns the editor if her save has recreated a renamed file under its old name.
     mutating func warnOfSaveUnderOldName(isOwnSave: Bool) {
         guard let moved = writes.takeMove(), isOwnSave,
-            file.stamp?.hasSizeAndTime(of: moved.stamp) == false
+            let stamp = file.stamp, !stamp.hasSizeAndTime(of: moved.stamp)
         else {
             return
         }

@@ -16,7 +16,7 @@ internal import BylineClient
 ///   the file, does not make that program stale.
 extension Watcher {
     /// Whether inotify has reported a write since the file's last change was classified.
-    var wasWrittenHere: Bool { writes.activity.wasDownloaded != nil }
+    var wasWrittenHere: Bool { writes.activity.lastWrite != nil }
 
     mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Progress {
         guard age(of: writes.lastTouched) > DocumentLimits.settle else { return .done }
@@ -42,7 +42,7 @@ extension Watcher {
             writes.touch(at: now.monotonic)
             if wasOutdated { file.reportStaleSave(over: nil, from: nil) }
             queueOwnSave(
-                from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
+                from: nil, change, isByProgram: facts.author == .ownProgram, isKept: false)
         case .overwrite:
             raise(
                 notice, under: lock, from: facts.origin == .local ? .local : .remote, isKept: false,
@@ -71,7 +71,7 @@ extension Watcher {
             return facts
         }
         if !own.programs.isEmpty, !file.isHeldByAgent, facts.holder != .colleague {
-            facts.isByOwnProgram = true
+            facts.author = .ownProgram
         }
         let hasReporter = newsroom.hasReporter || change.newsroom.hasReporter
         if wasMine, hasReporter {
@@ -123,7 +123,7 @@ extension Watcher {
             let lock = file.history.records?.lock, lock.isEditorsOwn, lock.state == .held
         else { return .done }
         // After a manual claim, a program unknown to the watcher may still be saving.
-        if lock.lasting == true, !watchedLock.isFromColleague { return .done }
+        if lock.isLasting, !watchedLock.isFromColleague { return .done }
         return file.ask(.lastSave, .read(isIdle: true))
     }
 

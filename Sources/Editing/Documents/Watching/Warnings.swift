@@ -33,13 +33,16 @@ extension Watcher {
         guard file.lookUp() == .done else { return .waiting }
         if file.revisions != nil { notices.finish(.staleCopy) }
         guard let save = file.missingSave else { return .done }
-        // Opening the file and getting the lock both trigger this check. Warn only once.
-        let isKnown = notices.awaitedSave.map {
-            $0.save.revision == save.revision && age(of: $0.since) < DocumentLimits.failingClaim
-        }
+        let earlier = notices.awaitedSave
         notices.expect(save, since: now.monotonic)
+        // Opening the file and getting the lock both trigger this check. Warn only once.
+        if let earlier, earlier.save.revision == save.revision,
+            age(of: earlier.since) < DocumentLimits.failingClaim
+        {
+            return .done
+        }
         // A program that uses the language server shows its own warning about a stale copy.
-        if isKnown != true, !newsroom.hasReporter { file.alert(.stale(save)) }
+        if !newsroom.hasReporter { file.alert(.stale(save)) }
         return .done
     }
 

@@ -86,7 +86,7 @@ struct WatchedLock: Sendable {
         guard let own = lock, own.holder.isSelf, own.since != endedTenure else {
             // Keep the session while in line: the article is briefly free before this member gets
             // it.
-            if lock?.line.contains(where: \.who.isSelf) == true {
+            if let lock, lock.line.contains(where: \.who.isSelf) {
                 buttonsUntil = max(buttonsUntil, now + DocumentLimits.abandonedMarker)
             }
             return now < buttonsUntil

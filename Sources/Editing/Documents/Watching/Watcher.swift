@@ -193,9 +193,9 @@ struct Watcher: DocumentRole {
         else { return }
         let start = lock.since.since1970 - DocumentLimits.fileClockLag
         // After a take-over, the write may be the previous holder's, so do not record it.
-        let followsColleague = lock.handover.map { !$0.from.isSelf && $0.state.isUnsaved } == true
+        if let handover = lock.handover, !handover.from.isSelf, handover.state.isUnsaved { return }
         guard stamp.modified >= start, stamp.changed >= start,
-            stamp.changed - start < DocumentLimits.quickSave, !followsColleague
+            stamp.changed - start < DocumentLimits.quickSave
         else { return }
         let isKept = file.keep(file.content, because: .saved)
         file.queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept, isByProgram: false)

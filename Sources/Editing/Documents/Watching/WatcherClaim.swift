@@ -42,7 +42,7 @@ extension Watcher {
         watchedLock.restartReservation()
         guard file.hold(demand) == .done else { return .waiting }
         // Do not warn of a failed claim if the editor has since got the lock by other means.
-        let isProtected = lock?.isEditorsOwn == true && lock?.state == .held
+        let isProtected = file.isEditorsOwn && lock?.state == .held
         if let failure = file.claim.failure, isOpen, !isProtected {
             if age(of: failure.since) > DocumentLimits.failingClaim,
                 notices.markReported(.failingClaim)
@@ -74,7 +74,7 @@ extension Watcher {
             }
             if watchedLock.endsWithDocument {
                 guard file.lookUp() == .done else { return .waiting }
-                releases = file.history.records?.lock?.lasting == true
+                if let current = file.history.records?.lock { releases = current.isLasting }
             }
         }
         watchedLock.endSession()

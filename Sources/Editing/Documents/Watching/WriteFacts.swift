@@ -7,6 +7,16 @@ enum ChangeOrigin: Hashable, Sendable {
     case unknown
 }
 
+/// Which program on this machine may have made a write.
+enum WriteAuthor: Hashable, Sendable {
+    /// One of the programs in which the editor has the file open.
+    case ownProgram
+    /// None of those.
+    case otherProgram
+    /// She has it open in no program that the watcher knows.
+    case unknown
+}
+
 /// The evidence about a write to a watched file. Linux does not tell an ordinary user which process
 /// wrote a file, so the author must be inferred.
 struct WriteFacts: Hashable, Sendable {
@@ -33,9 +43,7 @@ struct WriteFacts: Hashable, Sendable {
 
     var holder: Holder
     var origin = ChangeOrigin.unknown
-    /// Whether one of this editor's programs may have made the write; nil if none has the file
-    /// open.
-    var isByOwnProgram: Bool?
+    var author = WriteAuthor.unknown
     /// Whether a local program holds the lock and reports its own saves. A write that it has not
     /// reported is then not its save.
     var hasReporter = false
@@ -55,7 +63,7 @@ struct WriteFacts: Hashable, Sendable {
     /// held the article at the last contact.
     var bypassesLastKnownLock = false
 
-    var isSaveByOwnProgram: Bool { verdict == .ownSave && isByOwnProgram == true }
+    var isSaveByOwnProgram: Bool { verdict == .ownSave && author == .ownProgram }
 
     /// Whether the file now has the holder's text, new or as she had saved it before.
     var isHoldersText: Bool {
@@ -66,17 +74,17 @@ struct WriteFacts: Hashable, Sendable {
     var verdict: Verdict {
         if isLastRevision { return .expected }
         let isFromElsewhere = origin == .remote || isReported
-        if isByOwnProgram == true, !isFromElsewhere { return .ownSave }
+        if author == .ownProgram, !isFromElsewhere { return .ownSave }
         switch holder {
         case .nobody: return bypassesLastKnownLock && !isFromElsewhere ? .ownSave : .expected
         case .me:
             if isLateArrival { return .expected }
             // The previous holder's last save is expected. If the document is open, though, the
             // program has an older text, and the editor must be warned.
-            if predatesHandover, origin != .local, isByOwnProgram == nil, !hasReporter {
+            if predatesHandover, origin != .local, author == .unknown, !hasReporter {
                 return .expected
             }
-            let isByOtherProgram = isByOwnProgram == false || hasReporter
+            let isByOtherProgram = author == .otherProgram || hasReporter
             return isFromElsewhere || isByOtherProgram ? .overwrite : .ownSave
         case .colleague:
             if origin == .local { return .overwrite }

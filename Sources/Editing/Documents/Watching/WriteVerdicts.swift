@@ -6,7 +6,7 @@ extension Watcher {
     mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileStamp)
         -> Progress
     {
-        if change.isByOwnProgram != true { attribute(stamp) }
+        if change.author != .ownProgram { attribute(stamp) }
         let facts = facts(about: new, stamp)
         if awaitsExplanation(of: change, facts) { return .done }
         if mayBeCheckout(change, facts) { return file.ask(.git, .askGit) }
@@ -62,7 +62,7 @@ extension Watcher {
     /// Whether to ask git if it made the write. For example, a `git pull` while a colleague holds
     /// the article looks like an overwrite.
     private func mayBeCheckout(_ change: PendingChange, _ facts: WriteFacts) -> Bool {
-        guard file.setup.isCopy, change.isCheckout == nil else { return false }
+        guard file.setup.isCopy, change.git == .unasked else { return false }
         let ignoresLock = facts.verdict == .overwrite && facts.holder == .colleague
         return ignoresLock || facts.bypassesLastKnownLock
     }
@@ -77,7 +77,7 @@ extension Watcher {
             let mayBeFormatter = isHere && program.hasJustSaved(before: stamp)
             return program.mayHaveSaved(stamp, at: time) || mayBeFormatter
         }
-        writes.updateChange(isByOwnProgram: isByOwnProgram)
+        writes.updateChange(author: isByOwnProgram ? .ownProgram : .otherProgram)
     }
 
     // MARK: After the verdict
@@ -171,8 +171,7 @@ extension Watcher {
         if facts.predatesHandover { file.keep(file.content, because: .opened) }
         // A colleague held the article at the last contact. Keep this unknown text, because the
         // editor may have saved it in a program that leaves no marker.
-        let isKnown = file.revisions?.known.contains(revision ?? "") == true
-        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote, !isKnown {
+        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote, !file.isKnown(revision) {
             file.keep(file.content, because: .conflicting)
         }
         file.compareWithHistory()
@@ -196,7 +195,7 @@ extension Watcher {
         var facts = WriteFacts(
             holder: .init(isMe: wasMine, isColleague: newsroom.colleaguesLock != nil))
         facts.origin = origin
-        facts.isByOwnProgram = isWrittenByOwnProgram
+        facts.author = author
         facts.isReported = isReportedAsOverwrite(new)
         facts.isLastRevision = isLastRevision(new)
         if !wasMine, let lock = newsroom.colleaguesLock {
@@ -207,8 +206,8 @@ extension Watcher {
         facts.bypassesLastKnownLock = !wasMine && bypassesLastKnownLock(new)
         // Another local program's write counts as an overwrite only while the buffer has unsaved
         // changes. Otherwise nothing is lost, and it may be a formatter.
-        facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
-        let isAwaitedSave = isKnown(new) && notices.awaitedSave != nil
+        facts.hasReporter = if let lock { newsroom.hasReporter && lock.isUnsaved } else { false }
+        let isAwaitedSave = file.isKnown(new.revision) && notices.awaitedSave != nil
         // While the daemon is unreachable, raise no alarm: the program may have recorded this save.
         let mayBeRecordedUnseen = facts.hasReporter && file.revisions == nil
         facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(stamp)
@@ -216,42 +215,36 @@ extension Watcher {
         return facts
     }
 
-    private var isWrittenByOwnProgram: Bool? {
-        let isByOwnProgram = writes.change?.isByOwnProgram
+    private var author: WriteAuthor {
+        guard let author = writes.change?.author else { return .unknown }
         // An agent leaves no marker, so a write that no marker explains may be the agent's save.
-        if file.isHeldByAgent, isByOwnProgram == false { return nil }
-        return isByOwnProgram
+        return file.isHeldByAgent && author == .otherProgram ? .unknown : author
     }
 
     /// Whether the last write was not a sync tool's download, where every download is recognized.
     private var isNoDownload: Bool {
-        file.setup.recognizesArrivals && writes.activity.wasDownloaded == false
+        file.setup.recognizesArrivals && writes.activity.lastWrite == .local
     }
 
     /// Whether a local program made the write, and no missed event can hide a later download.
     private var isCertainlyLocal: Bool { isNoDownload && !writes.activity.hasGap }
 
-    /// Whether the article's history has this content's revision.
-    private func isKnown(_ content: FileContent) -> Bool {
-        file.revisions?.known.contains(content.revision) == true
-    }
-
     private func isReportedAsOverwrite(_ new: FileContent) -> Bool {
         // A local save is new even if its text equals one that was reported as an overwrite.
-        if isNoDownload, isWrittenByOwnProgram == true { return false }
+        if isNoDownload, author == .ownProgram { return false }
         return notices.has(.change(new.revision))
     }
 
     private func isLastRevision(_ new: FileContent) -> Bool {
         // Treat a merge's result as the last save, although it is recorded only after the write.
-        let isNewMerge = !isKnown(new) && file.merge(into: new.revision) != nil
+        let isNewMerge = !file.isKnown(new.revision) && file.merge(into: new.revision) != nil
         return file.lastSave?.revision == new.revision || isNewMerge
     }
 
     /// Whether a local program wrote a new text while the last known lock kept this editor out.
     private func bypassesLastKnownLock(_ new: FileContent) -> Bool {
         guard newsroom.obstacle != nil, isCertainlyLocal else { return false }
-        return !isKnown(new) && writes.change?.isCheckout != true
+        return !file.isKnown(new.revision) && writes.change?.git != .checkout
     }
 
     /// Whether the file on a share was written before a colleague passed the lock to this editor.
@@ -269,8 +262,8 @@ extension Watcher {
         // A new file has overwritten nothing, unless the holder's text is known to differ.
         if file.content == nil, lock.openedRevision == nil { return true }
         guard file.setup.isCopy else { return false }
-        if isKnown(new) || mayBeGuestSave(stamp) { return true }
-        if writes.change?.isCheckout == true { return true }
+        if file.isKnown(new.revision) || mayBeGuestSave(stamp) { return true }
+        if writes.change?.git == .checkout { return true }
         if let opened = lock.openedRevision { return opened == new.revision }
         return stamp.modified < lock.since.since1970
     }

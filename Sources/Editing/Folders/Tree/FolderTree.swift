@@ -253,7 +253,7 @@ final class FolderTree {
         activity[path, default: Activity()].changes.wasChanged = true
         guard !event.has(IN_ATTRIB) else { return }
         let isDownload = event.has(IN_MOVED_TO) && event.cookie == download
-        activity[path]?.changes.wasDownloaded = isDownload
+        activity[path]?.changes.lastWrite = isDownload ? .download : .local
         let directory = Path.split(path).directory
         for name in directories[directory]?.markers ?? []
         where MarkerName(name)?.document == event.name {

@@ -126,7 +126,7 @@ final class WatchedFolder {
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
         table.refresh(markers.union(doubtful).union(probes.map(\.markerPath)))
         findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
-        for (path, activity) in reported where activity.changes.wasDownloaded == false {
+        for (path, activity) in reported where activity.changes.lastWrite == .local {
             conflicts.recordLocalWrite(of: path)
         }
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
@@ -138,7 +138,7 @@ final class WatchedFolder {
         updateConflicts(in: tree)
         // Git may have discarded her last save.
         for (path, activity) in reported
-        where isCarriedByGit && activity.changes.wasDownloaded == false {
+        where isCarriedByGit && activity.changes.lastWrite == .local {
             let versions = context.versions.versions(of: folder.article(of: path))
             if versions.contains(where: { $0.reason == .saved }) { watch(path) }
         }

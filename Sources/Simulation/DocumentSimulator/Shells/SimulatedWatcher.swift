@@ -41,7 +41,7 @@ final class SimulatedWatcher {
             activity[name, default: change].add(change)
         case .rename(let old, let new):
             activity[old, default: change].add(change)
-            change.wasDownloaded = FileName.isDownload(old)
+            change.lastWrite = FileName.isDownload(old) ? .download : .local
             activity[new, default: change].add(change)
         }
         wake()

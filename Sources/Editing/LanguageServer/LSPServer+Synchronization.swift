@@ -71,6 +71,8 @@ extension LSPServer {
         documents[uri] = file
         file.text = text
         file.version = version
+        // A file that was closed a moment ago still has the state that the editor has discarded.
+        file.state = nil
         file.report(.opened)
     }
 

@@ -6,13 +6,19 @@ internal import JSONRPC
 
 /// An editor that sends its text, but shows states and locks itself, as VS Code's extension does.
 struct StateClient {
-    /// The folders that contain its workspace's directories.
-    let folders: [Folder]
+    /// The URIs of its workspace's directories.
+    private var workspace: Set<String> = []
+    /// The folders that contain those directories.
+    private(set) var folders: [Folder] = []
     var published: [FileLock]?
 
-    init(workspace: [String]) {
+    init(workspace: [String]) { change(adding: workspace, removing: []) }
+
+    mutating func change(adding added: [String], removing removed: [String]) {
+        workspace = workspace.subtracting(removed).union(added)
+        let paths = workspace.sorted().compactMap(LSPServer.path)
         folders =
-            unlessHung { workspace.compactMap { try? Folder.containing(Path.resolved($0)) } } ?? []
+            unlessHung { paths.compactMap { try? Folder.containing(Path.resolved($0)) } } ?? []
     }
 }
 

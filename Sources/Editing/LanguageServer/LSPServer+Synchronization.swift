@@ -8,6 +8,10 @@ internal import JSONRPC
 extension LSPServer {
     func handle(_ call: Call) throws(RPCError) {
         if call.method.hasPrefix("byline/did") { return try handleWindow(call) }
+        if call.method == "workspace/didChangeWorkspaceFolders", states != nil {
+            let event = try call.parameters(as: WorkspaceParameters.self).event
+            states?.change(adding: event.added.map(\.uri), removing: event.removed.map(\.uri))
+        }
         guard call.method.hasPrefix("textDocument/did") else { return }
         try requireRunning(call)
         let parameters = try call.parameters(as: DocumentParameters.self)

@@ -134,7 +134,7 @@ public actor LSPServer {
                 DocumentNotes(in: home.state).register(editor)
             }
             if parameters.initializationOptions?.showsStates == true {
-                states = StateClient(workspace: parameters.workspaceURIs.compactMap(Self.path))
+                states = StateClient(workspace: parameters.workspaceURIs)
             }
             phase = .running
             let info = ["name": "byline", "version": Version.current]

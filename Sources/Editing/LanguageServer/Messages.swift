@@ -41,6 +41,13 @@ struct ChangeParameters: Decodable {
     let contentChanges: [ContentChange]
 }
 
+struct WorkspaceParameters: Decodable {
+    struct Item: Decodable { let uri: String }
+    struct Change: Decodable { let added, removed: [Item] }
+
+    let event: Change
+}
+
 struct InitializeParameters: Decodable {
     struct Client: Decodable { let name: String? }
     struct Options: Decodable {

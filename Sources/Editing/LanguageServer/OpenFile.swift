@@ -155,7 +155,7 @@ final class OpenFile {
             switch alert {
             // A window shows these in its state.
             case .lost where showsBars, .note where showsBars: break
-            case .yielding where showsState: break
+            case .yielding where showsState, .released where showsState: break
             case .lost:
                 loss = withKeptText
                 show(loss, .error)

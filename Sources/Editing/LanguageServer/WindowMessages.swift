@@ -86,8 +86,9 @@ struct WindowState: Encodable, Hashable {
         guard !document.isWindow else { return }
         let words = file.runner.services.wording(document.article)
         summary = view.isUnprotected ? words.t("Not protected") : words.summary(of: view.lock)
+        let title = file.isDirty ? words.t("Release without saving") : words.t("Release")
         let release = view.actions.filter { $0.action == .release }.map {
-            ActionCommand(($0.action, words.t("Release"), nil), on: uri)
+            ActionCommand(($0.action, title, nil), on: uri)
         }
         actions = bars.flatMap(\.actions) + release
     }

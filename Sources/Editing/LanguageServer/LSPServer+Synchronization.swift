@@ -106,12 +106,17 @@ extension LSPServer {
             throw .invalidRequest("version \(version) came after version \(last) and was ignored")
         }
         file.version = version
-        defer { file.report(.changed) }
+        var event = Buffer.Event.changed
+        defer { file.report(event) }
         do throws(RPCError) {
-            let changes = try call.parameters(as: ChangeParameters.self).contentChanges
+            let parameters = try call.parameters(as: ChangeParameters.self)
+            let changes = parameters.contentChanges
             guard changes.allSatisfy({ $0.range.map { $0.start <= $0.end } ?? true }) else {
                 throw .invalidParameters("a change's range ends before it starts")
             }
+            let isReload = parameters.reloaded ?? false
+            // VS Code also reloads over a change that it has not saved to a read-only file.
+            if isReload, file.isDirty { file.report(.interrupted) }
             for change in changes {
                 if let range = change.range {
                     file.text?.replace(range, with: change.text)
@@ -119,6 +124,7 @@ extension LSPServer {
                     file.text = buffer(change.text)
                 }
             }
+            if isReload { event = .reloaded(revision: file.textRevision) }
         } catch {
             // The text has changed in an unknown way. Keep what was known of it until now.
             file.report(.interrupted)

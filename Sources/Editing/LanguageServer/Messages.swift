@@ -39,6 +39,8 @@ struct DocumentParameters: Decodable, Sendable {
 
 struct ChangeParameters: Decodable {
     let contentChanges: [ContentChange]
+    /// Not part of LSP: the editor has loaded the new text from the file.
+    let reloaded: Bool?
 }
 
 struct WorkspaceParameters: Decodable {

@@ -115,6 +115,9 @@ final class OpenFile {
     /// The buffer's text, with the file's line endings; nil if it is unknown.
     private var bytes: [UInt8]? { text.map { $0.utf8(withCRLF: $0.usesCRLF || fileUsesCRLF) } }
 
+    /// The revision of a file with the buffer's text.
+    var textRevision: String? { bytes?.revision }
+
     private func read() -> FileContent? {
         guard
             let (digest, bytes) = VersionStore.bytes(

@@ -55,6 +55,17 @@ extension Buffer {
         if wasDirty || oldBase != base.revision { file.claim.end(.lost) }
     }
 
+    /// A reload is never an edit. If the file has changed again, the buffer is behind it.
+    mutating func reload(as loaded: String?) {
+        let isOutdated = textOnDisk != nil && !matchesFile
+        adoptFile()
+        if isOutdated { base.revision = loaded }
+        formerBase = nil
+        endangered = nil
+        file.claim.setNeeded(file.claim.save != nil)
+        file.claim.end(.lost)
+    }
+
     mutating func followFile() {
         followListing()
         guard matchesFile else { return }

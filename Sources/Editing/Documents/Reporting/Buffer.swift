@@ -7,6 +7,9 @@ package struct Buffer: DocumentRole {
         /// The file was opened or reloaded, or its text was resent to a restarted language server.
         case opened
         case changed
+        /// The program has loaded its text from the file, which may have changed again since.
+        /// `revision` is that of the loaded text.
+        case reloaded(revision: String?)
         /// The program reports a save. It may have written another file, so this needs verifying.
         case saved
         /// A faulty message from the program is about to replace or invalidate the known text.
@@ -121,6 +124,7 @@ package struct Buffer: DocumentRole {
         switch event {
         case .opened: open()
         case .changed: change()
+        case .reloaded(let loaded): reload(as: loaded)
         case .saved: file.isSafeToRead ? confirmSave() : confirmUnreadSave()
         case .interrupted: keepUnsavedText()
         case .closed: close(isDiscarded: true)

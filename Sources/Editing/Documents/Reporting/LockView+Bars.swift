@@ -246,9 +246,13 @@ extension LockView {
             ? words.t("{name} asks you for this document.", values)
             : words.t("{name} asks you for this document: \"{note}\"", values)
         let later = words.t("In {minutes} min", ["minutes": "\(DocumentLimits.laterMinutes)"])
-        var bar = Message(.asked, .warning, text)
+        // Byline can make only a window save.
+        let needsSave = isDirty && buffer.window == nil
+        let advice = needsSave ? words.t("Save first: you have unsaved changes.") : nil
+        let give = needsSave ? words.t("Give without saving") : words.t("Give")
+        var bar = Message(.asked, .warning, words.join([text, advice]))
         bar.actions = [
-            (.give, words.t("Give"), asker.member), (.decline, words.t("Decline"), asker.member),
+            (.give, give, asker.member), (.decline, words.t("Decline"), asker.member),
             (.later, later, asker.member),
         ]
         return bar

@@ -23,6 +23,8 @@ package enum DocumentLimits {
     /// A closed buffer keeps its lock for this long, because editors reload a file by closing and
     /// opening it.
     package static let reload = Duration.milliseconds(500)
+    /// How long the lock of an unsaved buffer outlives the server, for a window that reloads.
+    package static let reloadLease = Duration.seconds(60)
     /// A write this soon after a manual claim counts as the claimant's save, even if the watcher
     /// did not see it happen.
     static let quickSave = Duration.seconds(5)

@@ -20,7 +20,6 @@ extension LSPServer {
             await file.runner.flush()
             if file.document.buffer == nil { documents[uri] = nil }
             if file.document.newsroom.isLive { file.livePasses += 1 }
-            if file.showsState { await resumeLock(of: file) }
             if file.showsBars {
                 publishState(of: file, at: uri)
             } else {

@@ -66,7 +66,6 @@ public actor LSPServer {
             group.cancelAll()
         }
         // An editor that has shut down has ended its documents already.
-        await leaveUnsavedLocks()
         for file in documents.values { file.report(.ended(hasDied: true)) }
         await finish()
         connection.flush()
@@ -144,7 +143,6 @@ public actor LSPServer {
         switch call.method {
         case "shutdown":
             phase = .shutDown
-            await leaveUnsavedLocks()
             for file in documents.values { file.report(.ended(hasDied: false)) }
             // Helix kills the server as soon as it has the response.
             let end = ContinuousClock.now + DocumentLimits.flicker

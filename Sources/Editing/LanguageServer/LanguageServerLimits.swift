@@ -16,8 +16,6 @@ public enum LanguageServerLimits {
     /// How long the locks of a program that has stopped reporting are kept for the watcher, which
     /// looks at least every two seconds.
     static let watcherTakeover = Duration.seconds(5)
-    /// How long the lock of an unsaved buffer outlives the server, for a window that reloads.
-    static let reloadSeconds = 60
     /// How long a request waits for a session to open.
     static let daemonResponse = Duration.seconds(3)
 }

@@ -29,10 +29,6 @@ final class OpenFile {
     var showsState = false
     /// When its unsaved text was last kept as a version.
     private(set) var keptAt: Timestamp?
-    /// Whether an earlier server may still hold its lock for it.
-    var mayResume = true
-    /// Whether an earlier server has ended with unsaved text in this buffer.
-    var wasLeftUnsaved = false
     /// The passes in which the daemon has answered.
     var livePasses = 0
 
@@ -78,8 +74,10 @@ final class OpenFile {
         if !isSafeToRead, let bytes, Int64(bytes.count) == signs.stamp?.size {
             reported.revision = bytes.revision
         }
+        reported.isRestorable = showsState
         if case .opened = event {
-            let left = showsState ? takeLeftBase() : nil
+            let left = showsState ? runner.takeLeftBase() : nil
+            reported.wasLeftUnsaved = left != nil
             reported.storedBase = runner.storedBase ?? left
         }
         runner.receiveEvents()

@@ -39,6 +39,8 @@ package struct Scenario: Hashable, Sendable {
         case restartDaemon, restartWatcher, restartServer
         /// The daemon says goodbye, and is back at once.
         case upgradeDaemon
+        /// A code editor restarts with its language server, and restores its unsaved text.
+        case reloadWindow
         /// Undoes the program's last saved change, so that the next save has an earlier hash.
         case revert
         /// Accepts the merge that Byline offers.
@@ -86,7 +88,7 @@ package struct Scenario: Hashable, Sendable {
         let acts =
             work + work
             + Act.allCases.filter {
-                ![.upgradeDaemon, .revert, .merge].contains($0) && pick([true, false])
+                ![.upgradeDaemon, .reloadWindow, .revert, .merge].contains($0) && pick([true, false])
             }
         let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
         var machine = 0

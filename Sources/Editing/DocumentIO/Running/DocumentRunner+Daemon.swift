@@ -37,6 +37,8 @@ extension DocumentRunner {
                 answer.outcome != .refused
             else { return nil }
             _ = try? await client.perform(.release, article)
+        case .leaseLock(let context): await leaseLock(context: context)
+        case .endLease: _ = try? await client.endSession(leaseSession)
         default: break
         }
         return nil

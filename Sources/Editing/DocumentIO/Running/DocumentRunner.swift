@@ -100,11 +100,12 @@ package final class DocumentRunner {
         case .leaveSave(let save): store(save, isAbandoned: true)
         case .storeArrival(let revision): services.notes.storeArrival(of: revision, for: article)
         case .storeBase(let base, nil): services.notes.store(base, of: article, in: writer)
+        case .leaveBase(let base): leave(base)
         case .storeConflict(let texts): store(texts)
         case .askGit: return .askedGit(isCommitted: isCheckedOut)
         case .openSession: openSession()
         case .alert where document.setup.role == .watcher, .send, .broadcast, .reportActivity,
-            .moveClaim:
+            .moveClaim, .leaseLock, .endLease:
             queue.append(effect)
         case .keep(.buffer, _), .alert, .findName, .transfer, .blockSave, .unblockSave,
             .permit, .storeBase, .permitSave, .yield:

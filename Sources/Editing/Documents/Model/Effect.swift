@@ -18,6 +18,13 @@ package enum Effect: Hashable, Sendable {
     /// Stores on disk the base of the program with this id or, without an id, of this process's own
     /// buffer or agent. A nil base removes it.
     case storeBase(Base?, program: Int? = nil)
+    /// Stores the base of an unsaved buffer where the program's next server finds it.
+    case leaveBase(Base?)
+    /// Holds the article as unsaved for ``DocumentLimits/reloadLease``, in a session that outlives
+    /// this process.
+    case leaseLock(context: JSONValue)
+    /// Ends the session that an earlier process has left with ``leaseLock(context:)``.
+    case endLease
     /// Adds texts to the article's open conflict.
     case storeConflict([ConflictText])
     case transfer(Transfer)

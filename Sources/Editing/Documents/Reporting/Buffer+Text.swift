@@ -17,6 +17,7 @@ extension Buffer {
             new.isBaseGuessed = text.storedBase == nil
             new.isDirty = text.id != new.base.text
         }
+        new.lease = lease.afterOpening(text)
         self = new
         file.written = nil
         file.claim.setNeeded(isDirty)

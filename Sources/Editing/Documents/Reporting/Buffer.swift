@@ -44,6 +44,7 @@ package struct Buffer: DocumentRole {
     var closed: (at: Duration, isDiscarded: Bool)?
     /// Whether the program has disconnected. It may only be restarting its language server.
     var hasEnded = false
+    var lease = Lease.none
     /// Whether the buffer is closed, and its session has ended.
     var isFinished = false
 
@@ -110,6 +111,7 @@ package struct Buffer: DocumentRole {
         if let event = due.take() { handle(event) } else { followFile() }
         advanceWindow()
         secureBase()
+        endLease()
         guard file.request == nil, file.placeSave(mayShareAgentsLock: false) != .waiting else {
             return
         }
@@ -129,6 +131,7 @@ package struct Buffer: DocumentRole {
         case .interrupted: keepUnsavedText()
         case .closed: close(isDiscarded: true)
         case .ended(let hasDied):
+            leaveLease()
             close(isDiscarded: !hasDied)
             hasEnded = true
             // Backdate the close: the program has disconnected, so there is no reload to wait for.

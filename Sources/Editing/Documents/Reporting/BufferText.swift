@@ -17,6 +17,12 @@ package struct BufferText: Sendable {
     /// The base that an earlier language server stored for this program. Set only when the buffer
     /// is opened.
     package var storedBase: Base?
+    /// Whether the program restores its unsaved text when it starts again, as VS Code does when it
+    /// reloads its window.
+    package var isRestorable = false
+    /// Whether an earlier language server has ended with unsaved text in this buffer. Set only when
+    /// the buffer is opened.
+    package var wasLeftUnsaved = false
 
     package init(_ id: TextID?, revision: String? = nil) {
         self.id = id

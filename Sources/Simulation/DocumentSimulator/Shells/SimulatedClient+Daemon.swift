@@ -19,9 +19,29 @@ extension SimulatedClient {
                 machine.send(.claim(new, ClaimDetails(), offline: false))
             }
             machine.send(.release(article))
+        case .leaseLock(let context): return lease(article, context: context, then: reply)
+        case .endLease: machine.send(.endSession(Self.leaseSession))
         default: machine.send(.report(session, ActivityReport(isActive: true, viewing: [])))
         }
         reply(nil)
+    }
+
+    private static let leaseSession = SessionID(high: 3, low: 0)
+
+    private func lease(
+        _ article: ArticleID, context: JSONValue,
+        then reply: @escaping (Documents.Observation?) -> Void
+    ) {
+        var details = ClaimDetails(session: Self.leaseSession)
+        details.context = try? Array(APICoding.encode(context))
+        details.lease = .seconds(DocumentLimits.reloadLease.components.seconds)
+        machine.send(.openSession(Self.leaseSession))
+        machine.send(.claim(article, details, offline: false))
+        machine.send(.reportChanges(article, report(.unsaved, in: Self.leaseSession))) {
+            [self] _, _ in
+            office.newsroom.disconnect(Self.leaseSession, on: machine.index)
+            reply(nil)
+        }
     }
 
     private func answer(

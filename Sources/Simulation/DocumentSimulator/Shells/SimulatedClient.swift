@@ -93,6 +93,7 @@ final class SimulatedClient {
         case .keep(.buffer, .unsaved)
         where office.bug == .unsavedIsKept && document.buffer?.isDirty != true: break
         case .storeBase(let base, let program): machine.bases[program ?? writer] = base
+        case .leaveBase(let base): machine.leftBase = base
         case .storeConflict(let texts):
             if name == Directory.article { office.store(texts, on: machine) }
         case .keep(let kept, _):
@@ -111,7 +112,7 @@ final class SimulatedClient {
         case .alert(let alert):
             if office.bug == .noTextIsLost, alert.event == .fileChanged { break }
             machine.show(alert, about: name)
-        case .send, .broadcast, .reportActivity, .moveClaim: queue.append(effect)
+        case .send, .broadcast, .reportActivity, .moveClaim, .leaseLock, .endLease: queue.append(effect)
         case .findName, .transfer, .blockSave, .unblockSave, .permit, .permitSave, .yield:
             return shell(effect)
         }

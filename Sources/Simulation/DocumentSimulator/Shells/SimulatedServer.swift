@@ -36,6 +36,11 @@ final class SimulatedServer {
         let text = program.text
         var reported = BufferText(TextID(UInt64(text) + 1))
         reported.storedBase = machine.bases[program.id]
+        reported.isRestorable = program.restoresBuffers
+        if case .opened = event, program.restoresBuffers, let left = machine.leftBase.take() {
+            reported.storedBase = reported.storedBase ?? left
+            reported.wasLeftUnsaved = true
+        }
         if case .saved = event, machine.office.bug == .savedIsTrue {
             reported.id = machine.directory.text(of: client.name).map { TextID(UInt64($0) + 1) }
         }

@@ -8,7 +8,7 @@ internal import Simulator
 extension Machine {
     func perform(_ act: Scenario.Act) {
         guard isAwake || act == .lid && isOn || act == .power && !isOn else { return }
-        guard directory.busy == 0 else {
+        guard directory.busy == 0, program?.isReloading != true else {
             return later(.milliseconds(20)) { [unowned self] in perform(act) }
         }
         office.log(index, "ACT \(act)")
@@ -27,6 +27,7 @@ extension Machine {
         case .open: program = program ?? SimulatedProgram(office.scenario.programs[index], on: self)
         case .saveAs: saveAs()
         case .restartServer: program?.restartServer()
+        case .reloadWindow: program?.reloadWindow()
         case .restore: restore()
         case .type, .typeOver: program?.type(keepsSize: act == .typeOver)
         case .save, .saveAnyway: program?.save(isForced: act == .saveAnyway)

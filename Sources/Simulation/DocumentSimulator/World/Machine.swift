@@ -25,6 +25,8 @@ final class Machine {
     var versions: Set<Int> = []
     /// By program.
     var bases: [Int: Base] = [:]
+    /// The base of the unsaved text that a reloading editor has left.
+    var leftBase: Base?
     var conflict = OpenConflict(of: Directory.article)
     var arrivals: [String: String] = [:]
     var storedSaves: [String: (save: Documents.Save, owner: SimulatedClient?)] = [:]

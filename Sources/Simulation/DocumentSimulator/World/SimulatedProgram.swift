@@ -4,6 +4,8 @@ internal import Documents
 /// An editor program with one open document. Its file operations are those that the real program
 /// makes: see Tests/DocumentsTests/file-events.txt, with which lab tests compare the real programs.
 final class SimulatedProgram {
+    private static let reloadTime = Duration.seconds(2)
+
     let kind: Scenario.Program
     let id: Int
     let name = Directory.article
@@ -25,6 +27,8 @@ final class SimulatedProgram {
     var isUnprotectedByChoice = false
     /// The language server of Neovim, or of a window.
     private(set) var server: SimulatedServer?
+    /// Whether it keeps its unsaved text while its window reloads, as VS Code does.
+    private(set) var restoresBuffers = false
     private(set) var isReadOnly = false
     /// Whether it has come to the article by saving over it, and the watcher has not found it yet.
     var isSavingAs = false
@@ -77,6 +81,9 @@ final class SimulatedProgram {
         return machine.watcher?.hasPlanted == true
             || owner != nil && machine.office.machines.contains { $0.program?.id == owner }
     }
+
+    /// Whether its window is reloading, and takes no input.
+    var isReloading: Bool { restoresBuffers && server == nil }
 
     var isDirty: Bool { text != loaded }
 
@@ -228,6 +235,21 @@ final class SimulatedProgram {
         report(.ended(hasDied: false))
         server = SimulatedServer(for: self, on: machine)
         if kind == .window { reportLoading(from: base) } else { report(.opened) }
+    }
+
+    /// Ends the server, and starts the next one in a new process, which has no stored base.
+    func reloadWindow() {
+        guard kind == .neovim, server != nil else { return }
+        restoresBuffers = true
+        report(.ended(hasDied: false))
+        server = nil
+        machine.later(Self.reloadTime) { [self] in
+            guard isRunning else { return }
+            machine.bases[id] = nil
+            server = SimulatedServer(for: self, on: machine)
+            report(.opened)
+            restoresBuffers = false
+        }
     }
 
     private func report(_ event: Buffer.Event) { server?.report(event) }

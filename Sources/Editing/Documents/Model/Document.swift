@@ -1,5 +1,3 @@
-package import BylineClient
-
 /// One file in a folder, as one process on this machine knows it. See Architecture.md, Documents.
 ///
 /// ``reduce(_:at:)`` is the only way to change a document. The caller does all I/O: it performs the

@@ -119,7 +119,7 @@ extension Watcher {
         own.adopt(transfer.programs)
         writes.markText(isOwn: writes.isOwnText || transfer.isOwnText)
         if let article = transfer.leftBehind {
-            writes.rememberMove(to: file.article, nil)
+            writes.rememberMove(to: article, nil)
             writes.addMissedReport(canRead: file.isSafeToRead)
         }
         guard let former = transfer.formerArticle, former != file.article else { return }

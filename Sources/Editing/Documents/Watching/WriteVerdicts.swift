@@ -108,11 +108,11 @@ extension Watcher {
     /// Returns a save that the editor's program has recorded, and that was replaced before the
     /// watcher read it. For example, a formatter runs a moment after Neovim has saved.
     private func unseenOwnSave(after old: FileContent?) -> String? {
-        guard let lastSave, file.lastSave.by.isSelf, file.lastSave.by.isThisEditor,
-            let old, file.lastSave.base == old.revision,
-            let written = old.stamp?.changed, written < file.lastSave.at.since1970
+        guard let lastSave = file.lastSave, lastSave.by.isSelf, lastSave.by.isThisEditor,
+            let old, lastSave.base == old.revision,
+            let written = old.stamp?.changed, written < lastSave.at.since1970
         else { return nil }
-        return file.lastSave.revision
+        return lastSave.revision
     }
 
     /// Keeps the old and the new text as versions, and alerts the editor to the overwrite.

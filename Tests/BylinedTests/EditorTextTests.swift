@@ -53,17 +53,19 @@ import Testing
     @Test func `every notice has a text without a command`() throws {
         for code: LossReason in try codes("LossReason") {
             expectPlain(
-                wording.text(of: Event(.lost, "") { 
-                $0.reason = code
-                $0.by = grace
- }), code)
+                wording.text(
+                    of: Event(.lost, "") {
+                        $0.reason = code
+                        $0.by = grace
+                    }), code)
         }
         for code: AnswerWord in try codes("AnswerWord") where code != .give {
             expectPlain(
-                wording.text(of: Event(.answered, "") { 
-                $0.answer = code
-                $0.by = grace
- }), code)
+                wording.text(
+                    of: Event(.answered, "") {
+                        $0.answer = code
+                        $0.by = grace
+                    }), code)
         }
         let save = Revision(revision: "1", by: grace, at: Timestamp(milliseconds: 0))
         let notices: [EventName] = [.revisionForked, .cloned, .promoted, .removed, .rekeyed]
@@ -72,10 +74,11 @@ import Testing
         }
         for name in notices + personal {
             expectPlain(
-                wording.text(of: Event(name, "") { 
-                $0.by = grace
-                $0.saves = [save, save]
- }),
+                wording.text(
+                    of: Event(name, "") {
+                        $0.by = grace
+                        $0.saves = [save, save]
+                    }),
                 name)
         }
     }

@@ -35,19 +35,19 @@ import Testing
     }
 
     @Test func `a read-only disk comes before the advice to start the daemon`() throws {
-        let report = try diagnose { 
-        $0.disk = .readOnly
-        $0.daemon = .absent
- }
+        let report = try diagnose {
+            $0.disk = .readOnly
+            $0.daemon = .absent
+        }
         #expect(report.codes == ["disk-read-only", "no-daemon"])
         #expect(report.checks.first { $0.name == "disk" }?.result == .problem)
     }
 
     @Test func `a stalled disk is named instead of the daemon`() throws {
-        let unread = try diagnose { 
-        $0.disk = .stalled
-        $0.daemon = .hung(pid: nil)
- }
+        let unread = try diagnose {
+            $0.disk = .stalled
+            $0.daemon = .hung(pid: nil)
+        }
         #expect(unread.codes == ["disk-stalled"])
         #expect(try diagnose(view: .daemon(warning: .diskStalled)).codes == ["disk-stalled"])
     }

@@ -79,10 +79,10 @@ import Testing
         throws
     {
         let local = NetworkMap.Network(interface: "eth0", address: "fe80::1", subnet: "fe80::/64")
-        let grace = Machine.colleague { 
-        $0.route = .direct(local)
-        $0.inbound = path(.link)
- }
+        let grace = Machine.colleague {
+            $0.route = .direct(local)
+            $0.inbound = path(.link)
+        }
         let report = try diagnose(grace) { $0.lans[0].route = .diverted(office, to: "tun0") }
         #expect(report.codes == ["vpn-captures-route"])
     }
@@ -96,10 +96,10 @@ import Testing
     }
 
     @Test func `a local firewall is reported instead of the faults that it causes`() throws {
-        let deaf = Machine.colleague { 
-        $0.sendsBeacons = false
-        $0.inbound = path(.link)
- }
+        let deaf = Machine.colleague {
+            $0.sendsBeacons = false
+            $0.inbound = path(.link)
+        }
         let view = DaemonView.daemon(cutOff: true, warning: .cannotSync)
         let report = try diagnose(deaf, view: view) { $0.lans[0].beacons = .inputBlocked }
         #expect(report.codes == ["firewall-here"])
@@ -121,10 +121,13 @@ import Testing
     }
 
     @Test func `a refusal on a port that was only guessed is no finding`() throws {
-        #expect(try diagnose(.colleague { 
-        $0.tcp = .refused
-        $0.isPortCurrent = false
- }).healthy)
+        #expect(
+            try diagnose(
+                .colleague {
+                    $0.tcp = .refused
+                    $0.isPortCurrent = false
+                }
+            ).healthy)
     }
 
     @Test(arguments: [(9, "mdns-blocked"), (10, "(multicast-lost)"), (20, "multicast-lost")])
@@ -132,10 +135,10 @@ import Testing
         loss: Int, code: String
     ) throws {
         let report = try diagnose(
-            .colleague { 
-            $0.inbound = path(.multicast, loss: loss)
-            $0.mdns = .missing
- })
+            .colleague {
+                $0.inbound = path(.multicast, loss: loss)
+                $0.mdns = .missing
+            })
         #expect(report.codes == [code])
         #expect(report.findings[0].lossPercent == (loss < 10 ? nil : loss))
     }

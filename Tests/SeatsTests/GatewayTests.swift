@@ -69,11 +69,11 @@ import Testing
             """
         let path = home + "/pss.pem"
         try Data(text.utf8).write(to: URL(fileURLWithPath: path))
-        var settings = try GatewaySettings { 
-        $0.certificate = path
-        $0.key = path
- }
-            .completed(ownAddress: nil)
+        var settings = try GatewaySettings {
+            $0.certificate = path
+            $0.key = path
+        }
+        .completed(ownAddress: nil)
         #expect(settings.url == "https://desk.example:7958")
         for (host, isCovered) in [("10.0.0.5", true), ("other.example", false)] {
             settings.url = "https://" + host
@@ -99,10 +99,10 @@ import Testing
         try FileManager.default.moveItem(atPath: new, toPath: old)
         _ = try certificate(for: "https://desk.example")
         func office(key: String) throws -> GatewaySettings {
-            try GatewaySettings { 
-            $0.certificate = old
-            $0.key = key
- }.completed(ownAddress: nil)
+            try GatewaySettings {
+                $0.certificate = old
+                $0.key = key
+            }.completed(ownAddress: nil)
         }
         #expect(try office(key: old).url == "https://desk.example:7958")
         #expect(try GatewayCertificate(for: office(key: old), in: files).fingerprint == nil)
@@ -130,12 +130,12 @@ import Testing
 
     @Test func `no setting sends a token over the network in clear`() throws {
         func plain(_ listen: String?, _ url: String?) throws -> GatewaySettings {
-            try GatewaySettings { 
-            $0.plainHTTP = true
-            $0.listen = listen
-            $0.url = url
- }
-                .completed(ownAddress: "10.0.0.5")
+            try GatewaySettings {
+                $0.plainHTTP = true
+                $0.listen = listen
+                $0.url = url
+            }
+            .completed(ownAddress: "10.0.0.5")
         }
         #expect(try plain(nil, "https://desk.example/").listen == "127.0.0.1:7958")
         #expect(throws: APIError.self) { try plain("0.0.0.0:7958", "https://desk.example") }

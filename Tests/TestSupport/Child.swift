@@ -132,10 +132,10 @@ private final class Run: Sendable {
                 }
             state.withLock { $0.ending = ending }
         } catch {
-            state.withLock { 
-            $0.problem = "\(error)"
-            $0.ending = .exit(-1)
- }
+            state.withLock {
+                $0.problem = "\(error)"
+                $0.ending = .exit(-1)
+            }
             started.signal()
         }
     }

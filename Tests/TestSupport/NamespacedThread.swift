@@ -88,8 +88,7 @@ public final class NamespacedThread: @unchecked Sendable {
     private static func unshare() throws {
         typealias Unshare = @convention(c) (CInt) -> CInt
         guard let symbol = dlsym(nil, "unshare") else { throw POSIXError(.ENOSYS) }
-        let (newMounts, newHostName, newNetwork): 
-        CInt = 0x0002_0000
+        let (newMounts, newHostName, newNetwork): CInt = 0x0002_0000
         CInt = 0x0400_0000
         CInt = 0x4000_0000
         let flags = newMounts | newHostName | newNetwork

@@ -67,10 +67,10 @@ public struct NotificationButton: Hashable, Sendable {
                 (Language.current.t("Give"), AnswerWord.give),
                 (Language.current.t("Decline"), .decline),
             ].map { label, answer in
-                button(label, .answer) { 
-                $0.answer = answer
-                $0.to = event.by?.member
- }
+                button(label, .answer) {
+                    $0.answer = answer
+                    $0.to = event.by?.member
+                }
             }
         case .blocked: return [take]
         case .fileUnreported: return [button(Language.current.t("Claim"), .claim) { _ in }]

@@ -37,10 +37,10 @@ struct SeatRegistry: Codable, Equatable, Sendable {
 
     /// Ends all of a seat's links and tokens.
     mutating func revoke(_ member: String) {
-        change(member) { 
-        $0.links = []
-        $0.tokens = []
- }
+        change(member) {
+            $0.links = []
+            $0.tokens = []
+        }
     }
 
     /// Ends a browser's token, and those of the CMS pages that it has signed in.

@@ -214,10 +214,10 @@ actor SeatTable {
     private func endMembership(
         of seat: SeatRegistry.Seat, _ daemon: SeatDaemon, _ view: HostWatch.View
     ) async throws {
-        let request = MemberRequest { 
-        $0.member = seat.member
-        $0.confirmed = true
- }
+        let request = MemberRequest {
+            $0.member = seat.member
+            $0.confirmed = true
+        }
         guard !view.isAdmin else { return _ = try await host.client.change(.remove, request) }
         let client = try await daemon.begin(with: arguments(view))
         await daemon.end()

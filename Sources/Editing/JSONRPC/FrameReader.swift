@@ -34,10 +34,10 @@ struct FrameReader {
     private var scanned = 0
 
     /// - Parameter limit: the size of the largest message, in bytes.
-    init(_ framing: Framing, limit: Int) { 
-    self.framing = framing
-    self.limit = limit
- }
+    init(_ framing: Framing, limit: Int) {
+        self.framing = framing
+        self.limit = limit
+    }
 
     mutating func append(_ bytes: some Collection<UInt8>) {
         buffer.removeFirst(exchange(&start, with: 0))
@@ -80,10 +80,10 @@ struct FrameReader {
                 guard count <= limit else { throw tooLarge }
             case .body(let count):
                 guard available >= count else { return nil }
-                defer { 
-                start = start + count
-                state = .header
- }
+                defer {
+                    start = start + count
+                    state = .header
+                }
                 return Data(buffer[start..<start + count])
             case .skipping(let count):
                 start += min(count, available)

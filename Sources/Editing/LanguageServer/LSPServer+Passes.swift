@@ -59,10 +59,10 @@ extension LSPServer {
 
     private func apply(_ event: Event) {
         ConflictStore(in: home.state).apply(event)
-        if event.name == .snapshot { 
-        hasReportedAbsence = false
-        askMessages = [:]
- }
+        if event.name == .snapshot {
+            hasReportedAbsence = false
+            askMessages = [:]
+        }
         let articles = (event.locks ?? []).map(\.article) + [event.article]
         let concerned = documents.values.filter {
             articles.contains($0.document.article)

@@ -88,7 +88,8 @@ package struct Scenario: Hashable, Sendable {
         let acts =
             work + work
             + Act.allCases.filter {
-                ![.upgradeDaemon, .reloadWindow, .revert, .merge].contains($0) && pick([true, false])
+                ![.upgradeDaemon, .reloadWindow, .revert, .merge].contains($0)
+                    && pick([true, false])
             }
         let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
         var machine = 0

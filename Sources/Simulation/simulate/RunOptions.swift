@@ -110,9 +110,9 @@ struct RunOptions: ParsableArguments {
         var random = SplitMix64(seed: options.seed ^ 0x6d69_7865)
         options.policy = Bool.random(using: &random) ? .advisory : .quorum
         switch Int.random(in: 0..<20, using: &random) {
-        case 0..<3: 
-        options.hasSessions = true
-        options.hasLines = true
+        case 0..<3:
+            options.hasSessions = true
+            options.hasLines = true
         case 3..<6: options.hasWriters = true
         case 6..<9: options.hasAgents = true
         case 9: options.hasHistory = true

@@ -12,18 +12,18 @@ import Testing
 
     init() async throws {
         ada = try await TestOffice("Ada King").machines[0]
-        try await ada.claim("front page") { 
-        $0.desk = "local news"
-        $0.title = "Blank"
- }
-        try await ada.claim("front+page") { 
-        $0.desk = "local+news"
-        $0.title = "Plus"
- }
-        try await ada.claim("match") { 
-        $0.desk = "sports desk"
-        $0.title = "Other"
- }
+        try await ada.claim("front page") {
+            $0.desk = "local news"
+            $0.title = "Blank"
+        }
+        try await ada.claim("front+page") {
+            $0.desk = "local+news"
+            $0.title = "Plus"
+        }
+        try await ada.claim("match") {
+            $0.desk = "sports desk"
+            $0.title = "Other"
+        }
     }
 
     private func titles(in response: String) -> [String] {

@@ -35,10 +35,10 @@ extension TestDaemon {
     }
 
     func takeNow(_ article: String) async throws {
-        try await perform(.take, article) { 
-        $0.confirmed = true
-        $0.now = true
- }
+        try await perform(.take, article) {
+            $0.confirmed = true
+            $0.now = true
+        }
     }
 
     /// Leaves an unseen notice for each article, which is then free.

@@ -91,7 +91,8 @@ import Testing
 
     @Test(arguments: [
         ("regatta.md", "sport"), ("sport/regatta.md", "."), ("Articles/sport/regatta.md", ".."),
-        ("weather", "."), ("news/regatta.md", ".."), ("./regatta.md", "."), ("../regatta.md", "sport"),
+        ("weather", "."), ("news/regatta.md", ".."), ("./regatta.md", "."),
+        ("../regatta.md", "sport"),
     ])
     func `the file itself and an unrelated id get no hint`(typed: String, directory: String)
         async throws

@@ -154,10 +154,10 @@ import Testing
         async throws
     {
         func recover(on machine: TestDaemon) async throws {
-            let request = MemberRequest { 
-            $0.code = office.recoveryCode
-            $0.confirmed = true
- }
+            let request = MemberRequest {
+                $0.code = office.recoveryCode
+                $0.confirmed = true
+            }
             _ = try await machine.request { try await $0.change(.recover, request) }
             await office.advance(by: .seconds(1))
         }

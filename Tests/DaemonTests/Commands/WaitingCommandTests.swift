@@ -58,10 +58,10 @@ import Vocabulary
         try await asking.prints("the daemon is back")
         await office.advance(by: .seconds(6))
         #expect(try await grace.lock(of: "mayor")?.line.map(\.who.editor) == ["Ada", "Linus"])
-        try await grace.perform(.answer, "mayor") { 
-        $0.answer = .later
-        $0.seconds = 600
- }
+        try await grace.perform(.answer, "mayor") {
+            $0.answer = .later
+            $0.seconds = 600
+        }
         try await asking.prints("will hand over")
         try await grace.release("mayor")
         let done = try await asking.result()
@@ -148,10 +148,10 @@ import Vocabulary
 
         let waiting = ada.spawn("ask", "mayor", "--wait")
         try await waiting.prints("number 1 in line")
-        try await grace.perform(.answer, "mayor") { 
-        $0.answer = .later
-        $0.seconds = 600
- }
+        try await grace.perform(.answer, "mayor") {
+            $0.answer = .later
+            $0.seconds = 600
+        }
         try await waiting.prints("will hand over")
         try await grace.release("mayor")
         let yes = try await waiting.result()

@@ -19,10 +19,11 @@ import Testing
         #expect(refusal?.description.contains("cannot verify your invite") == true)
         try await admin.request {
             try await $0.change(
-                .recover, MemberRequest { 
-                $0.code = office.recoveryCode
-                $0.confirmed = true
- })
+                .recover,
+                MemberRequest {
+                    $0.code = office.recoveryCode
+                    $0.confirmed = true
+                })
         }
         try await office.join("Noah", code: admin.client.invite().code)
     }

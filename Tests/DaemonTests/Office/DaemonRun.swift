@@ -58,7 +58,7 @@ final class DaemonRun: @unchecked Sendable {
             portWarnings: { [weak machine] in machine?.networkWarnings.withLock { $0 } ?? [] })
         let (listening, signal) = AsyncThrowingStream<Void, any Error>.makeStream()
         let api = LocalServer(
-            socketPath: location.socket, board: machine.board, 
+            socketPath: location.socket, board: machine.board,
             routes: newsroom.routes.map(requests.recording),
             logger: logger, eventLoop: network.loop
         ) { signal.finish() }

@@ -34,10 +34,10 @@ extension TestDaemon {
 
     /// Checks a save under the token and claim of this lock.
     func check(under lock: Lock) async throws -> CheckOutcome {
-        try await check(lock.article) { 
-        $0.token = lock.token
-        $0.claim = lock.claim
- }.outcome
+        try await check(lock.article) {
+            $0.token = lock.token
+            $0.claim = lock.claim
+        }.outcome
     }
 
     /// The events of one name with which a new stream begins.

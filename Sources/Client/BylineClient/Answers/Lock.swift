@@ -27,11 +27,11 @@ public struct SeenBy: Codable, Hashable, Sendable {
     public let lowerBound: Bool?
 
     /// Creates an exact count: `count` of `of` members.
-    public init(count: Int, of: Int) { 
-    self.count = count
-    self.of = of
-    lowerBound = nil
- }
+    public init(count: Int, of: Int) {
+        self.count = count
+        self.of = of
+        lowerBound = nil
+    }
 
     /// Creates a lower bound: at least `count` of `of` members.
     public init(atLeast count: Int, of: Int) {

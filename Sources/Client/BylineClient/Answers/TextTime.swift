@@ -10,11 +10,11 @@ public struct TextTime: Codable, Hashable, Sendable {
     /// In a list of sentences, the index of the one that names it.
     public package(set) var sentence: Int?
 
-    package init(_ at: Timestamp, length: Int) { 
-    self.at = at
-    offset = 0
-    self.length = length
- }
+    package init(_ at: Timestamp, length: Int) {
+        self.at = at
+        offset = 0
+        self.length = length
+    }
 
     /// Returns the sentence with the time in this process's time zone.
     public func localize(_ text: String, now: Timestamp) -> String {

@@ -7,10 +7,10 @@ public struct DeviceRequest: Codable, Hashable, Sendable {
     public let own: Bool?
 
     /// Creates a request.
-    public init(member: String, own: Bool = true) { 
-    self.member = member
-    self.own = own
- }
+    public init(member: String, own: Bool = true) {
+        self.member = member
+        self.own = own
+    }
 }
 
 extension DaemonClient {

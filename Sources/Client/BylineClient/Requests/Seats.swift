@@ -61,10 +61,10 @@ package struct SeatRequest: Codable, Hashable, Sendable {
     /// An invite code, with which a host that is not an admin adds a seat.
     package let code: String?
 
-    package init(name: String, code: String? = nil) { 
-    self.name = name
-    self.code = code
- }
+    package init(name: String, code: String? = nil) {
+        self.name = name
+        self.code = code
+    }
 }
 
 /// A link that signs one browser in to a seat.

@@ -77,7 +77,8 @@ struct ArticleHints {
         let words = CommandLine.arguments.dropFirst()
         var command = ["byline"] + words.map(\.quotedForShell)
         // The first word is the command, which may be spelled like the article.
-        if let index = words.dropFirst().firstIndex(of: typed.argument), let meant = named.first?.0 {
+        if let index = words.dropFirst().firstIndex(of: typed.argument), let meant = named.first?.0
+        {
             command[index] = meant.quotedForShell
         }
         let risk = use == .claims && !typed.isInFolder ? ", so this locks no file" : ""

@@ -50,10 +50,11 @@ struct GiveCommand: AsyncParsableCommand {
         if all {
             let heir = article
             return try await AllHeldArticles.perform(
-                .give, LockRequest { 
-                $0.to = heir
-                $0.note = note
- }, through: daemon)
+                .give,
+                LockRequest {
+                    $0.to = heir
+                    $0.note = note
+                }, through: daemon)
         }
         try await daemon.perform(.give, daemon.home.articleID(of: article)) {
             $0.to = member

@@ -27,11 +27,6 @@ struct DetachedEditor {
     let id: String
     private let start = ContinuousClock.now
 
-    init(command: [String], id: String) { 
-    self.command = command
-    self.id = id
- }
-
     /// The warning for a command that has just ended successfully; nil if its work seems finished.
     func warning(about article: String, hasLeftProcesses: Bool) -> String? {
         guard start.duration(to: .now) < CommandLimits.launcher else { return nil }

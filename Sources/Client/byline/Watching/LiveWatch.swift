@@ -29,11 +29,6 @@ struct LiveWatch {
         }
     }
 
-    init(client: DaemonClient, desk: String?) {
-        self.client = client
-        self.desk = desk
-    }
-
     func run() async throws {
         // Contact the daemon before switching screens, so that an error stays visible.
         var view = NewsroomView()

@@ -37,10 +37,10 @@ extension LockLayer {
     private func articlesClaimedByHand(in command: Command) -> [ArticleID] {
         var articles = command.requirements.article.map { [$0] } ?? []
         var details = command.claimDetails
-        if case .claimAll(let all, let common, _) = command { 
-        articles = all
-        details = common
- }
+        if case .claimAll(let all, let common, _) = command {
+            articles = all
+            details = common
+        }
         guard let details = details.map(sessionTable.attributed), details.agent == nil,
             details.resumes == nil
         else { return [] }

@@ -1,6 +1,6 @@
 public import Replication
 
-/// Selectors for the claims, lines and sessions. The daemon uses them instead of the layers' tables.
+/// Selectors for the claims, lines and sessions. The daemon uses them, not the layers' tables.
 extension NewsroomState {
     // MARK: Claims
 

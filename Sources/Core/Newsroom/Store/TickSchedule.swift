@@ -34,9 +34,9 @@ public struct TickSchedule: Hashable, Sendable {
             lastWork = now
         }
         switch timed.action {
-        case .tick: 
-        lastTick = now
-        timer = .never
+        case .tick:
+            lastTick = now
+            timer = .never
         // After anything else, such as a claim, a tick would delay work that people wait for.
         case .datagram(.beacons, _):
             let isBeaconDue = lastTick < beaconDue && beaconDue <= now

@@ -133,11 +133,11 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
             // NIO's parser reads nothing after a request for another protocol, even a declined one.
             let isUpgrade = request.method == .CONNECT || request.headers.contains(name: "upgrade")
             let goesOn = request.isKeepAlive && request.version == .http1_1 && !isUpgrade
-            if !goesOn { 
-            isEnding = true
-            waiting = []
-            reading = nil
- }
+            if !goesOn {
+                isEnding = true
+                waiting = []
+                reading = nil
+            }
             if isEnding, waiting.isEmpty {
                 head.headers.replaceOrAdd(name: "Connection", value: "close")
             }

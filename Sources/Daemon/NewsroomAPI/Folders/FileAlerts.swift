@@ -115,7 +115,8 @@ final class FileAlerts: Sendable {
     /// Keeps the note that came with an article which she was given, until she has read it. After a
     /// release, the program that claims the file reports the note.
     func keepNote(of gift: Event, in state: NewsroomState) {
-        guard gift.name == .given, let lock = gift.lock, lock.holder.isSelf, lock.holder.agent == nil,
+        guard gift.name == .given, let lock = gift.lock, lock.holder.isSelf,
+            lock.holder.agent == nil,
             lock.handover?.note != nil
         else { return }
         let note = Event(.fileNote, gift.text, of: lock.article) {

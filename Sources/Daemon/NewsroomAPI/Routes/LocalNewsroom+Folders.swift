@@ -116,7 +116,8 @@ extension LocalNewsroom {
                     holdersWrite: alert.holdersWrite)
             }
             if let overwrite, folders.alerts.update(with: event, overwrite) { return event }
-            folders.alerts.add(event, overwrite: overwrite, endsWhenRead: alert.endsWhenRead == true)
+            folders.alerts.add(
+                event, overwrite: overwrite, endsWhenRead: alert.endsWhenRead == true)
             publish(event)
             return event
         }

@@ -60,7 +60,8 @@ extension Views {
     /// Describes the text's state since a loss: whether unsaved changes remain on this machine, and
     /// who has saved it since.
     func aftermath(of notice: Notice) -> String {
-        guard let mine = state.claim(of: notice.article, by: state.member), mine.id == notice.claim, !mine.isHeld
+        guard let mine = state.claim(of: notice.article, by: state.member), mine.id == notice.claim,
+            !mine.isHeld
         else { return "" }
         let saved = laterSave(than: mine).map { "\($0.by) has saved \($0.what) since" }
         guard mine.isUnsaved else { return saved.map { "; " + $0 } ?? "" }
@@ -81,7 +82,7 @@ extension Views {
         }
         // order-free: a maximum
         let last = state.contests[mine.article]?.contenders.values.map(\.claim)
-        .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
+            .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
         return last.map { (holder($0.member), "it") }
     }
 

@@ -66,10 +66,10 @@ public final class Journal: Sendable {
             guard isDiskFull(path) || StorageError(error, path: path) == .full(path: path) else {
                 throw .journal(path: path, reason: Journal.reason(of: error))
             }
-            state.withLock { 
-            $0.isRetryPending = true
-            $0.isFailureReported = true
- }
+            state.withLock {
+                $0.isRetryPending = true
+                $0.isFailureReported = true
+            }
             onFailure(.journalFull(path: path))
             scheduleRetry()
         }

@@ -3,18 +3,15 @@ internal import Glibc
 /// A unicast route of the kernel. Addresses are 4 or 16 bytes in network order.
 struct KernelRoute: Equatable {
     /// `RTA_DST`, `RTA_OIF` and `RTA_GATEWAY` (linux/rtnetlink.h).
-    private static let (destinationKey, interfaceKey, gatewayKey): 
-    UInt16 = 1
-    UInt16 = 4
-    UInt16 = 5
+    private static let destinationKey: UInt16 = 1
+    private static let interfaceKey: UInt16 = 4
+    private static let gatewayKey: UInt16 = 5
     /// `RTA_MULTIPATH`, and `RTA_VIA` for a next hop of another address family.
-    private static let (multipathKey, viaKey): 
-    UInt16 = 9
-    UInt16 = 18
+    private static let multipathKey: UInt16 = 9
+    private static let viaKey: UInt16 = 18
     /// `RTN_UNICAST` and `RT_TABLE_MAIN`.
-    private static let (unicastType, mainTable): 
-    UInt8 = 1
-    UInt8 = 254
+    private static let unicastType: UInt8 = 1
+    private static let mainTable: UInt8 = 254
 
     let destination: [UInt8]
     /// The prefix length in bits, 0 for a default route.

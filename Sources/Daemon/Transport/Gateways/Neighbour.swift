@@ -4,10 +4,9 @@ internal import Glibc
 /// link-layer address. A failed or incomplete entry has none.
 struct Neighbour {
     /// `NDA_DST`, `NDA_LLADDR` and `NDA_CACHEINFO` (linux/neighbour.h).
-    private static let (addressKey, linkAddressKey, cacheKey): 
-    UInt16 = 1
-    UInt16 = 2
-    UInt16 = 3
+    private static let addressKey: UInt16 = 1
+    private static let linkAddressKey: UInt16 = 2
+    private static let cacheKey: UInt16 = 3
     /// `NUD_NOARP` and `NUD_PERMANENT`: the kernel never confirms such entries.
     private static let staticStates: UInt16 = 0x40 | 0x80
     /// `NUD_PROBE`.

@@ -43,9 +43,8 @@ enum RouteNetlink {
     /// The size of `struct nlmsghdr`.
     private static let messageHeaderBytes = 16
     /// `NLM_F_REQUEST` and `NLM_F_DUMP`.
-    private static let (requestFlag, dumpFlags): 
-    UInt16 = 0x1
-    UInt16 = 0x300
+    private static let requestFlag: UInt16 = 0x1
+    private static let dumpFlags: UInt16 = 0x300
     /// `NLMSG_MIN_TYPE`: lower types report an error, or end a dump.
     private static let firstDataType: UInt16 = 0x10
 

@@ -128,8 +128,7 @@ final class MulticastSocket {
         _ descriptor: borrowing Descriptor
     ) throws(TransportError) {
         // struct sock_filter and struct sock_fprog (linux/filter.h): BPF_RET, accepting any length.
-        let acceptAll: 
-        UInt16 = 6
+        let acceptAll: UInt16 = 6
         UInt8 = 0
         UInt8 = 0
         UInt32 = .max

@@ -23,12 +23,12 @@ struct SingleStatementEnvelope {
         case .entries(let all) where all.count == 1:
             kind = .entry
             statement = all[0].payload.statement
-        case .beacons(let all) where all.count == 1: 
-        kind = .beacon
-        statement = all[0].statement
-        case .acks(let all) where all.count == 1: 
-        kind = .ack
-        statement = all[0].statement
+        case .beacons(let all) where all.count == 1:
+            kind = .beacon
+            statement = all[0].statement
+        case .acks(let all) where all.count == 1:
+            kind = .ack
+            statement = all[0].statement
         default: return nil
         }
         guard Self.sizes.contains(statement.content.count),

@@ -128,10 +128,10 @@ final class Setup: Service {
         } catch {
             throw APIError(.failed, "\(error)")
         }
-        state.withLock { 
-        $0.progress = Progress(founded: founded)
-        $0.isReplacing = false
- }
+        state.withLock {
+            $0.progress = Progress(founded: founded)
+            $0.isReplacing = false
+        }
         // The last step reports a failure.
         try? await helper.perform(.install)
         return progress()
@@ -213,9 +213,9 @@ final class Setup: Service {
         } catch {
             progress.problem = JoinProblem(error)
         }
-        state.withLock { [progress] in 
-        $0.progress = progress
-        $0.lastUse = .now
- }
+        state.withLock { [progress] in
+            $0.progress = progress
+            $0.lastUse = .now
+        }
     }
 }

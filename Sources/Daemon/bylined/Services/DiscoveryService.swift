@@ -121,10 +121,10 @@ final class DiscoveryService: Service, Sendable {
 
     private func start(_ mode: DiscoveryMode) {
         let formerTag = storedTag(DatedTag.former)
-        backlog.withLock { 
-        $0.formerTag = formerTag
-        $0.moved = []
- }
+        backlog.withLock {
+            $0.formerTag = formerTag
+            $0.moved = []
+        }
         let discovery = Discovery(
             mode: mode,
             advertisement: Advertisement(

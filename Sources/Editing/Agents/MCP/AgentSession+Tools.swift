@@ -178,10 +178,10 @@ extension AgentSession {
         defer { waits[call] = nil }
         while waits[call] != nil {
             let session = try await open()
-            let request = LockRequest { 
-            $0.session = session
-            $0.note = arguments.text("note")
- }
+            let request = LockRequest {
+                $0.session = session
+                $0.note = arguments.text("note")
+            }
             // Repeating the request keeps the place in line.
             let answer = try await client.perform(.wait, article, request)
             guard waits[call] != nil else {
@@ -280,10 +280,10 @@ extension AgentSession {
         var permission = try await observe(
             .asksToWrite(claim: lock.claim, revision: revision), arguments)
         if permission == nil {
-            let request = LockRequest { 
-            $0.claim = lock.claim
-            $0.revision = revision
- }
+            let request = LockRequest {
+                $0.claim = lock.claim
+                $0.revision = revision
+            }
             let outcome = try await client.check(arguments.article, request).outcome
             permission = outcome == .current ? .granted : .unconfirmed(outcome)
         }

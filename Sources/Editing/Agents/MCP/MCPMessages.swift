@@ -93,10 +93,10 @@ struct MCPResult: Encodable {
         resultType = "complete"
         meta = ["io.modelcontextprotocol/serverInfo": .byline]
         // The tools change only with an upgrade.
-        if tools != nil || supportedVersions != nil { 
-        ttlMs = 3_600_000
-        cacheScope = "public"
- }
+        if tools != nil || supportedVersions != nil {
+            ttlMs = 3_600_000
+            cacheScope = "public"
+        }
     }
 
     mutating func describeServer() {

@@ -80,10 +80,10 @@ extension DocumentRunner {
             records.merges = services.conflicts.conflict(of: article)?.merges ?? []
             return .lookedUp(records)
         case .check(let claim, let revision):
-            let body = LockRequest { 
-            $0.claim = claim
-            $0.revision = revision
- }
+            let body = LockRequest {
+                $0.claim = claim
+                $0.revision = revision
+            }
             return .checked(try await client.check(article, body).outcome)
         case .claim(let context, let isExplicit):
             body.context = context
@@ -95,10 +95,10 @@ extension DocumentRunner {
             body.revision = save.revision
             body.base = save.base
             body.changes = remaining
-            if let claim = save.claim { 
-            body.claim = claim
-            body.session = nil
- }
+            if let claim = save.claim {
+                body.claim = claim
+                body.session = nil
+            }
             let answer = try await client.saved(article, body)
             if answer.outcome == .saved {
                 services.log(

@@ -30,7 +30,9 @@ extension Document {
         if let buffer { buffer.isInColleaguesWay } else { false }
     }
 
-    package var isBehindFile: Bool { if let buffer { buffer.isBehindFile } else { revision != nil } }
+    package var isBehindFile: Bool {
+        if let buffer { buffer.isBehindFile } else { revision != nil }
+    }
 
     /// What colleagues see as the context of this buffer's lock.
     package var reporterContext: JSONValue { buffer?.context ?? Lock.reporterContext }

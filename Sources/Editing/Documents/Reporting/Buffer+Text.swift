@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// Compares the text that a program reports with the file, to tell changes, saves and reloads apart.
+/// Compares a program's text with the file, to tell changes, saves and reloads apart.
 extension Buffer {
     private var matchesFile: Bool { text.id != nil && text.id == file.content?.text }
 

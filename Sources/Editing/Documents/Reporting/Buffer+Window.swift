@@ -54,7 +54,9 @@ extension Buffer {
             if file.missingSave != nil, !window.ignoresWarnings { return .missingSave }
             // On a share, only one window can be editable. Give way to a colleague who opened
             // later.
-            if !isMine, let earlier = window.earlierViewers, !earlier.isSuperset(of: newsroom.viewers) {
+            if !isMine, let earlier = window.earlierViewers,
+                !earlier.isSuperset(of: newsroom.viewers)
+            {
                 return .laterViewer
             }
         }
@@ -186,7 +188,8 @@ extension Buffer {
     private func canAnswerSave(askedAt since: Duration) -> Bool {
         // Just after a wake, the daemon is about to learn whether a colleague has the document.
         let lock = newsroom.lock ?? file.claim.held
-        let isVerified = if let lock { lock.isEditorsOwn && lock.state != .unverified } else { false }
+        let isVerified =
+            if let lock { lock.isEditorsOwn && lock.state != .unverified } else { false }
         let expectsNoNews = isVerified || newsroom.isOffline
         let maySave = file.claim.isConfirmed && expectsNoNews
         let isDecided = refusal != nil || maySave

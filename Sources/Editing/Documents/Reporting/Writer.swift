@@ -146,6 +146,7 @@ struct Writer: DocumentRole {
         let isHeld = file.history.records?.lock?.holder.isSelf == true
         file.keep(file.content, because: isHeld ? .saved : .conflicting)
         let time = Timestamp(since1970: now.wall).milliseconds
-        _ = file.send(.save(Save(revision: revision, base: reportedBase, time: time), remaining: nil))
+        _ = file.send(
+            .save(Save(revision: revision, base: reportedBase, time: time), remaining: nil))
     }
 }

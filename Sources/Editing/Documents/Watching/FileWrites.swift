@@ -69,7 +69,9 @@ struct FileWrites: Sendable {
 
     mutating func updateChange(author: WriteAuthor) { change?.author = author }
 
-    mutating func updateChange(isCheckout: Bool) { change?.git = isCheckout ? .checkout : .noCheckout }
+    mutating func updateChange(isCheckout: Bool) {
+        change?.git = isCheckout ? .checkout : .noCheckout
+    }
 
     mutating func updateChange(newName: NewName?) { change?.newName = .some(newName) }
 

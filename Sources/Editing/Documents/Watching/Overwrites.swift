@@ -63,7 +63,8 @@ extension Watcher {
                 file.recordedSaves.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
             else { continue }
             file.storeConflict(
-                file.text(replaced), file.text(notice.revision, by: TextAuthor(sender), from: notice.base))
+                file.text(replaced),
+                file.text(notice.revision, by: TextAuthor(sender), from: notice.base))
             file.alert(.replaced(revision: replaced, by: sender))
         }
         return .done

@@ -62,7 +62,8 @@ extension Watcher {
             file.history.records?.lock == nil, file.history.records?.revert == file.stamp
         else { return .done }
         file.history.restart = nil
-        file.queueSave(of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
+        file.queueSave(
+            of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
         file.claim.save?.isRevert = true
         file.scanAgain(within: DocumentLimits.busyPause)
         return .done

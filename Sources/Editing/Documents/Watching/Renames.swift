@@ -110,7 +110,8 @@ extension Watcher {
             file.emit(
                 .transfer(
                     Transfer(
-                        name: name, programs: [program], leftBehind: isRenamedBack ? nil : file.article))
+                        name: name, programs: [program],
+                        leftBehind: isRenamedBack ? nil : file.article))
             )
         }
     }

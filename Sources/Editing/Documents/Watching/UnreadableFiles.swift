@@ -130,6 +130,7 @@ extension Watcher {
     mutating func keepAndQueueLastSave(_ content: FileContent?) {
         guard let content, let claim = file.history.records?.lock?.claim else { return }
         let isKept = file.keep(content, because: .saved)
-        file.queueSave(of: content.revision, from: nil, under: claim, isKept: isKept, isByProgram: false)
+        file.queueSave(
+            of: content.revision, from: nil, under: claim, isKept: isKept, isByProgram: false)
     }
 }

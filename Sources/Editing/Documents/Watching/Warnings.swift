@@ -21,8 +21,7 @@ extension Watcher {
     }
 
     mutating func warnOfStaleCopy() -> Progress {
-        if let awaited = notices.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival
-        {
+        if let awaited = notices.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival {
             notices.stopExpecting()
         }
         guard notices.due.contains(.staleCopy), writes.change == nil,
@@ -58,7 +57,8 @@ extension Watcher {
             if absence > DocumentLimits.daemonRestart { watchedLock.show(.nothing) }
             return .done
         }
-        let ended = if case .ended(_, let since) = watchedLock.shown { since } else { now.monotonic }
+        let ended =
+            if case .ended(_, let since) = watchedLock.shown { since } else { now.monotonic }
         watchedLock.show(.ended(shown, since: ended))
         file.scanAgain(within: DocumentLimits.pollPause)
         guard file.lookUp() == .done else { return .waiting }
@@ -113,7 +113,8 @@ extension Watcher {
     /// it, with the time. This machine may have been asleep for as long as she held it.
     private func successor(of program: MarkedProgram) -> (Holder, Timestamp)? {
         if let lock = newsroom.colleaguesLock { return (lock.holder, lock.since) }
-        guard let last = isMine ? lock?.lastRevision : file.lastSave, !last.by.isSelf, last.isOfFile,
+        guard let last = isMine ? lock?.lastRevision : file.lastSave, !last.by.isSelf,
+            last.isOfFile,
             last.revision != program.base, let marker = program.signs.markerStamp,
             last.at.since1970 > marker.changed
         else { return nil }

@@ -198,7 +198,8 @@ struct Watcher: DocumentRole {
             stamp.changed - start < DocumentLimits.quickSave
         else { return }
         let isKept = file.keep(file.content, because: .saved)
-        file.queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept, isByProgram: false)
+        file.queueSave(
+            of: revision, from: nil, under: lock.claim, isKept: isKept, isByProgram: false)
     }
 
     /// Records what the editor has saved while the watcher was restarting.

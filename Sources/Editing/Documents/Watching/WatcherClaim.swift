@@ -63,7 +63,8 @@ extension Watcher {
         notices.forget(.failingClaim)
         guard file.claim.session != .none else { return .done }
         if !file.claim.isHeld,
-            watchedLock.keepsSession(under: lock, endedTenure: file.claim.endedTenure, at: now.monotonic)
+            watchedLock.keepsSession(
+                under: lock, endedTenure: file.claim.endedTenure, at: now.monotonic)
         {
             return .done
         }

@@ -171,11 +171,14 @@ extension Watcher {
         if facts.predatesHandover { file.keep(file.content, because: .opened) }
         // A colleague held the article at the last contact. Keep this unknown text, because the
         // editor may have saved it in a program that leaves no marker.
-        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote, !file.isKnown(revision) {
+        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote,
+            !file.isKnown(revision)
+        {
             file.keep(file.content, because: .conflicting)
         }
         file.compareWithHistory()
-        guard let awaited = notices.awaitedSave?.save, file.revisions != nil, file.missingSave == nil
+        guard let awaited = notices.awaitedSave?.save, file.revisions != nil,
+            file.missingSave == nil
         else {
             return
         }

@@ -36,10 +36,10 @@ struct ReaderSearch {
             // A read-only LibreOffice closes the file as soon as it has loaded it.
             candidates = LocalProcess.all.filter { $0.executable.hasPrefix("soffice") }
         }
-        if due.map({ $0 <= context.now }) == true { 
-        due = nil
-        candidates = LocalProcess.all
- }
+        if due.map({ $0 <= context.now }) == true {
+            due = nil
+            candidates = LocalProcess.all
+        }
         let found = candidates.filter { process in
             guard !Self.backgroundPrograms.contains(where: process.executable.contains),
                 !Self.reportsItself(process, notes)

@@ -112,7 +112,8 @@ final class SimulatedClient {
         case .alert(let alert):
             if office.bug == .noTextIsLost, alert.event == .fileChanged { break }
             machine.show(alert, about: name)
-        case .send, .broadcast, .reportActivity, .moveClaim, .leaseLock, .endLease: queue.append(effect)
+        case .send, .broadcast, .reportActivity, .moveClaim, .leaseLock, .endLease:
+            queue.append(effect)
         case .findName, .transfer, .blockSave, .unblockSave, .permit, .permitSave, .yield:
             return shell(effect)
         }

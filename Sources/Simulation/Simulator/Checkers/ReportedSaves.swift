@@ -55,9 +55,9 @@ final class ReportedSaves: Checker {
             article = saved
             report = save.changes
             saves.insert(Save(member: host.member, article: article, revision: save.revision))
-        case .reportChanges(let changed, let changes): 
-        article = changed
-        report = changes
+        case .reportChanges(let changed, let changes):
+            article = changed
+            report = changes
         default: return
         }
         typing[host.index] = typing[host.index]?.filter {

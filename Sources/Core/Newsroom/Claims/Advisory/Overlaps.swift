@@ -91,7 +91,8 @@ extension ClaimLayer {
         guard let news = overlaps.takeNews(of: mine.article) else { return }
         for release in news.releases
         where isOverlap(release, with: mine) && !wasReleased(release, before: mine) {
-            guard overlaps.told(about: mine.article)[release.member] != release.origin.lamport else {
+            guard overlaps.told(about: mine.article)[release.member] != release.origin.lamport
+            else {
                 continue
             }
             report(release, as: .overlapReported, &out)

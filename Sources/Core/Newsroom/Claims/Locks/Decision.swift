@@ -88,7 +88,8 @@ extension ClaimLayer {
         }
         guard before.wasMadeCutOff, !claim.wasMadeCutOff,
             let contenders = lockTable.contests[claim.article]?.contenders.values,
-            contenders.contains(where: { $0.claim.member != claim.member && $0.claim.wasMadeCutOff })
+            contenders.contains(where: { $0.claim.member != claim.member && $0.claim.wasMadeCutOff }
+            )
         else { return }
         cutOffTies.insert(tenureOf: claim)
     }

@@ -45,8 +45,8 @@ struct GiftQuota: Hashable, Sendable {
         }
     }
 
-    mutating func forget(_ member: MemberID) { 
-    gifts[member] = nil
-    possibleGifts[member] = nil
- }
+    mutating func forget(_ member: MemberID) {
+        gifts[member] = nil
+        possibleGifts[member] = nil
+    }
 }

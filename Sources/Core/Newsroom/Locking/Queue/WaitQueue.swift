@@ -97,11 +97,11 @@ public struct WaitQueue: Hashable, Sendable {
 
     /// Deletes this member's waits and answers, and returns the records to persist.
     mutating func forgetOwn() -> [Record] {
-        defer { 
-        waits = [:]
-        waiters = [:]
-        ownAnswers = [:]
- }
+        defer {
+            waits = [:]
+            waiters = [:]
+            ownAnswers = [:]
+        }
         return waits.keys.sorted().map { .forgetOwnWish($0) }
             + undeliveredAnswers.map { .forgetOwnAnswer($0.article, $0.asker) }
     }

@@ -20,11 +20,11 @@ struct BallotScheduler: Hashable, Sendable {
     }
 
     /// Resets the schedule when there is nothing left to decide.
-    mutating func reset() { 
-    next = nil
-    round = 0
-    joined = [:]
- }
+    mutating func reset() {
+        next = nil
+        round = 0
+        joined = [:]
+    }
 
     /// Returns whether to start a ballot now. `turn` is the number of voters that should start one
     /// first.

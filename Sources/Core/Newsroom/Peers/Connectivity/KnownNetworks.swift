@@ -72,10 +72,10 @@ struct KnownNetworks: Hashable, Sendable {
     mutating func endSurvey(with result: NetworkSurvey, at now: Moment) {
         guard isSurveyPending else { return }
         isSurveyPending = false
-        if !isSurveyOutdated { 
-        survey = result
-        surveyed = now
- }
+        if !isSurveyOutdated {
+            survey = result
+            surveyed = now
+        }
     }
 
     private var knownGateways: [NetworkSurvey.Gateway] {

@@ -213,10 +213,10 @@ public struct FailureDetector: Hashable, Sendable {
     ) -> Changes {
         var changes = Changes()
         if saysGoodbye, !ownSeats.contains(other) { hasNetworkChanged = false }
-        watch.update(other) { 
-        $0.isDown = true
-        $0.hasClosedLink = false
- }
+        watch.update(other) {
+            $0.isDown = true
+            $0.hasClosedLink = false
+        }
         setGone(other, since: now, &changes)
         updateVerified(roster, at: now)
         return changes
@@ -272,10 +272,10 @@ public struct FailureDetector: Hashable, Sendable {
         isVerified = isVerified && !isAtStake
         watch.scheduleScan()
         for other in peers.keys.sorted() {
-            watch.update(other) { 
-            $0.goneSince = nil
-            $0.isDown = false
- }
+            watch.update(other) {
+                $0.goneSince = nil
+                $0.isDown = false
+            }
         }
         lapsed = []
         changes.affectsAllLocks = true

@@ -4,7 +4,7 @@ import Testing
 import Web
 
 /// Runs the JavaScript tests of `byline-redux.js`.
-@Suite(.timeLimit(.minutes(5))) struct ReduxModuleTests {
+@Suite struct ReduxModuleTests {
     @Test(
         "the tests of byline-redux pass, with the real Redux",
         .enabled(if: NodeJS.runsTests(needing: ["redux"]), "needs Node 18 or later and node-redux"))
@@ -14,12 +14,13 @@ import Web
         let tests = try FileManager.default.contentsOfDirectory(atPath: folder)
             .filter { $0.hasSuffix(".test.mjs") }.map { "\(folder)/\($0)" }
         try #require(!tests.isEmpty)
-        // `timeout` also terminates the process of each test file.
-        let run = try await Command(["timeout", "240", "node", "--test"] + tests).result()
+        // The runner limits each test. A limit for all of them would fail on a busy machine.
+        let runner = "\(folder)/../../../scripts/test.d/node-tests"
+        let run = try await Command([runner] + tests).result()
         #expect(run.status == 0, "\(run.output)\(run.errors)")
     }
 
-    @Test(.enabled(if: NodeJS.runsTests(), "needs Node 18 or later"))
+    @Test(.timeLimit(.minutes(5)), .enabled(if: NodeJS.runsTests(), "needs Node 18 or later"))
     func `the two served files are all that a socket needs`() async throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)

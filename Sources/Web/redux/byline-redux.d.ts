@@ -222,6 +222,7 @@ export function emitAction<Creator extends (...values: any[]) => any>(actionCrea
  * 1,000 actions of 24 hours. A page that stays open or persists the slice remembers more, and then differs from a new one.
  *
  * - A late action replays the later ones, so the reducer must be pure: ids and times belong in the action.
+ * - Each run of the reducer gets its own copy of the action's plain objects and arrays, and may change that copy.
  * - An action for which the reducer throws is skipped, with one warning in the console, and tried at each replay.
  * - During a burst of late actions, `present` waits for its end, which is 0.1 s after the last one.
  * - It applies an optimistic action only when the daemon has confirmed it.

@@ -35,6 +35,35 @@ test("an action that throws is skipped with one warning, and tried again at each
   assert.match(warn.mock.calls[0].arguments[0], /skips incremented \(4-a\).*TypeError/);
 });
 
+test("a reducer may change a payload, although the state that gets it is frozen", () => {
+  const reducer = converge((tasks = [], { type, payload }) => {
+    if (type !== "added") return tasks;
+    // As in Redux Toolkit, a new item is the payload itself, and is frozen with the result.
+    const [task] = payload.tasks;
+    task.number = tasks.length + 1;
+    return [...tasks, Object.freeze(task)];
+  });
+  const added = (member, stamp) => emitted(member, stamp, 0, { type: "added", payload: { tasks: [{ member }] } });
+  for (const actions of [[added("a", 1), added("b", 2)], [added("b", 2), added("a", 1)]]) {
+    const { present, log } = reduceAll(reducer, actions);
+    assert.deepEqual(present, [{ member: "a", number: 1 }, { member: "b", number: 2 }]);
+    assert.deepEqual(log, [added("a", 1), added("b", 2)]);
+  }
+});
+
+test("the reducer's copy of an action keeps its cycles, functions, instances and unusual keys", () => {
+  const payload = Object.assign(JSON.parse('{"__proto__": {"isAdmin": true}}'), {
+    callback() {}, date: new Date(0), index: Object.create(null), items: [],
+  });
+  payload.items.push(payload);
+  const action = { ...said(payload), meta: { byline: { local: true, sequence: 1 } } };
+  const [copy] = convergeOptimistically(list)(undefined, action).present;
+  assert.deepEqual(copy, payload);
+  const shared = ["callback", "date", "index", "items", "__proto__"].filter((key) => copy[key] === payload[key]);
+  assert.deepEqual(shared, ["callback", "date"]);
+  assert.equal(copy.items[0], copy);
+});
+
 test("a clock that jumps two days ahead makes no action count twice", () => {
   const window = [emitted("a", 1), emitted("b", 2), emitted("b", 3, 48)];
   const state = persisted(reduceAll(converge(list), window));

@@ -3,7 +3,7 @@
 import { addToFolded, addToLog, countExpired, inferFolded } from "./action-log.js";
 import { events, signals } from "./actions.js";
 import { Checkpoints } from "./checkpoints.js";
-import { warnDeveloper } from "./details.js";
+import { isObject, warnDeveloper } from "./details.js";
 
 /** @import { EmittedAction, Reducer } from "../byline-redux.js" */
 /** @import { Folded } from "./action-log.js" */
@@ -84,12 +84,13 @@ class Convergence {
   }
 
   /**
-   * Skips an action for which the reducer throws, as every other page does.
+   * Skips an action for which the reducer throws, as every other page does. The reducer gets a copy, because
+   * Redux Toolkit freezes a payload that enters the state, and a replay must find the action unchanged.
    * @type {(state: State, action: any) => State}
    */
   #step = (state, action) => {
     try {
-      return this.#reduce(state, action);
+      return this.#reduce(state, copyPlainData(action));
     } catch (error) {
       // An unconfirmed action has no id, and is reported once it has one.
       const { id } = action.meta.byline;
@@ -133,6 +134,25 @@ class Convergence {
     this.#checkpoints.set(log, checkpoints.afterFolding(log, base));
     return { ...slice, base, log, folded: addToFolded(slice.folded, expired) };
   }
+}
+
+/**
+ * Copies arrays and plain objects, and shares all other values. An optimistic action can have functions and
+ * instances of classes, which `structuredClone` would refuse or break.
+ * @param {any} value
+ * @param {Map<object, object>} [copies] by their originals, for cycles
+ * @returns {any}
+ */
+function copyPlainData(value, copies = new Map()) {
+  if (!isObject(value)) return value;
+  if (copies.has(value)) return copies.get(value);
+  const prototype = Object.getPrototypeOf(value);
+  if (![Object.prototype, Array.prototype, null].includes(prototype)) return value;
+  // Unlike an assignment, spreading keeps a key named `__proto__` as data.
+  const copy = Array.isArray(value) ? value.slice() : Object.setPrototypeOf({ ...value }, prototype);
+  copies.set(value, copy);
+  for (const key of Object.keys(copy)) copy[key] = copyPlainData(copy[key], copies);
+  return copy;
 }
 
 /** @type {(action: any) => EmittedAction[]} */

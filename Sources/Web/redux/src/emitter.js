@@ -143,12 +143,12 @@ export class Emitter {
     for (const caller of [...this.#outbox.map((one) => one.caller), ...this.#awaited.values()]) caller.expire();
   }
 
-  /** @param {EmittedAction} received */
-  receive(received) { safely(() => this.#deliver(received)); }
+  /** @param {EmittedAction} received from the stream, after its snapshot */
+  receive(received) { safely(() => this.#deliver(markOwnAsNew(received))); }
 
   /** @param {EmittedAction[]} actions */
   receiveSnapshot(actions) {
-    this.#bursts.duringSnapshot(actions.length, () => actions.forEach((action) => this.receive(action)));
+    this.#bursts.duringSnapshot(actions.length, () => actions.forEach((action) => safely(() => this.#deliver(action))));
   }
 
   /**
@@ -223,6 +223,16 @@ export class Emitter {
     this.#parts.store.update(failure);
     caller.resolve(failure);
   }
+}
+
+/**
+ * Until a daemon has caught up, it marks every action as part of the window. But the editor's own old actions are
+ * all in the snapshot.
+ * @type {(action: EmittedAction) => EmittedAction}
+ */
+function markOwnAsNew(action) {
+  const { byline } = action.meta;
+  return byline.by.self ? { ...action, meta: { ...action.meta, byline: { ...byline, window: false } } } : action;
 }
 
 /** @type {(action: {type: string}) => string | undefined} */

@@ -4,16 +4,17 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { stopEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
+import { actionOfEvent } from "../../../Sources/Web/redux/src/actions.js";
 import { LockControl } from "../../../Sources/Web/redux/src/lock-control.js";
 import { StoreBridge } from "../../../Sources/Web/redux/src/store.js";
 import { assertOutdated, leave, mayStore, pass, receiverOf, revisionKinds, withTabs } from "./model-browser.mjs";
 
 /** Replaces the page's form with an element that has the given text. */
-function mount(page, text = page.loaded) {
+function mount(page, text = page.loaded, load = undefined) {
   const { byline, store, cms, editor } = page;
   const parts = { editor, store: receiverOf(StoreBridge, "listen", byline.listen) };
   const attributes = { revision: cms.name(text) };
-  const element = { getAttribute: (name) => attributes[name], hasAttribute: () => false, querySelector: () => null };
+  const element = { getAttribute: (name) => attributes[name], hasAttribute: () => false, querySelector: () => null, load };
   if (page.control) page.control.end();
   else store.dispatch(stopEditingArticle("budget", { owner: "form" }));
   page.text = text;
@@ -182,6 +183,35 @@ test("she can type before the claim is answered, and copy her words if it is ref
     page.control.noteInput();
     await answered;
     assert.match(page.control.view.text, /^Grace is editing this article\. Your text is still below/);
+  }));
+
+test("the news of a colleague's unsaved changes outlasts failed loads and a request, until she has seen it", () =>
+  withTabs({}, async ({ cms, ada, grace }) => {
+    await ada.load();
+    const page = await grace.load();
+    const handover = { from: { editor: "Ada", device: "desk-1" }, state: "unsaved" };
+    const start = page.editor.start.bind(page.editor);
+    // The newsroom in memory has no hand-overs.
+    page.editor.start = (...values) => start(...values).then((answer) => ({ ...answer, lock: { ...answer.lock, handover } }));
+    let isAway = false;
+    await mount(page, page.loaded, () => (isAway ? Promise.reject(new Error("no server")) : cms.name(cms.text)));
+    const bridge = receiverOf(StoreBridge, "listen", page.byline.listen);
+    const ask = () => bridge.deliver(actionOfEvent({ event: "asked", article: "budget", lock: page.editor.find("budget").lock }));
+    const news = "Unsaved changes by Ada remain on desk-1.";
+
+    isAway = true;
+    for (const verb of ["takeNow", "load"]) {
+      await press(page, verb);
+      assert.equal(page.control.view.text, `The article is yours now. ${news} The text could not be loaded: no server.`);
+      ask();
+    }
+    isAway = false;
+    await press(page, "load");
+    ask();
+    assert.deepEqual([page.control.view.state, page.control.view.text], ["editing", news]);
+    page.control.noteInput();
+    ask();
+    assert.equal(page.control.view.text, "");
   }));
 
 test("the manual's autosave reports its revision only to the element that sent it", () =>

@@ -32,6 +32,8 @@ export class LockControl {
   /** @type {LockProgress["step"]} */
   #step = null;
   #remark = "";
+  /** What became of the last holder's changes. Unlike a remark, it outlasts a failed load and a request. */
+  #handoverNews = "";
   /** @type {LockProgress["loss"]} */
   #loss = null;
   #isInLine = false;
@@ -65,7 +67,7 @@ export class LockControl {
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
       savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
     });
-    const text = [view.text, this.#remark].filter(Boolean).join(" ");
+    const text = [view.text, this.#handoverNews, this.#remark].filter(Boolean).join(" ");
     // The app may have saved it in another way.
     const isSaved = view.state === "editing" && !this.#hasOwnText;
     if (!this.#hasBlockedSave || isSaved) return { ...view, text };
@@ -140,6 +142,9 @@ export class LockControl {
   }
 
   noteInput() {
+    // She has seen the news by now, so a request may replace it.
+    this.#remark ||= this.#handoverNews;
+    this.#handoverNews = "";
     this.#hasBlockedSave &&= this.#hasOwnText;
     this.wasEditable = true;
     this.#parts.editor.setUnsaved(this.article, true);
@@ -177,6 +182,7 @@ export class LockControl {
       decline: () => this.#post("answer", { answer: "decline", to }),
     };
     this.#remark = "";
+    if (verb !== "load") this.#handoverNews = "";
     try {
       await commands[verb]();
     } catch (error) {
@@ -240,7 +246,8 @@ export class LockControl {
     this.#parts.editor.line.leave(this.article);
     if (this.#step !== "busy") return;
     const handover = answer.isDone && answer.lock?.handover;
-    this.#remark = handover ? handoverText(handover) : "";
+    this.#handoverNews = handover ? handoverText(handover) : "";
+    this.#remark = "";
     if (answer.refusal !== "heldByOther") this.#explain(answer);
     this.#isLoadDue = mayReplaceText;
     this.#step = answer.outcome === "refused" ? null : "load";
@@ -307,6 +314,7 @@ export class LockControl {
     if (event.event === "lost") this.#loss = event;
     if (event.event === "answered") this.#remark = event.editorText ?? asSentence(event.text);
     else if (["lost", "asked", "released"].includes(event.event)) this.#remark = "";
+    if (["lost", "released"].includes(event.event)) this.#handoverNews = "";
     this.#go(this.#step);
   }
 }

@@ -9,6 +9,7 @@ import { request } from "./api.js";
 /** @typedef {{revision: number, articles: Article[], problem?: string}} Order */
 
 const retryMilliseconds = 2000;
+const refreshMilliseconds = 60_000;
 
 const announceChange = emitAction(() => ({ type: "order/changed" }));
 
@@ -51,8 +52,10 @@ export function followOrder(byline, store) {
   byline.listen((action) => {
     // Each connection begins with `synced`, and then repeats the window: the day's old actions. One load covers them.
     const isNewChange = isOrderChange(action) && !matchers.isFromWindow(action);
-    // A daemon that has just started marks new actions as old too, until `caughtUp`.
+    // A daemon that has just started marks colleagues' new actions as old too, until `caughtUp`.
     if (isNewChange || events.synced.match(action) || events.caughtUp.match(action)) load();
   });
+  // An announcement is lost if its page closes while the daemon is away.
+  setInterval(load, refreshMilliseconds);
   load();
 }

@@ -10,7 +10,11 @@ const signInAdvice = isSeat
 
 export const signedOut = `${isSeat ? t("You are not signed in.") : t("This page has expired.")} ${signInAdvice}`;
 
-export const usedLink = `${t("This link has been used, or has expired.")} ${signInAdvice}`;
+const newLinkAdvice = isSeat
+  ? signInAdvice
+  : t("If it came from a terminal, get a new link there. Otherwise choose Byline in the application menu.");
+
+export const usedLink = `${t("This link has been used, or has expired.")} ${newLinkAdvice}`;
 
 export const unreachable = isSeat
   ? t("Byline cannot be reached. Its machine may be off, or you are not on the office's network.")

@@ -106,7 +106,7 @@ class ExampleCMS(Canary):
         write(page, "The council")
         ada.sees("Ada", "unsaved", article="budget")
         ada.stop_daemon()
-        page.sees(f"{BAR} :popover-open", "does not answer", "You can keep typing")
+        page.sees(f"{BAR} p", "does not answer", "You can keep typing")
         page.paste(" voted.")
         page.click(f"{BAR} [data-verb=confirm]")
         page.sees(f"{BAR} p", "You are editing without a lock")

@@ -233,8 +233,10 @@ export function converge<State>(reducer: Reducer<State>): Reducer<{
   log: EmittedAction[];
 }>;
 /**
- * `converge` for a text field and the like. It also applies the actions that the option `optimistic` selects at once,
- * on top of the confirmed ones. It withdraws an action if sending fails, or if the page is reloaded before it is sent.
+ * Like `converge`, but also applies the actions that the option `optimistic` selects at once, on top of the confirmed
+ * ones. It withdraws an action if sending fails, or if the page is reloaded before it is sent.
+ *
+ * Do not emit an action for each key: 1,000 of them push all of that editor's earlier actions out of the window.
  */
 export const convergeOptimistically: typeof converge;
 /**
@@ -507,6 +509,8 @@ export interface LockAttributes extends HolderAttributes {
    * `byline_form` and `byline_sequence`.
    */
   fields?: true | "";
+  /** Keeps urgent news, such as a colleague's request, above the form. The bar then floats only if it is out of sight. */
+  inline?: true | "";
 }
 /** The elements for `JSX.IntrinsicElements`. `Common` is what your framework allows on every element. */
 export interface BylineElements<Common = { children?: unknown }> {

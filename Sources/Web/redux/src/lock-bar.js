@@ -7,7 +7,7 @@ import { t } from "./language.js";
 /** @import { FormMode } from "./form-guard.js" */
 /** @import { LockView } from "./lock-view.js" */
 
-/** Milliseconds between two looks at whether the bar of a locked form is in sight. */
+/** Milliseconds between two looks at whether the bar is in sight. */
 const sightPeriod = 400;
 
 const lockStyle = `
@@ -69,6 +69,7 @@ function addLockStyle(root) {
 
 export class LockBar {
   guard;
+  #host;
   #root;
   #onPress;
   // It stays in the page while it is empty, or screen readers would miss its first text.
@@ -83,6 +84,7 @@ export class LockBar {
   /** What the bar is about. Once dismissed, it stays in its place until there is other news. */
   #news = "";
   #isDismissed = false;
+  #isUrgent = false;
   #verbs = "";
 
   /**
@@ -90,6 +92,7 @@ export class LockBar {
    * @param {(verb: string) => void} onPress
    */
   constructor(host, onPress) {
+    this.#host = host;
     this.#onPress = onPress;
     this.#focus = new FormFocus(host);
     this.#root = host.attachShadow({ mode: "open" });
@@ -143,8 +146,9 @@ export class LockBar {
       this.#isDismissed = false;
       this.#bar.removeAttribute("popover");
     }
-    if (isUrgent) this.#float();
-    else if (choices.length > 0) this.#floatIfHidden();
+    this.#isUrgent = isUrgent;
+    if (isUrgent && !this.#host.hasAttribute("inline")) this.#float();
+    else if (isUrgent || choices.length > 0) this.#floatIfHidden();
     if (hadFocus && mode === "editable" && choices.length === 0) this.#focus.enter();
     else if (isUnlocking) this.#focus.restore();
   }
@@ -162,9 +166,10 @@ export class LockBar {
 
   get #mayFloat() { return this.#bar.isConnected && !this.#isDismissed && !this.#bar.hasAttribute("popover"); }
 
-  /** She must see why she cannot type. */
+  /** She must see urgent news, and why she cannot type. */
   #floatIfHidden() {
-    if (!this.guard.isEditable && this.#mayFloat && this.#sight() !== "clear") this.#float();
+    const mustBeSeen = this.#isUrgent || !this.guard.isEditable;
+    if (mustBeSeen && this.#mayFloat && this.#sight() !== "clear") this.#float();
   }
 
   /** The top layer is above every header, and a manual popover leaves the focus alone. Safari 16 has only the style. */

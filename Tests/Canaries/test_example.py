@@ -3,11 +3,12 @@
 import concurrent.futures
 import http.client
 import json
+import shutil
 import subprocess
 
 from canary import Canary, needs, needs_node
 from harness import PATIENCE_SECONDS, ROOT, start
-from seats import BAR, SERVER, write
+from seats import BAR, SERVER
 from test_demo import Demo
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
@@ -35,7 +36,11 @@ class InTheDemo(Canary):
     def test_two_editors_in_one_browser_share_locks_flags_and_the_running_order(self):
         demo = Demo(self)
         links = demo.printed(r"http://\S+#byline=\S+")
-        windows = Windows(self.browse("about:blank"), links)
+        page = self.browse(links["Ada"].replace("#byline=", "#byline=expired"))
+        page.sees("main", "has expired", "terminal")
+        page.reload()
+        page.sees("main", "has expired", "terminal")
+        windows = Windows(page, links)
         windows["Ada"].sees("#people li", "Grace")
         self.take_over(windows)
 
@@ -55,13 +60,16 @@ class InTheDemo(Canary):
         ada.check("example")
 
     def take_over(self, windows):
+        """Does what the demo prints, without a click into the text."""
         windows["Ada"].click("#budget .edit")
-        write(windows["Ada"], " It was close")
+        windows["Ada"].sees("byline-lock[state=editing] textarea:focus")
+        windows["Ada"].paste(" It was close")
         grace = windows["Grace"]
         grace.sees("#budget em", "Ada is editing, with unsaved changes")
         grace.click("#budget .edit")
         grace.sees(f"{BAR} .choices", "Ask", "Wait", "Take over")
-        grace.click(f"{BAR} [data-verb=take]")
+        self.ask(windows)
+        windows["Grace"].click(f"{BAR} [data-verb=take]")
         grace.click(f"{BAR} [data-verb=takeNow]")
         grace.sees("byline-lock[state=editing]")
         # On a busy machine, Ada's save can miss the take-over's 5 seconds. Her text then stays in her window.
@@ -69,12 +77,22 @@ class InTheDemo(Canary):
             grace.sees("textarea", "a single vote. It was close")
         windows["Ada"].sees("byline-lock[state=lost] textarea", "a single vote. It was close")
 
+    def ask(self, windows):
+        """The request stays in Ada's card while she can see it there."""
+        windows["Grace"].click(f"{BAR} [data-verb=ask]")
+        ada = windows["Ada"]
+        ada.sees(f"{BAR} .bar:not([popover])", "Grace asks for this article")
+        ada.resize(600, 200)
+        ada.run("() => scrollTo(0, 0)")
+        ada.sees(f"{BAR} :popover-open", "Grace asks for this article")
+        ada.resize(1360, 800)
+
 
 @needs(REDUX)
 @needs_node()
 class Server(Canary):
-    def serve(self):
-        server = start(["node", SERVER, self.scratch, "0", "0"], stdout=subprocess.PIPE, text=True)
+    def serve(self, script=SERVER):
+        server = start(["node", script, self.scratch, "0", "0"], stdout=subprocess.PIPE, text=True)
         self.sites = [server.stdout.readline().strip().removeprefix("http://") for _ in range(2)]
         return server
 
@@ -106,6 +124,24 @@ class Server(Canary):
         self.assertEqual(article["text"], str(statuses.index(200)))
         order = json.loads(self.request("GET", "/order")[1])
         self.assertEqual([one["id"] for one in order["articles"]], ["mayor", "budget", "weather", "ferry"])
+
+    def test_a_copy_outside_the_clone_serves_the_packaged_module(self):
+        copy = shutil.copytree(SERVER.parent, self.scratch / "cms")
+        script = copy / SERVER.name
+        refused = subprocess.run(["node", script, self.scratch, "0"], capture_output=True, text=True)
+        self.assertIn("byline-redux is missing", refused.stderr)
+
+        # This is what `npm install` does with the dependency.
+        dependencies = json.loads((copy / "package.json").read_text())["dependencies"]
+        tarball = copy / dependencies["byline-redux"].removeprefix("file:")
+        subprocess.run([ROOT / "scripts/package.d/npm-tarball", tarball], check=True)
+        (module := copy / "node_modules/byline-redux").mkdir(parents=True)
+        subprocess.run(["tar", "-xf", tarball, "-C", module, "--strip-components=1"], check=True)
+
+        self.serve(script)
+        for file in (module / "byline-redux.js", *module.glob("src/*")):
+            self.assertEqual(self.request("GET", f"/redux/{file.relative_to(module)}"), (200, file.read_bytes()))
+        self.assertEqual(self.request("GET", "/")[0], 200)
 
     def test_a_bad_request_gets_an_error_and_stores_nothing(self):
         self.serve()

@@ -52,11 +52,12 @@ def start(editors: list[Editor], directory: Path, stack: contextlib.ExitStack) -
     for article, text in TEXTS.items():
         (directory / f"{article}.json").write_text(json.dumps({"text": text, "revision": 1}))
     ports = [f"0={editor.byline('status')['board']['url'].rstrip('/')}" for editor in editors]
+    settings = {"NODE_PATH": str(ROOT / ".build/node_modules"), "GATEWAY": "", "BYLINE_DEMO": "true"}
     output, errors = directory / "addresses", directory / "server.log"
     with output.open("w") as stdout, errors.open("w") as stderr:
         server = subprocess.Popen(
             ["node", ROOT / "Sources/Web/example/server.mjs", directory, *ports],
-            env=os.environ | {"NODE_PATH": str(ROOT / ".build/node_modules"), "GATEWAY": ""},
+            env=os.environ | settings,
             stdin=subprocess.DEVNULL, stdout=stdout, stderr=stderr, start_new_session=True,
             preexec_fn=processes.end_with_parent,
         )

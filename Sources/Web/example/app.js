@@ -1,6 +1,6 @@
 // A small CMS in plain Redux. Start reading here; server.mjs says how to run it.
 
-// With a bundler, import from "byline-redux" and "redux".
+// server.mjs serves byline-redux under /redux. With a bundler, import from "byline-redux" and "redux".
 import { createByline, signIn } from "../redux/byline-redux.js";
 import { request } from "./api.js";
 import { setUpEditor } from "./editor.js";
@@ -12,8 +12,10 @@ const { applyMiddleware, combineReducers, createStore } = /** @type {any} */ (gl
 
 // `signIn` reads a link's single-use code from `#byline=CODE`. A browser loads no page for a new fragment.
 addEventListener("hashchange", () => location.hash.startsWith("#byline=") && location.reload());
-const { daemon, gateway } = await request("GET", "/settings");
+const { daemon, gateway, isDemo } = await request("GET", "/settings");
 const credentials = await signIn({ local: daemon, gateway, serverChecksBase: true });
+// A real editor signs in on her board. In the demo, only the terminal has new links.
+if (isDemo && !credentials.token && !credentials.lateToken) location.replace("expired-link.html");
 
 const byline = createByline({
   ...credentials,

@@ -47,7 +47,7 @@ export function setUpEditor(byline) {
 
   /** @param {Article} article with an empty id to close the form */
   async function open({ id, headline }) {
-    if (id === lock.getAttribute("article")) return;
+    if (id === lock.getAttribute("article")) return textarea.focus();
     if (isUnsaved()) await save();
     if (isUnsaved() && !confirm("Your changes are not saved. Discard them?")) return;
     textarea.value = "";
@@ -58,6 +58,8 @@ export function setUpEditor(byline) {
     lock.setAttribute("article", id);
     page.hidden = !id;
     page.scrollIntoView({ block: "nearest" });
+    // Once the article is hers, the element puts the cursor into the text, unless the focus is elsewhere.
+    /** @type {HTMLElement | null} */ (document.querySelector(".edit:focus"))?.blur();
   }
 
   lock.load = load;

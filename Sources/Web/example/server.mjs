@@ -1,10 +1,10 @@
-// The example CMS's server. `scripts/demo --stay` starts it for Ada and Grace.
+// The example CMS's server. `scripts/demo --stay` starts it for Ada and Grace. In a copy, run `npm start`.
 /// <reference path="node.d.ts" />
 
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
-import { extname } from "node:path";
+import { dirname, extname } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 
@@ -25,13 +25,18 @@ const maxBodyLength = 1_000_000;
 const mediaTypes = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript" };
 
 const [store, ...sites] = process.argv.slice(2);
+const here = dirname(fileURLToPath(import.meta.url));
+const redux = findInPackage("redux", "dist/redux.js", "/usr/share/nodejs/redux")
+  ?? quit("Redux 4 is missing: run npm install, or install Debian's node-redux.");
+const bylineRedux = findInPackage("byline-redux", "byline-redux.js", `${here}/../redux`)
+  ?? quit(`byline-redux is missing: copy byline-redux.tgz into ${here}, and run npm install there.`);
 const files = new Map([
-  ["/", fileURLToPath(new URL("index.html", import.meta.url))],
-  ["/redux.js", findRedux()],
-  ...filesIn("./", "/"),
+  ["/", `${here}/index.html`],
+  ["/redux.js", redux],
+  ...filesIn(here, "/"),
   // A guest has no daemon to import the module from, so the CMS serves a copy.
-  ...filesIn("../redux/", "/redux/"),
-  ...filesIn("../redux/src/", "/redux/src/"),
+  ...filesIn(dirname(bylineRedux), "/redux/"),
+  ...filesIn(`${dirname(bylineRedux)}/src`, "/redux/src/"),
 ]);
 
 /** @type {(message: string) => never} */
@@ -40,18 +45,21 @@ function quit(message) {
   throw process.exit(1);
 }
 
-/** @type {(directory: string, prefix: string) => [path: string, file: string][]} */
-function filesIn(directory, prefix) {
-  const folder = fileURLToPath(new URL(directory, import.meta.url));
+/** @type {(folder: string, prefix: string) => [path: string, file: string][]} */
+function filesIn(folder, prefix) {
   /** @type {string[]} */
   const names = readdirSync(folder);
-  return names.filter((name) => extname(name) in mediaTypes).map((name) => [prefix + name, folder + name]);
+  return names.filter((name) => extname(name) in mediaTypes).map((name) => [prefix + name, `${folder}/${name}`]);
 }
 
-function findRedux() {
-  const folders = [...createRequire(import.meta.url).resolve.paths("redux"), "/usr/share/nodejs"];
-  return folders.map((folder) => `${folder}/redux/dist/redux.js`).find(existsSync)
-    ?? quit("Redux 4 is missing: install Debian's node-redux, or redux@4 from npm.");
+/**
+ * Looks for a package's file wherever Node would, and then in the folder `fallback`.
+ * @type {(name: string, file: string, fallback: string) => string | undefined}
+ */
+function findInPackage(name, file, fallback) {
+  /** @type {string[]} */
+  const roots = createRequire(import.meta.url).resolve.paths(name);
+  return [...roots.map((root) => `${root}/${name}/${file}`), `${fallback}/${file}`].find(existsSync);
 }
 
 /** @type {(status: number, message: string) => Error} */
@@ -161,10 +169,11 @@ async function answer(request, settings) {
 /** @param {string} site PORT[=DAEMON] */
 function serve(site) {
   const [port, daemon] = site.split("=");
+  const settings = { daemon, gateway: process.env.GATEWAY, isDemo: process.env.BYLINE_DEMO === "true" };
   const server = createServer(async (/** @type {any} */ request, /** @type {any} */ response) => {
     response.setHeader("Cache-Control", "no-store");
     try {
-      const [type, body] = await answer(request, { daemon, gateway: process.env.GATEWAY });
+      const [type, body] = await answer(request, settings);
       response.writeHead(200, { "Content-Type": `${type}; charset=utf-8` }).end(body);
     } catch (/** @type {any} */ error) {
       if (!error.status) console.error(error);

@@ -20,7 +20,8 @@ declare global {
   function applyMiddleware(...middlewares: Middleware[]): unknown;
   function configureStore(options: {
     reducer: Record<string, Reducer>;
-    middleware(defaults: () => { prepend(...middlewares: Middleware[]): unknown }): unknown;
+    middleware(defaults: (checks?: Partial<Record<"immutableCheck" | "serializableCheck", { ignoredPaths: string[] }>>) =>
+      { prepend(...middlewares: Middleware[]): unknown }): unknown;
   }): Store;
   function createStateSyncMiddleware(options: { predicate(action: UnknownAction): boolean }): Middleware;
   const thunk: Middleware;

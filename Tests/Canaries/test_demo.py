@@ -1,5 +1,6 @@
 """`scripts/demo --stay` with the programs in BYLINE_BIN."""
 
+import contextlib
 import http.client
 import json
 import os
@@ -125,6 +126,29 @@ class StayTests(unittest.TestCase):
         self.assertEqual(editor_behind(second.printed(BOARD_LINK)["Grace"]), "Grace")
         self.assert_conflict_merges(second, "Grace")
         self.assert_cleans_up(second, signal.SIGHUP)
+
+    def test_after_a_long_build_it_waits_for_the_user_before_it_makes_links(self):
+        terminal, device = os.openpty()
+        self.addCleanup(os.close, terminal)
+        os.set_blocking(terminal, False)
+        # Bash counts its running time on from the inherited value.
+        environment = os.environ | {"SECONDS": "600", "PATIENCE": "3", "NONINTERACTIVE": "1"}
+        demo = subprocess.Popen(
+            ["setsid", "--ctty", DEMO, "--stay"], env=environment, stdin=device, stdout=device, stderr=device)
+        self.addCleanup(os.close, device)
+        self.addCleanup(demo.wait, PATIENCE_SECONDS)
+        self.addCleanup(demo.terminate)
+        screen = bytearray()
+
+        def shows(pattern):
+            with contextlib.suppress(BlockingIOError):
+                screen.extend(os.read(terminal, 4096))
+            return re.search(pattern, screen)
+
+        eventually("it asks for Enter", lambda: shows(b"Press Enter"))
+        self.assertNotIn(b"Starting", screen)
+        os.write(terminal, b"\n")
+        eventually("it prints a link", lambda: shows(BOARD_LINK.encode()))
 
     def test_a_signal_during_the_start_leaves_nothing(self):
         demo = Demo(self)

@@ -47,7 +47,7 @@ test("only files below a .byline reach the server, also through a link", async (
     window.save(document);
     window.closeTab(document);
   }
-  const [initialize, , open, ...others] = window.server.take();
+  const [initialize, , , open, ...others] = window.server.take();
   assert.deepEqual(initialize.params.initializationOptions, { showsStates: true });
   assert.equal(initialize.params.workspaceFolders[0].uri, pathToFileURL(window.path("Articles")).href);
   assert.match(open.params.textDocument.uri, /link\/sub\/story.md$/);
@@ -86,12 +86,39 @@ test("a save without a tab is reported, and then the document is closed", async 
   }
 });
 
-test("deactivation shuts the server down, closes no document, and starts no other", async (context) => {
+test("nothing follows initialize until it is answered", async (context) => {
+  const window = new Window(context);
+  window.isServerSlow = true;
+  await window.activate();
+  window.type(window.open(STORY), "Early ");
+  window.addFolder("Sport");
+  assert.equal(window.server.received.length, 1);
+  await window.server.start();
+  const [, initialized, folders, open, ...others] = window.server.take();
+  assert.deepEqual([initialized.method, others], ["initialized", []]);
+  assert.equal(folders.params.event.added.at(-1).name, "Sport");
+  assert.equal(open.params.textDocument.text, "Early First draft.\n");
+});
+
+test("a folder that is added to the workspace is reported", async (context) => {
   const { window } = await withStory(context);
+  window.addFolder("Sport");
+  const added = [{ uri: pathToFileURL(window.path("Sport")).href, name: "Sport" }];
+  assert.deepEqual(window.server.take(), [
+    { jsonrpc: "2.0", method: "workspace/didChangeWorkspaceFolders", params: { event: { added, removed: [] } } },
+  ]);
+});
+
+test("deactivation sends exit after shutdown's answer, closes nothing, and starts no server", async (context) => {
+  const { window, story } = await withStory(context);
   const stopped = window.extension.deactivate();
-  assert.deepEqual(window.server.methods(), ["shutdown", "exit"]);
-  await window.server.kill();
+  window.type(story, "Late ");
+  const [shutdown, ...others] = window.server.take();
+  assert.deepEqual([shutdown.method, others, window.server.isInputClosed], ["shutdown", [], undefined]);
+  await window.server.send({ id: shutdown.id, result: null });
   await stopped;
+  assert.deepEqual([window.server.methods(), window.server.isInputClosed], [["exit"], true]);
+  await window.server.kill();
   await window.advance(60_000);
   assert.equal(window.servers.length, 1);
 });
@@ -193,11 +220,36 @@ test("a dead server leaves no read-only and no badge, and the next gets the unsa
   assert.deepEqual([window.isReadOnly(story), await window.badge(STORY)], [false, undefined]);
   assert.equal(window.status.text, "Byline: Not answering");
   await window.advance(500);
-  const [initialize, , open] = window.server.take();
-  assert.equal(open.params.textDocument.text, "Unsaved First draft.\n");
-  await window.server.send({ id: initialize.id, result: {} });
+  await window.server.start();
+  assert.equal(window.server.take().at(-1).params.textDocument.text, "Unsaved First draft.\n");
   await window.advance(5000);
   assert.deepEqual(texts(window), ["story.md: Ada has it."]);
+});
+
+test("a server that is silent for 30 s is replaced, and leaves no read-only", async (context) => {
+  const { window, story } = await withStory(context);
+  const wait = async (seconds) => {
+    for (let second = 0; second < seconds; second += 1) await window.advance(1000);
+  };
+  const { server } = window;
+  await sendState(window, story, heldBy("Ada", story));
+  await wait(120);
+  server.isHung = true;
+  await wait(34);
+  assert.deepEqual([window.isReadOnly(story), server.signal], [true, undefined]);
+  await wait(2);
+  assert.deepEqual([window.isReadOnly(story), server.signal, window.servers.length], [false, "SIGKILL", 2]);
+  // This one never answers initialize.
+  await wait(32);
+  assert.equal(window.servers.length, 3);
+});
+
+test("a stalled extension host does not blame the server", async (context) => {
+  const { window } = await withStory(context);
+  window.server.isHung = true;
+  await window.advance(5000);
+  await window.advance(600_000);
+  assert.equal(window.server.signal, undefined);
 });
 
 test("a server that keeps dying is started ever later, and reported once", async (context) => {
@@ -318,7 +370,7 @@ test("its own sentences follow VS Code's language, and then the daemon's", async
   await window.activate();
   await window.server.kill();
   await window.advance(2000);
-  await window.server.send({ id: window.server.take()[0].id, result: {} });
+  await window.server.start();
   await sendState(window, story, { language: "de" });
   await window.server.kill();
   await window.advance(2000);
@@ -340,10 +392,10 @@ test("the real server follows the text, and keeps it at the end", withPrograms, 
     ended = once(child, "close");
     return child;
   });
-  window.type(story, "é\n", 0, 2);
-  window.type(story, "last ", 2, 0);
   // No daemon runs, so this is the server's own state.
   while (!window.status.tooltip?.includes("not running")) await setTimeout(50, null, { signal: context.signal });
+  window.type(story, "é\n", 0, 2);
+  window.type(story, "last ", 2, 0);
   await window.extension.deactivate();
   await ended;
   const byline = (...words) => execFileSync(`${programs}/byline`, words, { env, cwd: window.path("Articles") });

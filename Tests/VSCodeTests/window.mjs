@@ -24,11 +24,16 @@ function memento() {
 /** A process whose messages the test reads and writes. */
 class ScriptedServer extends EventEmitter {
   received = [];
+  isHung = false;
   stdout = new EventEmitter();
   stdin = {
     on() {},
     end: () => (this.isInputClosed = true),
-    write: (text) => this.received.push(JSON.parse(text.slice(text.indexOf("{")))),
+    write: (text) => {
+      const message = JSON.parse(text.slice(text.indexOf("{")));
+      if (message.method !== "$/ping") this.received.push(message);
+      else if (!this.isHung) queueMicrotask(() => this.send({ id: message.id, error: { code: -32_601 } }));
+    },
   };
 
   constructor(program) {
@@ -46,9 +51,15 @@ class ScriptedServer extends EventEmitter {
     await settled();
   }
 
-  async kill() {
-    this.emit("exit");
+  async kill(signal) {
+    this.signal = signal;
+    if (!this.isHung) this.emit("exit");
     await settled();
+  }
+
+  /** Answers `initialize`. */
+  start() {
+    return this.send({ id: this.received.find(({ method }) => method === "initialize").id, result: {} });
   }
 
   /** Returns the messages since the last call. */
@@ -71,6 +82,8 @@ export class Window {
   state = { globalState: memento(), workspaceState: memento() };
   /** The answers to the next dialogs for saving. */
   saveTargets = [];
+  /** Whether the test answers the first `initialize` itself. */
+  isServerSlow = false;
   #events = new EventEmitter();
   #timers = new Set();
   #now = 0;
@@ -81,6 +94,7 @@ export class Window {
     this.write("Articles/.byline", "Articles\n");
     this.write("bin/byline", "", 0o755);
     this.environment = { PATH: this.path("bin") };
+    this.folders = [{ uri: fileURI(this.path("Articles")), name: "Articles" }];
   }
 
   get server() {
@@ -123,13 +137,19 @@ export class Window {
     };
     this.extension = globals.require("./extension.js");
     this.extension.activate({ subscriptions: [], ...this.state });
-    await this.server?.send?.({ id: 1, result: {} });
+    if (!this.isServerSlow) await this.server?.start();
   }
 
   async advance(milliseconds) {
     this.#now += milliseconds;
     for (const timer of [...this.#timers]) if (timer.at <= this.#now && this.#timers.delete(timer)) timer.run();
     await settled();
+  }
+
+  addFolder(name) {
+    this.write(`${name}/.byline`, `${name}\n`);
+    this.folders.push({ uri: fileURI(this.path(name)), name });
+    this.#events.emit("folders", { added: this.folders.slice(-1), removed: [] });
   }
 
   /** Opens a document without a tab. */
@@ -213,8 +233,9 @@ export class Window {
         executeCommand: (...words) => this.#execute(...words),
       },
       workspace: {
-        workspaceFolders: [{ uri: fileURI(this.path("Articles")), name: "Articles" }],
+        workspaceFolders: this.folders,
         textDocuments: this.documents,
+        onDidChangeWorkspaceFolders: on("folders"),
         onDidOpenTextDocument: on("open"),
         onDidChangeTextDocument: on("change"),
         onDidSaveTextDocument: on("save"),

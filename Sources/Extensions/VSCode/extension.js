@@ -25,13 +25,14 @@ function outageState(isInstalled) {
   return { mode: "editable", summary: t("Not answering"), bars, actions: [] };
 }
 
+/** @param {WorkspaceFolder[]} folders */
+const encoded = (folders) => folders.map(({ uri, name }) => ({ uri: uri.toString(), name }));
+
 function initializeParameters() {
-  /** @type {{uri: Uri, name: string}[]} */
-  const folders = vscode.workspace.workspaceFolders ?? [];
   return {
     clientInfo: { name: vscode.env.appName, version: vscode.version },
     initializationOptions: { showsStates: true },
-    workspaceFolders: folders.map(({ uri, name }) => ({ uri: uri.toString(), name })),
+    workspaceFolders: encoded(vscode.workspace.workspaceFolders ?? []),
   };
 }
 
@@ -63,6 +64,7 @@ class Extension {
       window.registerFileDecorationProvider(this.#badges),
       window.tabGroups.onDidChangeTabs(followTabs),
       window.tabGroups.onDidChangeTabGroups(followTabs),
+      workspace.onDidChangeWorkspaceFolders(this.#didChangeFolders, this),
       workspace.onDidOpenTextDocument(documents.didOpen, documents),
       workspace.onDidChangeTextDocument(documents.didChange, documents),
       workspace.onDidSaveTextDocument(documents.didSave, documents),
@@ -73,10 +75,9 @@ class Extension {
   }
 
   started() {
+    // A folder may have been added since `initialize`.
+    this.#didChangeFolders({ added: vscode.workspace.workspaceFolders ?? [], removed: [] });
     this.#documents.resend();
-  }
-
-  answered() {
     this.#outage = undefined;
     this.#globalState.update("hasExplainedInstallation", undefined);
     this.#render();
@@ -105,6 +106,12 @@ class Extension {
     if (method === "byline/locks") this.#badges.show(params.locks);
     if (method === "window/showMessage") showMessage(params.type, params.message);
     if (method === "window/logMessage") console.warn(`Byline: ${params.message}`);
+  }
+
+  /** @param {Record<"added" | "removed", WorkspaceFolder[]>} event */
+  #didChangeFolders({ added, removed }) {
+    const event = { added: encoded(added), removed: encoded(removed) };
+    this.server.notify("workspace/didChangeWorkspaceFolders", { event });
   }
 
   #render() {

@@ -13,11 +13,16 @@ const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 30_000;
 /** A server that has run this long was not crashing, so the backoff starts again. */
 const STABLE_MS = 60_000;
+/**
+ * A server that answers nothing for 30 s is restarted. Counting checks, and not time, spares it when the
+ * extension host itself was stalled.
+ */
+const CHECK_MS = 5000;
+const SILENT_CHECKS = 6;
 
 /**
  * @typedef {object} Client
- * @property {() => void} started a new process runs, which knows no document yet
- * @property {() => void} answered it has answered its first request
+ * @property {() => void} started a new process is initialized, and knows no document yet
  * @property {(isInstalled: boolean) => void} ended
  * @property {(method: string, params: any) => void} notified
  */
@@ -65,14 +70,19 @@ function messageReader(receive) {
 }
 
 class Server {
-  /** @type {{stdin: {write(text: string): void, end(): void}} | undefined} */
+  /** @type {{stdin: {write(text: string): void, end(): void}, kill(signal: string): void} | undefined} */
   #child;
+  /** LSP allows other messages only between the answer to `initialize` and `shutdown`. */
+  #isReady = false;
+  #silentChecks = 0;
   /** @type {Map<number, (hasSucceeded: boolean) => void>} */
   #requests = new Map();
   #lastID = 0;
   #pause = FIRST_PAUSE_MS;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #checkTimer;
   #hasStopped = false;
 
   /**
@@ -84,7 +94,7 @@ class Server {
     this.parameters = parameters;
   }
 
-  start() {
+  async start() {
     const program = findProgram();
     if (!program) return this.#ended(false);
     try {
@@ -94,25 +104,30 @@ class Server {
       return this.#ended(true);
     }
     this.#timer = setTimeout(() => (this.#pause = FIRST_PAUSE_MS), STABLE_MS);
+    this.#silentChecks = 0;
+    this.#checkTimer = setTimeout(() => this.#check(), CHECK_MS);
     const parameters = { processId: process.pid, capabilities: {}, ...this.parameters() };
-    this.request("initialize", parameters).then((hasSucceeded) => hasSucceeded && this.client.answered());
+    if (!(await this.#request("initialize", parameters))) return this.#kill();
+    if (this.#hasStopped || !this.#child) return;
+    this.#isReady = true;
     this.notify("initialized", {});
     this.client.started();
   }
 
   /** The documents stay open, so that the next server can resume the locks of unsaved ones. */
-  stop() {
+  async stop() {
     this.#hasStopped = true;
     clearTimeout(this.#timer);
+    clearTimeout(this.#checkTimer);
     const answer = this.request("shutdown");
-    this.notify("exit");
+    this.#isReady = false;
+    if (await answer) this.#send({ method: "exit" });
     this.#child?.stdin.end();
-    return answer;
   }
 
   /** @type {(method: string, params?: object) => void} */
   notify(method, params) {
-    this.#send({ method, params });
+    if (this.#isReady) this.#send({ method, params });
   }
 
   /**
@@ -120,10 +135,28 @@ class Server {
    * @type {(method: string, params?: object) => Promise<boolean>}
    */
   async request(method, params) {
-    if (!this.#child) return false;
+    return this.#isReady && this.#request(method, params);
+  }
+
+  /** @type {(method: string, params?: object) => Promise<boolean>} */
+  #request(method, params) {
     const id = ++this.#lastID;
     this.#send({ id, method, params });
     return new Promise((resolve) => this.#requests.set(id, resolve));
+  }
+
+  #check() {
+    this.#checkTimer = setTimeout(() => this.#check(), CHECK_MS);
+    // Every server answers an unknown request, with an error.
+    if (this.#requests.size === 0) this.request("$/ping");
+    else if (++this.#silentChecks >= SILENT_CHECKS) this.#kill();
+  }
+
+  /** It does not wait for the exit, which a process that hangs on a file server may never reach. */
+  #kill() {
+    if (!this.#child) return;
+    this.#child.kill("SIGKILL");
+    this.#ended(true);
   }
 
   /** @param {string} program */
@@ -154,6 +187,7 @@ class Server {
   /** @param {{id: number, method?: string, params?: object, error?: object}} message */
   #receive({ id, method, params, error }) {
     if (method) return this.client.notified(method, params);
+    this.#silentChecks = 0;
     this.#requests.get(id)?.(!error);
     this.#requests.delete(id);
   }
@@ -161,6 +195,8 @@ class Server {
   /** @param {boolean} isInstalled */
   #ended(isInstalled) {
     this.#child = undefined;
+    this.#isReady = false;
+    clearTimeout(this.#checkTimer);
     this.#requests.forEach((resolve) => resolve(false));
     this.#requests.clear();
     if (this.#hasStopped) return;

@@ -42,6 +42,11 @@ interface Uri {
   toString(): string;
 }
 
+interface WorkspaceFolder {
+  uri: Uri;
+  name: string;
+}
+
 interface TextDocument {
   uri: Uri;
   languageId: string;

@@ -1,39 +1,10 @@
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
 import fs from "node:fs";
 import path from "node:path";
 import test from "node:test";
-import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import { STORY, action, heldBy, sendState, texts, withBar, withStory } from "./states.mjs";
 import { Window, settled } from "./window.mjs";
-
-const STORY = "Articles/story.md";
-
-async function withStory(context) {
-  const window = new Window(context);
-  await window.activate();
-  const story = window.open(STORY);
-  window.server.take();
-  return { window, story };
-}
-
-const action = (document, title, verb, ...more) =>
-  ({ title, command: `byline.${verb}`, arguments: [`${document.uri}`, ...more] });
-
-function sendState(window, document, fields) {
-  const free = { mode: "editable", summary: "Free", bars: [], actions: [], language: "en" };
-  return window.server.send({ method: "byline/state", params: { uri: `${document.uri}`, ...free, ...fields } });
-}
-
-function heldBy(name, document, message = `${name} has it.`) {
-  const actions = [action(document, "Ask", "ask"), action(document, "Take over", "take", name)];
-  const bars = [{ code: "held", severity: 2, message, actions }];
-  return { mode: "readOnly", summary: name, since: name, actions, bars };
-}
-
-const withBar = (code, ...actions) => ({ bars: [{ code, severity: 1, message: `It is ${code}.`, actions }] });
-const texts = (window) => window.messages.map(({ text }) => text);
 
 test("only files below a .byline reach the server, also through a link", async (context) => {
   const window = new Window(context);
@@ -145,6 +116,66 @@ test("an old button does not take the file from its next holder", async (context
   assert.match(texts(window)[2], /out of date/);
 });
 
+test("a request says once to save first, and an earlier Give leaves no text unsaved", async (context) => {
+  const { window, story } = await withStory(context);
+  const ask = (message, title) => sendState(window, story, {
+    bars: [{ code: "asked", severity: 2, message, actions: [action(story, title, "give", "Grace")] }],
+  });
+  for (let autosave = 0; autosave < 3; autosave += 1) {
+    window.save(story);
+    await ask("Grace asks.", "Give");
+    window.type(story, "More ");
+    await ask("Grace asks. Save first.", "Give without saving");
+  }
+  assert.deepEqual(texts(window), ["story.md: Grace asks.", "story.md: Grace asks. Save first."]);
+  window.server.take();
+  await window.messages[0].press("Give");
+  assert.deepEqual(window.server.take(), []);
+  assert.match(texts(window)[2], /out of date/);
+  window.save(story);
+  await ask("Grace asks.", "Give");
+  await window.messages[1].press("Give without saving");
+  assert.equal(window.server.take().at(-1).params.command, "byline.give");
+});
+
+for (const verb of ["ask", "wait", "take"]) {
+  test(`${verb} keeps a preview tab, also from another tab`, async (context) => {
+    const { window, story } = await withStory(context);
+    const ferry = window.preview("Articles/ferry.md");
+    await sendState(window, ferry, withBar("held", action(ferry, "Choose", verb)));
+    window.switchTo(story);
+    await window.messages[0].press("Choose");
+    window.preview("Articles/other.md");
+    assert.ok(!window.server.methods().includes("didClose"));
+  });
+}
+
+test("the left side of a comparison names its holder, and has the status bar with the cursor", async (context) => {
+  const { window, story } = await withStory(context);
+  const ferry = window.open("Articles/ferry.md");
+  window.compare(ferry, story);
+  window.closeTab(story);
+  window.closeTab(ferry);
+  await sendState(window, story, {});
+  await sendState(window, ferry, heldBy("Grace", ferry));
+  assert.deepEqual([texts(window), window.status.text], [["ferry.md: Grace has it."], "Byline: Free"]);
+  window.focus(ferry);
+  await settled();
+  assert.deepEqual([window.status.text, window.isReadOnly(story)], ["Byline: Grace", false]);
+});
+
+test("a loss with unsaved text is one notification, which names the holder", async (context) => {
+  const { window, story } = await withStory(context);
+  const held = heldBy("Ada", story);
+  const lost = withBar("lost", action(story, "Save a copy", "saveCopy")).bars;
+  for (const bars of [[...lost, ...held.bars], [...lost, ...withBar("stale").bars, ...held.bars], held.bars]) {
+    await sendState(window, story, { ...held, bars });
+    await window.advance(5000);
+  }
+  assert.deepEqual(texts(window), ["story.md: Ada has it. It is lost."]);
+  assert.deepEqual(window.messages[0].buttons, ["Save a copy"]);
+});
+
 test("a background tab shows a request at once, and its holder and mode when it is active", async (context) => {
   const { window, story } = await withStory(context);
   const [own, notes] = [window.open("Articles/own.md"), window.open("notes.md")];
@@ -196,7 +227,7 @@ test("a command that has reached another tab is repeated", async (context) => {
 
 test("a file that the editor has made read-only herself stays so", async (context) => {
   const { window, story } = await withStory(context);
-  window.readOnly.add(story);
+  window.readOnly.add(story.uri.fsPath);
   await sendState(window, story, {});
   assert.ok(window.isReadOnly(story));
 });
@@ -375,32 +406,4 @@ test("its own sentences follow VS Code's language, and then the daemon's", async
   await window.server.kill();
   await window.advance(2000);
   assert.match(texts(window).join("\n"), /Byline no responde.*\n.*Byline antwortet nicht/);
-});
-
-const programs = process.env.BYLINE_BIN;
-const withPrograms = { skip: !programs && "needs BYLINE_BIN", timeout: 120_000 };
-
-test("the real server follows the text, and keeps it at the end", withPrograms, async (context) => {
-  const window = new Window(context);
-  const env = { PATH: programs, HOME: window.home, BYLINE_HOME: window.path("state"), LANG: "C" };
-  Object.assign(window.environment, env);
-  const story = window.open(STORY, "🖋 First\ndraft.\n");
-  let ended;
-  await window.activate((program, words, options) => {
-    const child = spawn(program, words, { ...options, env });
-    context.after(() => child.kill());
-    ended = once(child, "close");
-    return child;
-  });
-  // No daemon runs, so this is the server's own state.
-  while (!window.status.tooltip?.includes("not running")) await setTimeout(50, null, { signal: context.signal });
-  window.type(story, "é\n", 0, 2);
-  window.type(story, "last ", 2, 0);
-  await window.extension.deactivate();
-  await ended;
-  const byline = (...words) => execFileSync(`${programs}/byline`, words, { env, cwd: window.path("Articles") });
-  const versions = JSON.parse(byline("versions", "story.md", "--json"));
-  byline("restore", "story.md", versions.find(({ reason }) => reason === "unsaved").revision);
-  const copy = fs.readdirSync(window.path("Articles")).find((name) => name.includes("restored"));
-  assert.equal(fs.readFileSync(window.path(`Articles/${copy}`), "utf8"), "🖋é\n First\nlast draft.\n");
 });

@@ -75,6 +75,7 @@ class ScriptedServer extends EventEmitter {
 export class Window {
   messages = [];
   servers = [];
+  /** By path, because read-only outlives a tab and its document. */
   readOnly = new Set();
   documents = [];
   group = { tabs: [], activeTab: undefined };
@@ -84,6 +85,9 @@ export class Window {
   saveTargets = [];
   /** Whether the test answers the first `initialize` itself. */
   isServerSlow = false;
+  /** A promise that delays the window's answer to `noop`. */
+  lag;
+  #editor;
   #events = new EventEmitter();
   #timers = new Set();
   #now = 0;
@@ -123,6 +127,7 @@ export class Window {
     const globals = {
       __dirname: SOURCES,
       console: { error() {}, warn() {} },
+      Date: { now: () => Date.now() + this.#now },
       clearTimeout: (timer) => this.#timers.delete(timer),
       setTimeout: (run, pause) => [...this.#timers.add({ run, at: this.#now + pause })].at(-1),
       require(name) {
@@ -152,9 +157,10 @@ export class Window {
     this.#events.emit("folders", { added: this.folders.slice(-1), removed: [] });
   }
 
-  /** Opens a document without a tab. */
+  /** Writes a file, unless `text` is null, and opens its document without a tab. */
   load(name, text = "First draft.\n") {
-    this.write(name, text);
+    if (text === null) text = fs.readFileSync(this.path(name), "utf8");
+    else this.write(name, text);
     const document = { uri: fileURI(this.path(name)), languageId: "markdown", version: 1, isDirty: false, text };
     document.getText = () => document.text;
     this.documents.push(document);
@@ -162,10 +168,16 @@ export class Window {
     return document;
   }
 
+  unload(document) {
+    this.documents.splice(this.documents.indexOf(document), 1);
+    this.#events.emit("close", document);
+  }
+
   addTab(document, input = { uri: document.uri }) {
-    this.group.tabs.push({ input, document });
+    this.group.tabs.push({ input, document, isDirty: document.isDirty });
     this.group.activeTab = this.group.tabs.at(-1);
     this.#events.emit("tabs");
+    this.focus(document);
     return document;
   }
 
@@ -173,9 +185,29 @@ export class Window {
     return this.addTab(this.load(name, text));
   }
 
+  /** A single click in the Explorer replaces the last such tab, unless that was kept. */
+  preview(name) {
+    const last = this.group.tabs.find((tab) => tab.isPreview);
+    if (last) this.closeTab(last.document);
+    const document = this.open(name);
+    this.group.activeTab.isPreview = true;
+    return document;
+  }
+
+  /** Commands reach only the right side, although both take keys. */
+  compare(left, right) {
+    this.addTab(right, { original: left.uri, modified: right.uri });
+  }
+
+  focus(document) {
+    this.#editor = document && { document };
+    this.#events.emit("editor");
+  }
+
   switchTo(document) {
     this.group.activeTab = this.group.tabs.find((tab) => tab.document === document);
     this.#events.emit("tabs");
+    this.focus(document);
   }
 
   /** The document stays open, as it may for minutes in VS Code. */
@@ -185,40 +217,103 @@ export class Window {
   }
 
   type(document, text, line = 0, character = 0) {
+    this.insert(document, text, line, character);
+    if (!document.isDirty) this.setDirty(document, true);
+  }
+
+  /** The first half of a key: the document turns dirty in a later event. */
+  insert(document, text, line = 0, character = 0) {
     const lines = document.text.split("\n");
     lines[line] = lines[line].slice(0, character) + text + lines[line].slice(character);
-    document.text = lines.join("\n");
-    document.version += 1;
-    const range = { start: position(line, character), end: position(line, character), toJSON: () => [] };
-    this.#events.emit("change", { document, contentChanges: [{ range, text }] });
-    if (document.isDirty) return;
-    document.isDirty = true;
+    const at = position(line, character);
+    this.#change(document, lines.join("\n"), { range: { start: at, end: at, toJSON: () => [] }, text });
+  }
+
+  setDirty(document, isDirty) {
+    document.isDirty = isDirty;
     this.#events.emit("change", { document, contentChanges: [] });
+    for (const tab of this.group.tabs) if (tab.document === document) tab.isDirty = isDirty;
+  }
+
+  /** A reload, or with a `reason` an undo or redo. The file may already hold another text. */
+  setText(document, text, reason) {
+    const end = position(document.text.split("\n").length, 0);
+    this.#change(document, text, { range: { start: position(0, 0), end }, text }, reason);
   }
 
   save(document) {
     fs.writeFileSync(document.uri.fsPath, document.text);
-    document.isDirty = false;
-    this.#events.emit("change", { document, contentChanges: [] });
+    this.setDirty(document, false);
     this.#events.emit("save", document);
   }
 
+  /** A read-only document is changed too, but does not turn dirty, and is not saved. */
+  replaceInFiles(name, text) {
+    const known = this.#document(this.path(name));
+    const document = known ?? this.load(name, null);
+    this.insert(document, text);
+    if (!this.isReadOnly(document)) {
+      this.setDirty(document, true);
+      this.save(document);
+    }
+    if (!known) this.unload(document);
+  }
+
+  /** Renames a file or a directory in the Explorer. */
+  rename(oldName, newName) {
+    const [from, to] = [this.path(oldName), this.path(newName)];
+    const event = { files: [{ oldUri: fileURI(from), newUri: fileURI(to) }] };
+    this.#events.emit("willRename", event);
+    fs.renameSync(from, to);
+    for (const old of this.documents.filter(({ uri }) => `${uri.fsPath}/`.startsWith(`${from}/`))) {
+      this.closeTab(old);
+      this.unload(old);
+      const document = this.addTab(this.load(newName + old.uri.fsPath.slice(from.length), null));
+      if (!old.isDirty) continue;
+      this.setText(document, old.text);
+      this.setDirty(document, true);
+    }
+    this.#events.emit("didRename", event);
+  }
+
   isReadOnly(document) {
-    return this.readOnly.has(document);
+    return this.readOnly.has(document.uri.fsPath);
+  }
+
+  #document(file) {
+    return this.documents.find(({ uri }) => uri.fsPath === file);
+  }
+
+  #change(document, text, change, reason) {
+    document.text = text;
+    document.version += 1;
+    this.#events.emit("change", { document, contentChanges: [change], reason });
   }
 
   async #execute(command, uri) {
     // A command crosses to the window's process, so it finds the tab that is active a moment later.
     await null;
-    const document = this.group.activeTab?.document;
-    if (command === "workbench.action.files.setActiveEditorReadonlyInSession") this.readOnly.add(document);
-    else if (command === "workbench.action.files.resetActiveEditorReadonlyInSession") this.readOnly.delete(document);
-    else if (command === "vscode.open") this.lastOpened = uri.fsPath;
+    const file = this.group.activeTab?.document.uri.fsPath;
+    const tab = this.group.tabs.find(({ document }) => document.uri.fsPath === uri?.fsPath);
+    const commands = {
+      "noop": () => this.lag,
+      "workbench.action.files.setActiveEditorReadonlyInSession": () => this.readOnly.add(file),
+      "workbench.action.files.resetActiveEditorReadonlyInSession": () => this.readOnly.delete(file),
+      "workbench.action.keepEditor": () => ((tab ?? this.group.activeTab).isPreview = false),
+      "vscode.open": async () => {
+        this.lastOpened = uri.fsPath;
+        if (tab) this.switchTo(tab.document);
+        else this.addTab(this.#document(uri.fsPath) ?? this.load(path.relative(this.home, uri.fsPath), null));
+        await settled();
+      },
+    };
+    if (commands[command]) await commands[command]();
     else process.nextTick(() => { throw new Error(`the extension must not run ${command}`); });
   }
 
   #api() {
     const on = (name) => (listener, self) => this.#events.on(name, listener.bind(self));
+    const editor = () => this.#editor;
     const show = (severity) => (text, ...buttons) => new Promise((resolve) => {
       this.messages.push({ severity, text, buttons, press: (title) => (resolve(title), settled()) });
     });
@@ -236,12 +331,18 @@ export class Window {
         workspaceFolders: this.folders,
         textDocuments: this.documents,
         onDidChangeWorkspaceFolders: on("folders"),
+        onWillRenameFiles: on("willRename"),
+        onDidRenameFiles: on("didRename"),
         onDidOpenTextDocument: on("open"),
         onDidChangeTextDocument: on("change"),
         onDidSaveTextDocument: on("save"),
         onDidCloseTextDocument: on("close"),
       },
       window: {
+        get activeTextEditor() {
+          return editor();
+        },
+        onDidChangeActiveTextEditor: on("editor"),
         tabGroups: {
           all: [this.group],
           activeTabGroup: this.group,

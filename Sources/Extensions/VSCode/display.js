@@ -3,7 +3,7 @@
 
 const path = require("node:path");
 const vscode = require("vscode");
-const { activeURI } = require("./tabs.js");
+const { focusedURI, hasDirtyTab, isInActiveTab } = require("./tabs.js");
 const { isolated, plain, t } = require("./text.js");
 
 const ERROR = 1;
@@ -27,12 +27,25 @@ function showMessage(severity, message, ...titles) {
 }
 
 /**
- * A bar is new when this changes. Some bars change their message with each of the holder's saves.
+ * A bar is new when this changes. Some bars change their message with each of the holder's saves, and a
+ * request's buttons change their titles with each of the editor's own.
  * @type {(uri: string, state: State, bar: Bar) => string}
  */
 function identity(uri, { since }, { code, message, actions }) {
+  if (code === "asked") return JSON.stringify([uri, code, actions[0]?.arguments]);
   const subject = ["held", "stale"].includes(code) ? since : message;
   return JSON.stringify([uri, code, subject, actions]);
+}
+
+/**
+ * One notification tells of a loss and of the new holder.
+ * @type {(state: State, bar: Bar) => Bar | undefined}
+ */
+function announcement({ bars }, bar) {
+  const [lost, held] = ["lost", "held"].map((code) => bars.find((one) => one.code === code));
+  if (!lost || !held) return bar;
+  if (bar === held) return undefined;
+  return bar === lost ? { ...lost, message: `${held.message} ${lost.message}` } : bar;
 }
 
 /**
@@ -43,7 +56,7 @@ function identity(uri, { since }, { code, message, actions }) {
 function mattersNow(uri, { mode }, { code }) {
   if (code === "asked" || code === "lost") return true;
   if (code === "stale" && mode === "readOnly") return false;
-  return uri === activeURI();
+  return isInActiveTab(uri);
 }
 
 /** @type {(one: Action, other: Action) => boolean} */
@@ -55,13 +68,13 @@ function allActions({ actions, bars }) {
   return all.filter((action, index) => all.findIndex((other) => isSame(action, other)) === index);
 }
 
+/** @typedef {{isSettled: boolean, shown: Set<string>}} Progress */
+
 class Display {
   /** @type {Map<string, State>} */
   #states = new Map();
-  /** @type {Map<string, "settling" | "due" | "shown">} the current bars, by identity */
+  /** @type {Map<string, Progress>} the current bars, by identity */
   #progress = new Map();
-  /** @type {Map<string, ReturnType<typeof setTimeout>>} those of the settling bars */
-  #timers = new Map();
   item = vscode.window.createStatusBarItem("byline", vscode.StatusBarAlignment.Left);
 
   /** @param {(action: Action) => void} perform */
@@ -80,19 +93,21 @@ class Display {
     for (const [uri, state] of states) {
       for (const bar of state.bars) {
         const key = identity(uri, state, bar);
-        let progress = earlier.get(key) ?? this.#begin(key, bar);
-        if (progress === "due" && mattersNow(uri, state, bar)) {
-          progress = "shown";
-          this.#notify(uri, bar);
-        }
+        const progress = earlier.get(key) ?? this.#begin(bar);
         this.#progress.set(key, progress);
+        // Each wording of a request is shown once: with and without the advice to save.
+        const wording = bar.code === "asked" ? bar.message : "";
+        if (!progress.isSettled || progress.shown.has(wording) || !mattersNow(uri, state, bar)) continue;
+        progress.shown.add(wording);
+        const announced = announcement(state, bar);
+        if (announced) this.#notify(uri, announced);
       }
     }
   }
 
   /** Lets the editor choose among the active file's actions. */
   async showActions() {
-    const uri = activeURI() ?? "";
+    const uri = focusedURI() ?? "";
     const state = this.#states.get(uri);
     if (!state) return;
     const messages = state.bars.map((bar) => bar.message).join(" ");
@@ -102,21 +117,19 @@ class Display {
     this.#choose(uri, (await vscode.window.showQuickPick(items, options))?.action);
   }
 
-  /** @type {(key: string, bar: Bar) => "settling" | "due"} */
-  #begin(key, bar) {
-    if (IMMEDIATE_CODES.includes(bar.code)) return "due";
-    clearTimeout(this.#timers.get(key));
+  /** @type {(bar: Bar) => Progress} */
+  #begin(bar) {
+    const progress = { isSettled: IMMEDIATE_CODES.includes(bar.code), shown: new Set() };
     const settle = () => {
-      this.#timers.delete(key);
-      if (this.#progress.has(key)) this.#progress.set(key, "due");
+      progress.isSettled = true;
       this.show(this.#states);
     };
-    this.#timers.set(key, setTimeout(settle, SETTLE_MS));
-    return "settling";
+    if (!progress.isSettled) setTimeout(settle, SETTLE_MS);
+    return progress;
   }
 
   #showStatus() {
-    const state = this.#states.get(activeURI() ?? "");
+    const state = this.#states.get(focusedURI() ?? "");
     if (!state) return this.item.hide();
     const severity = Math.min(...state.bars.map((bar) => bar.severity));
     const color = { [ERROR]: "errorBackground", [WARNING]: "warningBackground" }[severity];
@@ -137,12 +150,14 @@ class Display {
 
   /**
    * A button may outlive its reason. "Take over" must not act on a later holder, nor "Give" on an old request.
+   * A "Give" from before her last key does not say that it leaves text unsaved.
    * @type {(uri: string, action: Action | undefined) => void}
    */
   #choose(uri, action) {
     if (!action) return;
     const state = this.#states.get(uri);
-    const isOffered = state && allActions(state).some((other) => isSame(action, other));
+    const current = state && allActions(state).find((other) => isSame(action, other));
+    const isOffered = current && (current.title === action.title || !hasDirtyTab(uri));
     if (isOffered || action.command === "byline.saveCopy") return this.perform(action);
     showMessage(INFORMATION, t("That choice is out of date. The status bar has the current ones."));
   }

@@ -1,10 +1,29 @@
-// Sends the server the text of the open files in Byline folders. The server decides which changes are edits.
+// Sends the server the text of the open files in Byline folders, and says which changes are reloads.
 /// <reference path="types.d.ts" />
 
 const fs = require("node:fs");
 const path = require("node:path");
 const vscode = require("vscode");
-const { shownURIs } = require("./tabs.js");
+const { isDropped } = require("./dropped.js");
+const { hasDirtyTab, shownURIs } = require("./tabs.js");
+
+/**
+ * After Ada renames her article, its old name stays open this long. Her folder watcher must find the lock
+ * there, or Grace's would report a rename that ignored it.
+ */
+const RENAME_MS = 5000;
+
+/**
+ * @typedef {object} Client
+ * @property {(method: string, params: object) => void} notify sends a notification to the server
+ * @property {(uri: string) => void} claim
+ * @property {(uri: string) => boolean} isOwn whether the editor holds the file
+ * @property {(uri: string) => boolean} isMarked whether the extension may have made the file read-only
+ * @property {() => void} openedOrClosed
+ * @property {(uri: Uri) => void} dropped VS Code has changed a read-only document, and will not save it
+ */
+
+/** @typedef {{textDocument: {uri: string, version: number}, contentChanges: TextChange[], reloaded?: true}} Change */
 
 /**
  * Resolves symbolic links, also above a file that does not exist yet.
@@ -27,23 +46,42 @@ function isInFolder(file) {
   return parent !== file && isInFolder(parent);
 }
 
+/** @param {TextDocument} document */
+const isDirty = (document) => document.isDirty || hasDirtyTab(document.uri.toString());
+
+/**
+ * VS Code's own range becomes an array in JSON.
+ * @type {(change: TextChange) => TextChange}
+ */
+const encoded = ({ range: { start, end }, text }) => ({
+  range: {
+    start: { line: start.line, character: start.character },
+    end: { line: end.line, character: end.character },
+  },
+  text,
+});
+
 class Documents {
   /** @type {Map<string, TextDocument>} the documents that are open on the server, by URI */
   open = new Map();
   /** @type {Set<string>} */
   #shown = new Set();
+  /** @type {Map<TextDocument, Change>} the changes that may be edits or reloads */
+  #undecided = new Map();
+  /** @type {Map<string, string>} during a rename, the new URIs of the editor's own files */
+  #newNames = new Map();
+  /** @type {Map<string, ReturnType<typeof setTimeout>>} the old names that are still open on the server */
+  #closing = new Map();
 
-  /**
-   * @param {(method: string, params: object) => void} notify
-   * @param {() => void} onOpenOrClose
-   */
-  constructor(notify, onOpenOrClose) {
-    this.notify = notify;
-    this.onOpenOrClose = onOpenOrClose;
+  /** @param {Client} client */
+  constructor(client) {
+    this.client = client;
   }
 
   /** Tells a new server. */
   resend() {
+    this.#closing.forEach((timer) => clearTimeout(timer));
+    this.#closing.clear();
     this.open.forEach((document) => this.#sendOpen(document));
   }
 
@@ -66,54 +104,109 @@ class Documents {
   didOpen(document) {
     const { uri } = document;
     if (this.open.has(uri.toString()) || uri.scheme !== "file" || !isInFolder(resolved(uri.fsPath))) return;
+    if (this.#closing.has(uri.toString())) this.#sendClose(uri.toString());
     this.open.set(uri.toString(), document);
     this.#sendOpen(document);
-    this.onOpenOrClose();
+    this.client.openedOrClosed();
   }
 
-  /** @param {{document: TextDocument, contentChanges: TextChange[]}} event */
-  didChange({ document, contentChanges }) {
-    const uri = document.uri.toString();
+  /**
+   * A first key and a reload have the same event. Only a later one says that the key has made the document
+   * dirty, so the change waits for that.
+   * @param {{document: TextDocument, contentChanges: TextChange[], reason?: number}} event
+   */
+  async didChange({ document, contentChanges, reason }) {
+    // If the text has changed again, the earlier change has had its events.
+    this.#sendChange(document, contentChanges.length > 0);
     if (contentChanges.length === 0) {
       // This event follows the first edit of a document that has outlived its tab, or is in a new folder.
       if (document.isDirty) this.didOpen(document);
-    } else if (this.open.has(uri)) {
-      this.notify("textDocument/didChange", {
-        textDocument: { uri, version: document.version },
-        // VS Code's own range becomes an array in JSON.
-        contentChanges: contentChanges.map(({ range: { start, end }, text }) => ({
-          range: {
-            start: { line: start.line, character: start.character },
-            end: { line: end.line, character: end.character },
-          },
-          text,
-        })),
-      });
+      return;
     }
+    const change = {
+      textDocument: { uri: document.uri.toString(), version: document.version },
+      contentChanges: contentChanges.map(encoded),
+    };
+    if (reason !== undefined || isDirty(document)) return this.#notifyIfOpen(change);
+    this.#undecided.set(document, change);
+    // The window sends its earlier events before it answers a command.
+    await vscode.commands.executeCommand("noop").catch(console.error);
+    if (this.#undecided.get(document) === change) this.#sendChange(document);
   }
 
   /** @param {TextDocument} document */
   didSave(document) {
+    this.#sendChange(document);
     const uri = document.uri.toString();
     if (!this.open.has(uri)) return;
-    this.notify("textDocument/didSave", { textDocument: { uri }, text: document.getText() });
+    this.client.notify("textDocument/didSave", { textDocument: { uri }, text: document.getText() });
     // Otherwise the editor would hold a file that she cannot see.
     if (!this.#shown.has(uri)) this.didClose(document);
   }
 
   /** @param {TextDocument} document */
   didClose(document) {
+    this.#sendChange(document);
     const uri = document.uri.toString();
     if (!this.open.delete(uri)) return;
-    this.notify("textDocument/didClose", { textDocument: { uri } });
-    this.onOpenOrClose();
+    if (this.#newNames.has(uri)) this.#closing.set(uri, setTimeout(() => this.#sendClose(uri), RENAME_MS));
+    else this.#sendClose(uri);
+    this.client.openedOrClosed();
+  }
+
+  /**
+   * VS Code then closes each old name, and opens the new one.
+   * @param {{files: {oldUri: Uri, newUri: Uri}[]}} event of files or directories
+   */
+  willRename({ files }) {
+    this.#newNames.clear();
+    for (const uri of [...this.open.keys()].filter((one) => this.client.isOwn(one))) {
+      const file = files.find(({ oldUri }) => `${uri}/`.startsWith(`${oldUri}/`));
+      if (file) this.#newNames.set(uri, file.newUri + uri.slice(`${file.oldUri}`.length));
+    }
+  }
+
+  didRename() {
+    for (const uri of this.#newNames.values()) if (this.open.has(uri)) this.client.claim(uri);
+    this.#newNames.clear();
+  }
+
+  /**
+   * Sends the change that has waited, if there is one, as an edit or as a reload.
+   * @param {TextDocument} document
+   */
+  #sendChange(document, hasChangedAgain = false) {
+    const change = this.#undecided.get(document);
+    if (!change) return;
+    this.#undecided.delete(document);
+    if (isDirty(document)) return this.#notifyIfOpen(change);
+    const { uri } = change.textDocument;
+    const mayBeDropped = !hasChangedAgain && this.client.isMarked(uri);
+    if (mayBeDropped && isDropped(document, this.open.has(uri) && !this.#shown.has(uri))) {
+      this.#notifyIfOpen(change);
+      return this.client.dropped(document.uri);
+    }
+    this.#notifyIfOpen({ ...change, reloaded: true });
+  }
+
+  /** @param {Change} change */
+  #notifyIfOpen(change) {
+    if (this.open.has(change.textDocument.uri)) this.client.notify("textDocument/didChange", change);
+  }
+
+  /** @param {string} uri */
+  #sendClose(uri) {
+    clearTimeout(this.#closing.get(uri));
+    this.#closing.delete(uri);
+    this.client.notify("textDocument/didClose", { textDocument: { uri } });
   }
 
   /** @param {TextDocument} document */
   #sendOpen(document) {
+    this.#undecided.delete(document);
     const { uri, languageId, version } = document;
     const textDocument = { uri: uri.toString(), languageId, version, text: document.getText() };
-    this.notify("textDocument/didOpen", { textDocument });
+    this.client.notify("textDocument/didOpen", { textDocument });
   }
 }
 

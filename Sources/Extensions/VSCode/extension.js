@@ -9,9 +9,13 @@ const { Badges } = require("./badges.js");
 const { saveCopy } = require("./copy.js");
 const { Display, ERROR, WARNING, showMessage } = require("./display.js");
 const { Documents } = require("./documents.js");
+const { reportDropped } = require("./dropped.js");
 const { ReadOnly } = require("./read-only.js");
 const { Server } = require("./server.js");
 const { setLanguage, t } = require("./text.js");
+
+/** After these, the editor waits for the file or has it, which ends when its tab closes. */
+const TAB_KEEPING_COMMANDS = ["byline.ask", "byline.wait", "byline.take"];
 
 /**
  * The state of every document while no server answers.
@@ -44,14 +48,22 @@ class Extension {
   #badges = new Badges();
   #display = new Display((action) => this.#perform(action));
   server = new Server(this, initializeParameters);
-  #documents = new Documents((method, params) => this.server.notify(method, params), () => this.#render());
+  #documents = new Documents({
+    notify: (method, params) => this.server.notify(method, params),
+    claim: (uri) => this.#perform({ command: "byline.edit", arguments: [uri] }),
+    isOwn: (uri) => this.#states.get(uri)?.actions.some(({ command }) => command === "byline.release") ?? false,
+    isMarked: (uri) => this.#readOnly.isMarked(uri),
+    openedOrClosed: () => this.#render(),
+    // Opening a colleague's file would lift nothing.
+    dropped: (uri) => reportDropped(uri, !this.#shouldBeReadOnly(uri.toString())),
+  });
   #readOnly;
   #globalState;
 
   /** @param {ExtensionContext} context */
   constructor({ subscriptions, globalState, workspaceState }) {
     this.#globalState = globalState;
-    this.#readOnly = new ReadOnly(workspaceState, (uri) => this.#states.get(uri)?.mode === "readOnly");
+    this.#readOnly = new ReadOnly(workspaceState, (uri) => this.#shouldBeReadOnly(uri));
     const { commands, window, workspace } = vscode;
     const documents = this.#documents;
     const followTabs = () => {
@@ -64,6 +76,9 @@ class Extension {
       window.registerFileDecorationProvider(this.#badges),
       window.tabGroups.onDidChangeTabs(followTabs),
       window.tabGroups.onDidChangeTabGroups(followTabs),
+      window.onDidChangeActiveTextEditor(() => this.#render()),
+      workspace.onWillRenameFiles(documents.willRename, documents),
+      workspace.onDidRenameFiles(documents.didRename, documents),
       workspace.onDidChangeWorkspaceFolders(this.#didChangeFolders, this),
       workspace.onDidOpenTextDocument(documents.didOpen, documents),
       workspace.onDidChangeTextDocument(documents.didChange, documents),
@@ -114,6 +129,11 @@ class Extension {
     this.server.notify("workspace/didChangeWorkspaceFolders", { event });
   }
 
+  /** @param {string} uri */
+  #shouldBeReadOnly(uri) {
+    return this.#states.get(uri)?.mode === "readOnly";
+  }
+
   #render() {
     const { open } = this.#documents;
     for (const uri of this.#states.keys()) if (!open.has(uri)) this.#states.delete(uri);
@@ -122,10 +142,14 @@ class Extension {
     this.#readOnly.update().catch(console.error);
   }
 
-  /** @param {Action} action */
+  /** @param {Omit<Action, "title">} action */
   async #perform({ command, arguments: values }) {
     const document = this.#documents.open.get(values[0]);
     if (command === "byline.saveCopy" && document) return saveCopy(document);
+    if (TAB_KEEPING_COMMANDS.includes(command) && document) {
+      // The next click in the Explorer would replace a preview.
+      vscode.commands.executeCommand("workbench.action.keepEditor", document.uri).catch(console.error);
+    }
     const hasSucceeded = await this.server.request("workspace/executeCommand", { command, arguments: values });
     if (!hasSucceeded) showMessage(ERROR, t("That did not work. Try again."));
   }

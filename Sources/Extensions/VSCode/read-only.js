@@ -27,6 +27,14 @@ class ReadOnly {
   }
 
   /**
+   * A mark outlives its tab, because no command can lift it then.
+   * @param {string} uri
+   */
+  isMarked(uri) {
+    return this.#marked.has(uri);
+  }
+
+  /**
    * A command reaches the tab that is active when it arrives. If Grace switches from Ada's story to her own
    * notes meanwhile, either may have become read-only, so both are marked and corrected when they are active.
    */

@@ -61,7 +61,8 @@ interface TextChange {
 }
 
 interface Tab {
-  input?: { uri?: Uri; modified?: Uri };
+  input?: { uri?: Uri; original?: Uri; modified?: Uri };
+  isDirty: boolean;
 }
 
 interface Memento {

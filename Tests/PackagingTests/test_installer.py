@@ -9,6 +9,7 @@ import tempfile
 import time
 import unittest
 import zipfile
+from xml.etree import ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -94,6 +95,22 @@ class Installer(Scratch):
             manifest = json.loads(package.read("extension/package.json"))
             self.assertIn("messages", json.loads(package.read("extension/languages/de.json")))
         self.assertEqual(manifest["version"], run(self.tree / "files/bin/byline", "--version").stdout.strip())
+
+    def test_the_vsix_manifest_agrees_with_the_extension_and_names_its_readme_and_licence(self):
+        with zipfile.ZipFile(self.tree / "files/share/byline/byline.vsix") as package:
+            extension = json.loads(package.read("extension/package.json"))
+            manifest = ElementTree.fromstring(package.read("extension.vsixmanifest"))
+            types = ElementTree.fromstring(package.read("[Content_Types].xml"))
+            files = {name for name in package.namelist() if not name.endswith("/")} - {"[Content_Types].xml"}
+        identity = manifest.find(".//{*}Identity").attrib
+        self.assertEqual(
+            [identity[key] for key in ("Id", "Publisher", "Version")],
+            [extension[key] for key in ("name", "publisher", "version")])
+        engine = manifest.find(".//{*}Property[@Id='Microsoft.VisualStudio.Code.Engine']")
+        self.assertEqual(engine.get("Value"), extension["engines"]["vscode"])
+        assets = {asset.get("Path") for asset in manifest.findall(".//{*}Asset")}
+        self.assertEqual(assets & files, {f"extension/{name}" for name in ("package.json", "README.md", "LICENSE.txt")})
+        self.assertEqual({os.path.splitext(name)[1] for name in files}, {one.get("Extension") for one in types})
 
     def test_it_labels_what_it_has_installed(self):
         restorecon = self.scratch / "restorecon"

@@ -17,9 +17,9 @@ async function withServer(context, text) {
   const env = { PATH: programs, HOME: window.home, BYLINE_HOME: window.path("state"), LANG: "C" };
   Object.assign(window.environment, env);
   const story = window.open(STORY, text);
-  let ended;
+  let child, ended;
   await window.activate((program, words, options) => {
-    const child = spawn(program, words, { ...options, env });
+    child = spawn(program, words, { ...options, env });
     context.after(() => child.kill());
     ended = once(child, "close");
     return child;
@@ -36,7 +36,7 @@ async function withServer(context, text) {
     return JSON.parse(byline("versions", "story.md", "--json")).filter(({ reason }) => reason === "unsaved");
   };
   await sees("not running");
-  return { window, story, byline, sees, end };
+  return { window, story, byline, sees, end, input: child.stdin };
 }
 
 test("the real server follows the text, and keeps it at the end", withPrograms, async (context) => {
@@ -58,10 +58,13 @@ test("the real server takes no reload for an edit, although the file is ahead", 
 });
 
 test("the real server sends a state for every opening", withPrograms, async (context) => {
-  const { window, story, sees, end } = await withServer(context);
-  for (let opening = 0; opening < 5; opening += 1) {
+  const { window, story, sees, end, input } = await withServer(context);
+  for (let opening = 0; opening < 30; opening += 1) {
+    // One write brings both, so that the server often has no pass between them.
+    input.cork();
     window.closeTab(story);
     window.addTab(story);
+    input.uncork();
     await sees("not running");
   }
   assert.equal(window.status.text, "Byline: Not protected");

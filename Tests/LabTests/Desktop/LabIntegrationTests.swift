@@ -53,7 +53,7 @@ extension LabSuite {
     /// code-server with the packaged extension, in Chromium.
     @Suite(.enabled(if: Lab.hasCodeServer, "needs the code-server that scripts/test installs"))
     struct VSCode {
-        @Test(arguments: ["two_editors", "outages"])
+        @Test(arguments: ["two_editors", "ordinary_day", "outages"])
         func `VS Code claims at the first key, and is read-only while a colleague has the file`(
             scenario: String
         ) async throws {

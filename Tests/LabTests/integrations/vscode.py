@@ -98,6 +98,22 @@ class Window(Page):
         self.photograph("actions")
         self.click(".quick-input-list .monaco-list-row", title)
 
+    def replace_all(self, old, new):
+        self.command("Search: Replace in Files")
+        self.fill(".search-container textarea", old)
+        self.fill(".replace-container textarea", new)
+        self.sees(".search-view .messages", "1 result")
+        self.click(".search-widget .codicon-search-replace-all")
+        self.click(".monaco-dialog-box .monaco-button", "Replace")
+
+    def explorer_menu(self, name, title):
+        point = self.point(".explorer-item", name)
+        for kind in ("mousePressed", "mouseReleased"):
+            self.call("Input.dispatchMouseEvent", type=kind, button="right", clickCount=1, **point)
+        self.point(".monaco-menu .action-item", title)
+        self.sees(".monaco-menu .action-item.focused", title)
+        self.key("Enter")
+
     def dismiss(self):
         self.command("Notifications: Clear All Notifications")
 
@@ -187,7 +203,8 @@ def claim_and_ask(ada, grace):
 def take_over(ada, grace):
     grace.dismiss()
     ada.choose("Take over")
-    grace.sees(TOAST, "kept", "Save a copy")
+    grace.sees(TOAST, "Ada has had this document", "kept", "Save a copy")
+    steadily("there is one notification", lambda: len(grace.texts(TOAST)) == 1, 3)
     grace.photograph("lost")
     grace.refuses_typing()
     assert b" Two" in grace.machine.kept_text()
@@ -222,12 +239,7 @@ def replace_in_files(ada, grace):
     ada.shortcut("s")
     grace.machine.sees("Ada", "saved", article="Articles/ferry.md")
     grace.dismiss()
-    grace.command("Search: Replace in Files")
-    grace.fill(".search-container textarea", "night")
-    grace.fill(".replace-container textarea", "morning")
-    grace.sees(".search-view .messages", "1 result")
-    grace.click(".search-widget .codicon-search-replace-all")
-    grace.click(".monaco-dialog-box .monaco-button", "Replace")
+    grace.replace_all("night", "morning")
     ferry = ada.machine.folder / "ferry.md"
     eventually("the file is overwritten", lambda: "morning" in ferry.read_text())
     for window, word in ((ada, "night"), (grace, "morning")):
@@ -247,6 +259,127 @@ def kept_texts(machine, file):
     return texts
 
 
+def ordinary_day(first, second):
+    """Ada's workspace gets a second folder. Grace uses the command line."""
+    for name in ("ferry.md", "harbour.md", "notes.md"):
+        (first.folder / name).write_text(f"The night {name[:-3]}.\n")
+    sport = first.scratch / "Sport"
+    sport.mkdir()
+    (sport / ".byline").write_text("Sport\n")
+    (sport / "match.md").write_text("Two goals.\n")
+    share(first, second)
+    workspace = first.scratch / "day.code-workspace"
+    workspace.write_text(json.dumps({"folders": [{"path": "Articles"}]}))
+    with contextlib.closing(Window(first, {"workspace": workspace})) as ada:
+        ada.open("story.md")
+        ada.sees(STATUS, "Free")
+        second.byline("claim", "Sport/match.md")
+        workspace.write_text(json.dumps({"folders": [{"path": "Articles"}, {"path": "Sport"}]}))
+        ada.sees_badge("match.md", "G")
+        for step in (read_changing_file, save_before_giving, ask_in_preview, replace_after_looking, compare, rename):
+            step(ada, second)
+            ada.dismiss()
+            ada.command("View: Close All Editors")
+
+
+def read_changing_file(ada, grace):
+    for number in range(150):
+        ada.machine.story.write_text(f"Draft {number}.\n")
+        assert not grace.lock()
+    ada.sees(TEXT, "Draft 149.")
+    ada.is_quiet()
+    ada.sees(STATUS, "Free")
+    ada.photograph("read")
+    assert not any(version["reason"] == "unsaved" for version in ada.machine.byline("versions", ada.machine.story))
+
+
+def save_before_giving(ada, grace):
+    ada.open("story.md")
+    ada.accepts_typing(" One")
+    grace.sees("Ada", "unsaved")
+    grace.byline("ask", STORY)
+    ada.sees(TOAST, "Grace asks you", "Save first", "Give without saving")
+    ada.click(STATUS)
+    ada.sees(".quick-input-list", "Release without saving")
+    ada.photograph("save-first")
+    ada.key("Escape")
+    ada.shortcut("s")
+    grace.sees("Ada", "saved")
+    ada.press("Give without saving")
+    grace.sees("Grace")
+    assert " One" in ada.machine.story.read_text()
+    grace.byline("release", STORY)
+
+
+def ask_in_preview(ada, grace):
+    ada.open("match.md")
+    ada.sees(".tab.active .italic")
+    ada.press("Ask")
+    ada.sees_no(".tab.active .italic")
+    ada.open("notes.md")
+    ada.sees(".tab", "match.md")
+    eventually("Ada is in line", lambda: grace.lock("Sport/match.md")["line"])
+    steadily("she stays in line", lambda: grace.lock("Sport/match.md")["line"], 2)
+    ada.photograph("preview")
+
+
+def replace_after_looking(ada, grace):
+    ferry = ada.machine.folder / "ferry.md"
+    grace.byline("claim", "Articles/ferry.md")
+    ada.open("ferry.md")
+    ada.sees_padlock(True)
+    ada.command("View: Close All Editors")
+    ada.dismiss()
+    grace.byline("release", "Articles/ferry.md")
+    ada.machine.sees_free("Articles/ferry.md")
+    ada.replace_all("night ferry", "morning ferry")
+    ada.sees(TOAST, "did not save a change to ferry.md")
+    ada.sees(".tab.active", "ferry.md")
+    ada.sees(STATUS)
+    ada.sees_padlock(False)
+    ada.photograph("dropped")
+    if "morning" in ada.sees(TEXT, "ferry"):
+        ada.shortcut("s")
+    else:
+        ada.click(".codicon-search-refresh")
+        ada.replace_all("night ferry", "morning ferry")
+    eventually("the correction lands", lambda: "morning" in ferry.read_text())
+    ada.command("View: Show Explorer")
+
+
+def compare(ada, grace):
+    grace.byline("claim", "Articles/harbour.md")
+    ada.sees_badge("harbour.md", "G")
+    for name, title in (("harbour.md", "Select for Compare"), ("notes.md", "Compare with Selected")):
+        ada.explorer_menu(name, title)
+    ada.sees(TOAST, "harbour.md: Grace has had this document")
+    ada.click(".editor.original .view-line")
+    ada.sees(STATUS, "Grace")
+    ada.photograph("comparison")
+
+
+def rename(ada, grace):
+    """She renames the article first with unsaved text, and then without."""
+    ada.open("notes.md")
+    ada.accepts_typing(" Late")
+    grace.sees("Ada", "unsaved", article="Articles/notes.md")
+    for old, new, changes in (("notes.md", "boats.md", "unsaved"), ("boats.md", "ships.md", None)):
+        ada.explorer_menu(old, "Rename")
+        ada.fill(".explorer-item input", new)
+        ada.key("Enter")
+        grace.sees("Ada", changes, article=f"Articles/{new}")
+        grace.sees_free(f"Articles/{old}")
+        ada.is_quiet()
+        grace.sees("Ada", changes, article=f"Articles/{new}")
+        ada.click(f"{TEXT} .view-line")
+        ada.shortcut("s")
+        ada.sees_no(".tab.dirty")
+    ada.sees(STATUS, "Yours")
+    ada.photograph("renamed")
+    notices = "".join(machine.run("notices").stdout for machine in (ada.machine, grace))
+    assert "notes.md" not in notices and "boats.md" not in notices, notices
+
+
 def outages(ada, grace):
     """Ada has opened a single file."""
     payload = json.dumps([["openFile", f"vscode-remote://{ADDRESS}{ada.story}"]])
@@ -262,6 +395,7 @@ def outages(ada, grace):
 
         grace.byline("take", STORY, "--yes")
         window.refuses_typing()
+        hang_the_server(window)
         lose_the_server(window)
         ada.stop_daemon()
         window.sees_padlock(False)
@@ -278,6 +412,13 @@ def outages(ada, grace):
         grace.byline("release", STORY)
         os.kill(host, signal.SIGKILL)
         window.accepts_typing(" Again")
+
+
+def hang_the_server(window):
+    old = window.process_of("lsp")
+    os.kill(old, signal.SIGSTOP)
+    window.until("another server runs", lambda: window.process_of("lsp") not in (None, old))
+    window.sees(STATUS, "Grace")
 
 
 def lose_the_server(window):
@@ -309,4 +450,4 @@ def keep_the_lock(window, grace):
     steadily("the lock is resumed, not only left over", lambda: grace.lock()["token"] == token, 65)
 
 
-main({"two_editors": two_editors, "outages": outages})
+main({"two_editors": two_editors, "ordinary_day": ordinary_day, "outages": outages})

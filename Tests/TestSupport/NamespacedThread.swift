@@ -88,9 +88,9 @@ public final class NamespacedThread: @unchecked Sendable {
     private static func unshare() throws {
         typealias Unshare = @convention(c) (CInt) -> CInt
         guard let symbol = dlsym(nil, "unshare") else { throw POSIXError(.ENOSYS) }
-        let (newMounts, newHostName, newNetwork): CInt = 0x0002_0000
-        CInt = 0x0400_0000
-        CInt = 0x4000_0000
+        let newMounts: CInt = 0x0002_0000
+        let newHostName: CInt = 0x0400_0000
+        let newNetwork: CInt = 0x4000_0000
         let flags = newMounts | newHostName | newNetwork
         guard unsafeBitCast(symbol, to: Unshare.self)(flags) == 0 else {
             throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EINVAL)

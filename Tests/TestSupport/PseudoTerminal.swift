@@ -11,8 +11,8 @@ public struct PseudoTerminal {
         // unlockpt(3) and ptsname(3), which Glibc's module map leaves out, are these two calls.
         let unlock = UInt(0x4004_5431)
         let number = UInt(0x8004_5430)
-        var (locked, index): CInt = 0
-        CUnsignedInt = 0
+        var locked: CInt = 0
+        var index: CUnsignedInt = 0
         let descriptor = open("/dev/ptmx", O_RDWR | O_NOCTTY)
         guard descriptor >= 0, ioctl(descriptor, unlock, &locked) == 0,
             ioctl(descriptor, number, &index) == 0

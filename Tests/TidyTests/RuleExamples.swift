@@ -106,7 +106,10 @@ extension RuleTests {
                 "(self.a, self.b) = (a, b)", "let (a, b) = try (f(), g())",
                 "make { ($0.a, $0.b) = (1, 2) }", "(a, b) =\n    (1, 2)",
             ],
-            good: ["let (a, b) = split(path)", "swap(&a, &b)", "if (a, b) == (c, d) {"]),
+            good: [
+                "let (a, b) = split(path)", "swap(&a, &b)", "if (a, b) == (c, d) {",
+                "let pair: (Int, Int) = (1, 2)",
+            ]),
         Example(
             .terms, shell, bad: ["enum Weather {"], good: ["// the weather", "let plain = 1"]),
         Example(

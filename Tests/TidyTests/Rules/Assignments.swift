@@ -4,7 +4,7 @@ extension Rule {
         let line = file.code[index]
         guard line.contains(") =") else { return nil }
         let statement = file.code[index...].prefix(2).joined(separator: " ")
-        let tuples = /(?:^|[\s{])\([^()]+, [^()]+\) =\s+(?:try |await )*\(/
+        let tuples = /(?:^|[^:]\s|\{)\([^()]+, [^()]+\) =\s+(?:try |await )*\(/
         guard let match = statement.firstMatch(of: tuples),
             statement.distance(from: statement.startIndex, to: match.range.lowerBound) < line.count
         else { return nil }

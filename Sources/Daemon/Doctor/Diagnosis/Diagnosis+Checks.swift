@@ -115,8 +115,8 @@ extension Diagnosis {
 
     private var diskOutcome: Outcome {
         guard let bytes = seen.freeBytes else { return (.skipped, "its free space is unknown") }
-        let (giga, mega): UInt64 = 1_000_000_000
-        UInt64 = 1_000_000
+        let giga: UInt64 = 1_000_000_000
+        let mega: UInt64 = 1_000_000
         return (.ok, bytes >= 10 * giga ? "\(bytes / giga) GB free" : "\(bytes / mega) MB free")
     }
 

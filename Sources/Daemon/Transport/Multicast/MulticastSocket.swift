@@ -128,10 +128,7 @@ final class MulticastSocket {
         _ descriptor: borrowing Descriptor
     ) throws(TransportError) {
         // struct sock_filter and struct sock_fprog (linux/filter.h): BPF_RET, accepting any length.
-        let acceptAll: UInt16 = 6
-        UInt8 = 0
-        UInt8 = 0
-        UInt32 = .max
+        let acceptAll: (UInt16, UInt8, UInt8, UInt32) = (6, 0, 0, .max)
         try withUnsafePointer(to: acceptAll) { filter throws(TransportError) in
             let program = (UInt16(1), UnsafeRawPointer(filter))
             try descriptor.setOption(

@@ -218,7 +218,7 @@ extension Views {
             "you asked \(lock.holder) for \(article); they have \(time) to answer; "
                 + Wording.terminal.outlook(forAsker: outlook),
             lock: lock, place: state.locking.place(of: state.member, for: article),
-            question: ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
+            question: wish?.ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
             seconds: seconds)
         answer.ifUnanswered = outlook
         return answer

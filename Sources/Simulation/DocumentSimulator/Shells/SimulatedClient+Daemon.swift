@@ -3,6 +3,7 @@ internal import Documents
 internal import Newsroom
 internal import NewsroomAPI
 internal import Replication
+internal import Simulator
 
 /// Turns the model's requests into the commands that the local API would make of them.
 extension SimulatedClient {

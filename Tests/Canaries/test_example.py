@@ -140,7 +140,8 @@ class Server(Canary):
 
         self.serve(script)
         for file in (module / "byline-redux.js", *module.glob("src/*")):
-            self.assertEqual(self.request("GET", f"/redux/{file.relative_to(module)}"), (200, file.read_bytes()))
+            path = f"/redux/{file.relative_to(module)}"
+            self.assertEqual(self.request("GET", path), (200, file.read_bytes()))
         self.assertEqual(self.request("GET", "/")[0], 200)
 
     def test_a_bad_request_gets_an_error_and_stores_nothing(self):

@@ -22,10 +22,12 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "LabTests/inte
 
 import harness
 import kit
+import page as browser
 from kit import eventually
 from page import Page
 
-harness.PATIENCE_SECONDS = kit.patience_seconds = 90
+# Only a hang may fail a wait. The longest one, for an orphan, usually takes 15 seconds.
+harness.PATIENCE_SECONDS = browser.PATIENCE_SECONDS = kit.patience_seconds = 300
 PR_SET_CHILD_SUBREAPER = 36
 
 

@@ -109,8 +109,10 @@ class Installer(Scratch):
         engine = manifest.find(".//{*}Property[@Id='Microsoft.VisualStudio.Code.Engine']")
         self.assertEqual(engine.get("Value"), extension["engines"]["vscode"])
         assets = {asset.get("Path") for asset in manifest.findall(".//{*}Asset")}
-        self.assertEqual(assets & files, {f"extension/{name}" for name in ("package.json", "README.md", "LICENSE.txt")})
-        self.assertEqual({os.path.splitext(name)[1] for name in files}, {one.get("Extension") for one in types})
+        expected = {f"extension/{name}" for name in ("package.json", "README.md", "LICENSE.txt")}
+        self.assertEqual(assets & files, expected)
+        suffixes = {os.path.splitext(name)[1] for name in files}
+        self.assertEqual(suffixes, {one.get("Extension") for one in types})
 
     def test_it_labels_what_it_has_installed(self):
         restorecon = self.scratch / "restorecon"

@@ -186,6 +186,7 @@ def claim_and_ask(ada, grace):
     grace.refuses_typing()
     grace.dismiss()
     ada.shortcut("s")
+    ada.machine.sees_written(" One")
     grace.sees(TEXT, "Second draft. One")
     grace.is_quiet()
     ada.is_quiet()
@@ -276,7 +277,8 @@ def ordinary_day(first, second):
         second.byline("claim", "Sport/match.md")
         workspace.write_text(json.dumps({"folders": [{"path": "Articles"}, {"path": "Sport"}]}))
         ada.sees_badge("match.md", "G")
-        for step in (read_changing_file, save_before_giving, ask_in_preview, replace_after_looking, compare, rename):
+        steps = read_changing_file, save_before_giving, ask_in_preview, replace_after_looking, compare, rename
+        for step in steps:
             step(ada, second)
             ada.dismiss()
             ada.command("View: Close All Editors")
@@ -290,7 +292,7 @@ def read_changing_file(ada, grace):
     ada.is_quiet()
     ada.sees(STATUS, "Free")
     ada.photograph("read")
-    assert not any(version["reason"] == "unsaved" for version in ada.machine.byline("versions", ada.machine.story))
+    assert "unsaved" not in [one["reason"] for one in ada.machine.byline("versions", ada.machine.story)]
 
 
 def save_before_giving(ada, grace):

@@ -205,7 +205,7 @@ let editing: [Target] = [
     module(
         "Editing/DocumentIO",
         on: ["BylineClient", "Documents", "DurableFiles", "PrivateFiles", crypto]),
-    module("Editing/Folders", on: documentShell + ["CSpawn", "Languages"]),
+    module("Editing/Folders", on: documentShell + ["CFanotify", "CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC", "Languages"]),
     module("Editing/Agents", on: documentShell + ["JSONRPC"]),
@@ -239,6 +239,7 @@ let support: [Target] = [
     .systemLibrary(name: "CAvahi", path: "Sources/Support/CAvahi"),
     systemLibrary("CDBus", "dbus-1", from: "libdbus-1-dev"),
     systemLibrary("CQREncode", "libqrencode", from: "libqrencode-dev"),
+    .systemLibrary(name: "CFanotify", path: "Sources/Support/CFanotify"),
     .systemLibrary(name: "CMalloc", path: "Sources/Support/CMalloc"),
     .systemLibrary(name: "CSpawn", path: "Sources/Support/CSpawn"),
     .target(name: "CStartup", path: "Sources/Support/CStartup", publicHeadersPath: "."),

@@ -5,7 +5,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D8.
+/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D11.
 @Suite(.long) struct ScenarioTests {
     @Test(arguments: Scenario.Storage.allCases, Scenario.Program.allCases)
     func `editors who take turns are never alarmed`(
@@ -174,7 +174,7 @@ import Testing
         {
             DocumentRun(Scenario(storage, [program, .vim], parts.flatMap(\.self))).result.fileEvents
         }
-        var simulated = Scenario.Program.allCases.filter { $0 != .window }.map {
+        var simulated = Scenario.Program.allCases.filter { $0 != .window && $0 != .unmarked }.map {
             ($0.rawValue, events(.git, $0, steps(0, work, 1)))
         }
         simulated += [

@@ -48,6 +48,22 @@ import Testing
         #expect(Set(objects) == Set((contents.suffix(2) + [inUse]).map(\.digest)))
     }
 
+    @Test(arguments: [false, true])
+    mutating func `a large save without a marker goes first, unless it was replaced`(
+        isReplaced: Bool
+    ) throws {
+        store.limits.totalMiB = 2
+        let text = try save(String(repeating: "a", count: 900_000), daysAgo: 1)
+        let path = try scratch.write("b.png", String(repeating: "b", count: 1_500_000))
+        let picture = try store.capture(path, size: 1_500_000)
+        try store.keep(picture, of: "b", because: .saved, isFree: true)
+        let version = try #require(store.ownSave(picture.revision, of: "b"))
+        if isReplaced { store.markReplaced(version, of: "b") }
+        store.prune(sparing: [])
+        let kept = (store.versions(of: "a") + store.versions(of: "b")).map(\.revision)
+        #expect(Set(kept) == [isReplaced ? picture.revision : text.revision])
+    }
+
     @Test func `pruning spares what another process has just copied, but not for ever`() throws {
         let copies = try ["kept", "left"].map {
             try store.capture(try scratch.write("a.md", $0), size: 4)

@@ -18,12 +18,22 @@ package enum FolderLimits {
     package static let settingsBytes = 1_024 * 1_024
     /// How long a copied file is spared by pruning, so that its process can make it a version.
     static let captureGrace = Duration.seconds(60)
+    /// A larger save without a marker is the first version to go when the room runs out.
+    static let largeFreeSave: Int64 = 1 << 20
+    /// The documents whose reads wait for the watcher. Beyond that, any text may have been read.
+    package static let queuedReads = 4_096
+    /// The batches of reads that are taken from the kernel at once: several times its queue.
+    package static let readBatches = 256
+    /// How often the watcher tries to take reads and writes up to the same moment.
+    package static let catchUpRounds = 8
     /// The newest files of a folder that the board lists.
     package static let listedFiles = 200
     /// Conflict files of one folder that are followed.
     package static let conflictFiles = 32
     /// For how long a resolved conflict is announced again, for machines that were off.
     static let resolutions = Duration.seconds(30 * 86_400)
+    /// The replaced texts of one article that are announced again.
+    static let replacedTexts = 8
     package static let resolutionPause = Duration.seconds(3_600)
     /// Warnings of one folder that are shown.
     package static let warnings = 8

@@ -11,7 +11,17 @@ package enum DocumentLimits {
     static let merges = 16
     /// How many recent texts keep their ancestry records while they are not part of the conflict.
     static let recentTexts = 8
+    /// The documents of one folder whose texts are followed, because a program may have them open.
+    static let followedFiles = 200
+    /// More documents than this, written together, are a script's work and not an editor's saves.
+    static let bulkChange = 3
+    /// More documents than this, read together, are a backup or a search and not opened by her.
+    static let burstOfReads = 10
 
+    /// A write without a marker is judged once the file has been unchanged for this long.
+    static let quietSave = Duration.seconds(2)
+    /// Of the saves without a marker in this time, only the first and the last stay as versions.
+    static let autosaves = Duration.seconds(60)
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)
     /// A marker or file may be missing for this long during a save.

@@ -12,6 +12,8 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     case unsavedIsKept = "D7"
     case conflictStays = "D8"
     case trueBase = "D9"
+    case freeSaveIsKept = "D10"
+    case freeSaveIsQuiet = "D11"
 
     /// A seed that has found this invariant's planted bug. The search begins there.
     package var plantedSeed: UInt64 {
@@ -24,6 +26,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .oneWriter: 241
         case .unsavedIsKept: 18
         case .conflictStays, .trueBase: 1
+        case .freeSaveIsKept, .freeSaveIsQuiet: 5
         }
     }
 
@@ -39,6 +42,8 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .unsavedIsKept: "the language server asks again whether a text is unsaved"
         case .conflictStays: "each notice of a conflict ends the earlier texts"
         case .trueBase: "saves are told apart by their hashes alone"
+        case .freeSaveIsKept: "saves without a marker are not followed"
+        case .freeSaveIsQuiet: "only the first read of a document counts"
         }
     }
 }
@@ -61,6 +66,8 @@ package struct DocumentRun: Sendable {
         package var isBlocked: [Bool] = []
         /// The text in each machine's program, and whether that is read-only.
         package var windows: [(text: Int, isReadOnly: Bool)?] = []
+        /// The texts that each machine has kept.
+        package var versions: [Set<Int>] = []
         /// The operations in the first machine's directory, as inotify would report them.
         package var fileEvents: [String] = []
     }

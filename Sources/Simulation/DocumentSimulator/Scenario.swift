@@ -13,6 +13,8 @@ package struct Scenario: Hashable, Sendable {
         case vim, nano, emacs, libreOffice, neovim
         /// LibreOffice with Byline's extension.
         case window
+        /// A program without a marker, which saves as GNOME Text Editor does.
+        case unmarked
     }
 
     /// What an editor does. An act that is impossible at its time does nothing.
@@ -41,6 +43,10 @@ package struct Scenario: Hashable, Sendable {
         case upgradeDaemon
         /// A code editor restarts with its language server, and restores its unsaved text.
         case reloadWindow
+        /// A process only reads the article, as a backup does.
+        case backUp
+        /// On a share, nano opens the article despite a colleague's marker, and closes it unchanged.
+        case peek
         /// Undoes the program's last saved change, so that the next save has an earlier hash.
         case revert
         /// Accepts the merge that Byline offers.
@@ -76,8 +82,20 @@ package struct Scenario: Hashable, Sendable {
         self.steps = steps
     }
 
+    /// The acts that sometimes stand in for others, so that adding one changes few seeds.
+    private static let variants: [Act: Act] = [
+        .restartDaemon: .upgradeDaemon, .restartServer: .reloadWindow, .word: .peek,
+    ]
+    private static let undrawnActs: [Act] = [
+        .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge,
+    ]
+
     /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.
     package init(seed: UInt64) {
+        guard !seed.isMultiple(of: 5) else {
+            self.init(unmarkedSeed: seed)
+            return
+        }
         var random = SplitMix64(seed: seed)
         func pick<Item>(_ items: [Item]) -> Item {
             items[Int.random(in: items.indices, using: &random)]
@@ -88,17 +106,16 @@ package struct Scenario: Hashable, Sendable {
         let acts =
             work + work
             + Act.allCases.filter {
-                ![.upgradeDaemon, .reloadWindow, .revert, .merge].contains($0)
+                !Self.undrawnActs.contains($0)
                     && pick([true, false])
             }
-        let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
+        let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases.filter { $0 != .unmarked }) }
         var machine = 0
         let steps = (0..<pick([20, 40, 80])).map { _ in
             if pick([true, false, false]) { machine = pick(Array(programs.indices)) }
             let act = pick(acts)
             let pause = pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000])
-            let isUpgrade = act == .restartDaemon && pause == 3_000
-            return Step(machine, isUpgrade ? .upgradeDaemon : act, after: pause)
+            return Step(machine, pause == 3_000 ? Self.variants[act] ?? act : act, after: pause)
         }
         self.init(pick(Storage.allCases), programs, steps)
         isQuorum = pick([true, false, false, false])
@@ -107,6 +124,26 @@ package struct Scenario: Hashable, Sendable {
 }
 
 extension Scenario {
+    /// A scenario in which most programs leave no marker.
+    private init(unmarkedSeed seed: UInt64) {
+        var random = SplitMix64(seed: seed)
+        func pick<Item>(_ items: [Item]) -> Item {
+            items[Int.random(in: items.indices, using: &random)]
+        }
+        let work: [[Act]] = [[.open], [.open], [.type, .saveAnyway], [.type, .saveAnyway], [.close]]
+        let others: [Act] = [
+            .reload, .backUp, .sed, .take, .release, .pull, .lid, .restartWatcher, .restartDaemon,
+        ]
+        let choices = work + work + others.filter { _ in pick([true, false]) }.map { [$0] }
+        let programs = [.unmarked] + (0..<pick([1, 1, 2])).map { _ in pick([Program.unmarked, .unmarked, .vim]) }
+        let steps = (0..<pick([15, 30])).flatMap { _ -> [Step] in
+            let machine = pick(Array(programs.indices))
+            return pick(choices).map { Step(machine, $0, after: pick([400, 3_000, 5_000, 12_000])) }
+        }
+        self.init(pick([.syncthing, .syncthing, .nfs, .nfs, .git, .smb]), programs, steps)
+        timing = seed
+    }
+
     /// A scenario that ends in conflicts: editors whose programs leave markers work in turn, then
     /// apart, and then go on after Syncthing has brought their texts together.
     package init(conflictSeed seed: UInt64) {

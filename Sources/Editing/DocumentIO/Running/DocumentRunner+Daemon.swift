@@ -10,14 +10,10 @@ extension DocumentRunner {
         switch effect {
         case .send(let request): return await answer(to: request)
         case .alert(let alert):
-            let text = alert.text(about: article, now: .now).withoutControls
             let session = if case .held = alert { link?.id } else { String?.none }
-            services.log(text)
-            var shown = FileAlert(alert.event, article: article, text: text, session: session)
-            shown.editorText = alert.text(about: article, services.wording(article))
-            shown.writer = alert.writer
+            var shown = FileAlert(alert, about: article, services.wording(article), session: session)
+            services.log(shown.text)
             shown.holdersWrite = document.holdersWrite
-            if alert.asksToReload { shown.endsWhenRead = true }
             if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true
             {
                 shown.conflict = true

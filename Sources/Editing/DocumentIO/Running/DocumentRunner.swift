@@ -9,6 +9,8 @@ internal import Synchronization
 package final class DocumentRunner {
     /// What the documents of one process share.
     package struct Services {
+        private static let start = ContinuousClock.now
+
         package let client: DaemonClient
         package let notes: DocumentNotes
         package let conflicts: ConflictStore
@@ -27,13 +29,15 @@ package final class DocumentRunner {
             self.versions = versions
             conflicts = ConflictStore(in: home.state)
         }
+
+        package var now: ClockReading {
+            ClockReading(monotonic: Self.start.duration(to: clock()), wall: .wallClock)
+        }
     }
 
     private final class Mailbox: Sendable {
         let state = Mutex((events: [SessionEvent](), last: SessionEvent?.none))
     }
-
-    private static let start = ContinuousClock.now
 
     package let file: FolderFile
     package var services: Services
@@ -68,10 +72,8 @@ package final class DocumentRunner {
     package func observe(_ observation: Observation) {
         var observations = [observation]
         while !observations.isEmpty {
-            let time = ClockReading(
-                monotonic: Self.start.duration(to: services.clock()), wall: .wallClock)
-            observations += document.reduce(observations.removeFirst(), at: time).compactMap(
-                perform)
+            observations += document.reduce(observations.removeFirst(), at: services.now)
+                .compactMap(perform)
         }
     }
 

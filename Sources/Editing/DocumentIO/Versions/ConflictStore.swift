@@ -15,6 +15,10 @@ package struct ConflictStore: Sendable {
         var announced: [Resolution]?
         /// The time of the last resolution of each member that has been applied.
         var heard: [String: Timestamp]?
+        /// The texts that this editor has replaced unread, for the colleagues who are away.
+        var replaced: [ReplacedText]?
+        /// The time of each member's last ``ReplacedText`` of which this editor has been told.
+        var toldOfReplaced: [String: Timestamp]?
 
         /// The conflict file of a text: beside the article, or else where the article was.
         package func conflictFile(of text: ConflictText) -> String? {
@@ -139,7 +143,7 @@ package struct ConflictStore: Sendable {
     // MARK: The files
 
     @discardableResult
-    private func edit(_ articles: [String], _ change: (inout [Entry]) -> Void) throws(FolderError)
+    func edit(_ articles: [String], _ change: (inout [Entry]) -> Void) throws(FolderError)
         -> [Entry]
     {
         try Files.makeDirectory(directory)
@@ -158,7 +162,7 @@ package struct ConflictStore: Sendable {
         return new
     }
 
-    private var entries: [Entry] {
+    var entries: [Entry] {
         Files.names(in: directory).filter(FileName.isDocument).sorted().compactMap(entry)
     }
 

@@ -6,7 +6,8 @@ internal import Glibc
 /// This editor's private copies of files.
 ///
 /// `objects/HASH` holds each distinct content once. A version is a hard link to its object, named
-/// `articles/ARTICLE-KEY/TIME-REASON-HASH`, so there is no index that could be damaged.
+/// `articles/ARTICLE-KEY/TIME-REASON-HASH`, so there is no index that could be damaged. The name of
+/// a save that was made without a lock or a marker ends in `-free`.
 public struct VersionStore: Sendable {
     /// How much is kept.
     public struct Limits: Codable, Hashable, Sendable {
@@ -39,6 +40,8 @@ public struct VersionStore: Sendable {
         package var merged: Bool?
         package let digest: String
         package let path: String
+        /// Whether it was saved while the article was free, by a program without a marker.
+        package let isFree: Bool
 
         private enum CodingKeys: CodingKey { case revision, at, reason, bytes, author, own, merged }
     }
@@ -107,6 +110,15 @@ public struct VersionStore: Sendable {
     /// - Parameter isIdle: see ``Files/stream(document:isIdle:limit:_:)``.
     package static func content(of path: String, isIdle: Bool) -> FileContent? {
         (try? hash(path, isIdle: isIdle, copyingTo: nil)).map { FileContent(digest: $0.digest) }
+    }
+
+    /// The revision of a document's first bytes, or of all if it has fewer.
+    package static func revision(ofFirst count: Int64, in path: String) -> String? {
+        var hasher = SHA256()
+        let isRead: Void? = try? Files.stream(document: path, limit: Int(count)) {
+            hasher.update(bufferPointer: $0)
+        }
+        return isRead.map { FileContent(digest: hasher.finalize().hexadecimal).revision }
     }
 
     /// Reads a document that may be opened at any time. Its bytes are nil if there are too many.
@@ -184,7 +196,7 @@ public struct VersionStore: Sendable {
     /// Makes captured content a version of an article. Opening a kept version adds nothing.
     package func keep(
         _ content: FileContent, of article: String, because reason: VersionReason,
-        at time: Timestamp = .now
+        isFree: Bool = false, at time: Timestamp = .now
     ) throws(FolderError) {
         if let problem = content.problem { throw FolderError(problem) }
         let last = versions(of: article).last
@@ -193,11 +205,35 @@ public struct VersionStore: Sendable {
         let directory = directory(of: article)
         try Files.makeDirectory(directory)
         let order = max(time.milliseconds, (last?.at.milliseconds ?? 0) + 1)
-        let path = Path.join(directory, "\(order)-\(reason)-\(content.digest)")
+        let name = "\(order)-\(reason)-\(content.digest)" + (isFree ? "-free" : "")
+        let path = Path.join(directory, name)
         guard link(object, path) == 0 else { throw FolderError(cannot: "create \(path)") }
         let file = open(path, O_RDONLY | O_CLOEXEC)
         fsync(file)
         close(file)
+    }
+
+    /// Deletes an autosave that the article's last version has made obsolete.
+    package func dropAutosave(_ revision: String, of article: String) {
+        guard let version = versions(of: article).dropLast().last, version.isFree,
+            version.revision == revision,
+            !conflicts.all.contains(where: { $0.conflict.neededRevisions.contains(revision) })
+        else { return }
+        unlink(version.path)
+    }
+
+    /// The version of a text that this editor has saved.
+    package func ownSave(_ revision: String, of article: String) -> Version? {
+        versions(of: article).last { $0.revision == revision && $0.reason == .saved }
+    }
+
+    /// Keeps a version again, as replaced. That renews its age, and a large one no longer goes
+    /// first.
+    package func markReplaced(_ version: Version, of article: String) {
+        let last = versions(of: article).last ?? version
+        let order = max(Timestamp.now.milliseconds, last.at.milliseconds + 1)
+        let name = "\(order)-\(VersionReason.replaced)-\(version.digest)"
+        link(version.path, Path.join(directory(of: article), name))
     }
 
     /// Gives a renamed article the versions of its old name too.
@@ -220,7 +256,13 @@ public struct VersionStore: Sendable {
         var kept = Set<String>()
         var expired = Set<String>()
         let needed = Set(conflicts.all.flatMap(\.conflict.neededRevisions))
-        for version in directories.flatMap(versions(in:)).sorted(by: { $0.at > $1.at }) {
+        var all = directories.flatMap(versions(in:)).sorted { $0.at > $1.at }
+        // Large saves without a marker, such as pictures, get only the room that the others leave.
+        let isLarge = { (version: Version) in
+            version.isFree && version.bytes > FolderLimits.largeFreeSave
+        }
+        all = all.filter { !isLarge($0) } + all.filter(isLarge)
+        for version in all {
             if !kept.contains(version.digest) { room -= Double(version.bytes) }
             let days = Double(now.milliseconds - version.at.milliseconds) / 86_400_000
             if room >= 0 && days <= Double(limits.days) || needed.contains(version.revision) {
@@ -252,13 +294,13 @@ public struct VersionStore: Sendable {
         Files.names(in: directory).compactMap { name -> Version? in
             let parts = name.split(separator: "-")
             let path = Path.join(directory, name)
-            guard parts.count == 3, let time = Int64(parts[0]),
+            guard parts.count == 3 || parts.count == 4, let time = Int64(parts[0]),
                 let reason = VersionReason(rawValue: String(parts[1])), let stamp = FileStamp(path)
             else { return nil }
             return Version(
                 revision: String(parts[2].prefix(DocumentLimits.revisionDigits)),
                 at: Timestamp(milliseconds: time), reason: reason, bytes: stamp.size,
-                digest: String(parts[2]), path: path)
+                digest: String(parts[2]), path: path, isFree: parts.count == 4)
         }.sorted { $0.at < $1.at }
     }
 

@@ -11,6 +11,17 @@ extension Alert {
     }
 }
 
+extension FileAlert {
+    /// The request that shows an alert to this machine's editor.
+    package init(_ alert: Alert, about article: String, _ words: Wording, session: String? = nil) {
+        let text = alert.text(about: article, now: words.now).withoutControls
+        self.init(alert.event, article: article, text: text, session: session)
+        editorText = alert.text(about: article, words)
+        writer = alert.writer
+        if alert.asksToReload { endsWhenRead = true }
+    }
+}
+
 extension Wording {
     fileprivate func sentences(of alert: Alert, about id: String) -> [String?] {
         let reload = t("Reload the file before you edit it.")
@@ -38,6 +49,9 @@ extension Wording {
             let who = ["name": name(save.by)]
             return [t("The version of {article} that {name} saved has arrived.", who), reload]
         case .outdated(let save): return [outdating(by: save), reload]
+        case .unread(let save): return unreadText(of: save)
+        case .savedOverUnread(let arrived): return staleSave(overTextFrom: arrived)
+        case .replacedUnread(let revision, let author): return replacement(of: revision, by: author)
         case .savedOverNewer(let save): return staleSave(over: save)
         case .replaced(_, let author):
             return [
@@ -98,6 +112,36 @@ extension Wording {
             : t(
                 "{name} saved {article} at {time}, and your window may have the older text.", values
             )
+    }
+
+    private func unreadText(of save: Revision?) -> [String?] {
+        let fact = save.map {
+            t("{name} saved {article} at {time}.", ["name": subject($0.by), "time": time($0.at)])
+        }
+        return [
+            fact ?? t("{article} has changed since it was last opened on this machine."),
+            t("If you have it open, reload it before you edit it."),
+        ]
+    }
+
+    private func staleSave(overTextFrom arrival: Timestamp) -> [String?] {
+        [
+            t(
+                "Your save of {article} may have replaced a newer text, which came at {time}.",
+                ["time": time(arrival)]),
+            t("Ask who has worked on it. Her Byline may have kept that text."),
+        ]
+    }
+
+    private func replacement(of revision: String, by author: Holder) -> [String?] {
+        [
+            t(
+                "{name} saved {article} over your version, and that text may lack your changes.",
+                ["name": subject(author)]),
+            t(
+                "Byline has kept yours among the earlier versions, as {version}.",
+                ["version": String(revision.prefix(8))]),
+        ]
     }
 
     private func staleSave(over save: Revision?) -> [String?] {

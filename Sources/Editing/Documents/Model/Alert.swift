@@ -33,6 +33,13 @@ package enum Alert: Hashable, Sendable {
     case savedWithoutLock(holder: Holder, isHolderTold: Bool, isKept: Bool)
     /// The file was moved to another article, and then saved under its old name.
     case savedUnderOldName(movedTo: String)
+    /// The editor has claimed a file by hand whose text no program here has read. The value is the
+    /// save that made it, if that is recorded.
+    case unread(Revision?)
+    /// A program without a marker has saved over a text that nobody on this machine had read.
+    case savedOverUnread(arrived: Timestamp)
+    /// A colleague has saved over this editor's text, which nobody on her machine had read.
+    case replacedUnread(revision: String, by: Holder)
     case saveBlocked
     case conflict(Conflict)
     // A buffer's unsaved text is kept as a version just before each of the next three alerts.
@@ -45,18 +52,18 @@ package enum Alert: Hashable, Sendable {
         switch self {
         case .held, .openOutside, .unprotected, .yielding, .lost, .released: .fileHeld
         case .note: .fileNote
-        case .stale, .outdated, .saveBlocked: .fileStale
+        case .stale, .outdated, .unread, .saveBlocked: .fileStale
         case .arrived: .fileArrived
         case .changed, .savedWithoutLock, .savedUnderOldName, .conflict, .savedOverNewer, .replaced,
-            .openedElsewhere:
+            .openedElsewhere, .savedOverUnread, .replacedUnread:
             .fileChanged
         }
     }
 
     /// Whether only a reload ends the alert's cause. Byline cannot see that in most programs.
-    package var asksToReload: Bool {
+    var asksToReload: Bool {
         switch self {
-        case .outdated, .saveBlocked: true
+        case .outdated, .unread, .saveBlocked: true
         default: false
         }
     }
@@ -64,7 +71,8 @@ package enum Alert: Hashable, Sendable {
     /// The ``FileAlert/writer`` of an overwrite; nil for any other alert.
     package var writer: String? {
         switch self {
-        case .savedWithoutLock: FileAlert.localWriter
+        case .savedWithoutLock, .savedOverUnread: FileAlert.localWriter
+        case .replacedUnread(_, let author): author.member
         case .changed(let notice, _, let source, _) where notice.kind == .written:
             switch source {
             case .colleague(let author), .copy(let author): author.member

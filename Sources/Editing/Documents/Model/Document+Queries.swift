@@ -45,6 +45,15 @@ extension Document {
     /// Whether a save or a close is in progress, and has yet to be reported to the daemon.
     package var isSettling: Bool { if let watcher { watcher.isSettling } else { false } }
 
+    /// Whether a lock or a marker explains a write, so that ``FollowedFiles`` leaves it alone.
+    package var explainsWrites: Bool { file.isMine || newsroom.obstacle != nil || !programs.isEmpty }
+
+    /// This editor's claim by hand, unless she has the file open in a program with a marker.
+    package var claimByHand: Lock? {
+        guard let lock = file.lock, lock.isClaimedByHand, file.isEditorsOwn else { return nil }
+        return programs.isEmpty ? lock : nil
+    }
+
     /// The colleague's lock for which Byline creates markers, so that local programs warn of it.
     package var shownLock: Lock? { watcher?.shownLock }
     /// When the holder's text was last written to the file. The next overwrite is news again.

@@ -46,6 +46,9 @@ final class FolderTree {
     /// When the kernel last dropped events.
     private(set) var lastOverflow: ContinuousClock.Instant?
 
+    /// Nil unless saves without a marker are followed.
+    var documentEvents: DocumentEvents?
+
     private let inotify: Inotify?
     private var inotifyProblem: String?
     private var directories: [String: Directory] = [:]
@@ -65,11 +68,17 @@ final class FolderTree {
     private var nextCount = ContinuousClock.now
 
     /// Reads the whole folder.
-    init(root: String, pollsOnly: Bool, wake: @escaping @Sendable () -> Void) {
+    ///
+    /// - Parameter followsSaves: whether to collect ``documentEvents``.
+    init(
+        root: String, pollsOnly: Bool, followsSaves: Bool = false,
+        wake: @escaping @Sendable () -> Void
+    ) {
         self.root = root
         listings = Listings(on: Mount(covering: root))
         inotify = pollsOnly ? nil : Inotify(wake: wake)
         if inotify == nil && !pollsOnly { inotifyProblem = "fs.inotify.max_user_instances" }
+        if followsSaves, inotify != nil { documentEvents = DocumentEvents(wake: wake) }
         scan("")
         polledMoves = PolledMoves()
     }
@@ -119,8 +128,10 @@ final class FolderTree {
         -> (markers: Set<String>, activity: [String: Activity])
     {
         var restructured: Set<String> = []
-        for event in inotify?.take() ?? [] {
+        let events = inotify.map { documentEvents?.catchUp(with: $0) ?? $0.take() }
+        for event in events ?? [] {
             guard !event.has(IN_Q_OVERFLOW) else {
+                documentEvents?.markGap()
                 lastOverflow = .now
                 restructured.formUnion(directories.keys)
                 continue
@@ -208,6 +219,9 @@ final class FolderTree {
             return isStructural && event.name == Folder.nameFile ? directory : nil
         }
         let path = Path.join(directory, event.name)
+        if FileName.isDocument(event.name), !event.has(IN_ISDIR) { record(event, at: path) }
+        // LibreOffice closes a document like this although it has written nothing.
+        guard !event.has(IN_CLOSE_WRITE) else { return nil }
         if !event.has(IN_OPEN) { listings.invalidate(Path.join(root, directory)) }
         if event.has(IN_MOVED_FROM) { lastMove = (event.cookie, path) }
         if event.has(IN_MOVED_TO), let lastMove, lastMove.cookie == event.cookie,
@@ -243,6 +257,14 @@ final class FolderTree {
             }
         }
         return nil
+    }
+
+    private func record(_ event: Inotify.Event, at path: String) {
+        let source = lastMove.flatMap { move in
+            let isDocument = FileName.isDocument(Path.split(move.from).name)
+            return move.cookie == event.cookie && isDocument ? move.from : nil
+        }
+        documentEvents?.add(event, at: path, source: source, isDownload: event.cookie == download)
     }
 
     private func takeDocument(_ event: Inotify.Event, at path: String) {
@@ -333,8 +355,10 @@ final class FolderTree {
         if let old, old != watch { unwatch(old, of: path) }
         guard let watch else {
             unwatched.insert(path)
+            documentEvents?.forget(path)
             return nil
         }
+        if old != watch { documentEvents?.watch(path, in: root) }
         unwatched.remove(path)
         paths[watch] = path
         return watch
@@ -351,6 +375,7 @@ final class FolderTree {
         listings.invalidate(Path.join(root, path))
         guard let directory = directories.removeValue(forKey: path) else { return }
         if let watch = directory.watch { unwatch(watch, of: path) }
+        documentEvents?.forget(path)
         unwatched.remove(path)
         troubled.remove(path)
         inner.remove(path)

@@ -21,7 +21,7 @@ final class Inotify: Sendable {
     }
 
     private static let changes =
-        IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO | IN_MODIFY | IN_ATTRIB
+        IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO | IN_MODIFY | IN_ATTRIB | IN_CLOSE_WRITE
 
     private let descriptor: Int32
     private let source: Mutex<any DispatchSourceRead>

@@ -23,6 +23,13 @@ struct ConflictNews {
             notices.forEach(context.services.conflicts.apply)
             open.formUnion((notices + alerts).filter { $0.conflict == true }.compactMap(\.article))
             await context.services.conflicts.synchronize(through: context.client)
+            context.needsExchange = true
+        }
+        if context.needsExchange,
+            let actions = await context.services.conflicts.synchronizeReplaced(through: context.client)
+        {
+            context.needsExchange = false
+            actions.forEach(context.tellOfReplacedText)
         }
         for report in context.conflicts.prefix(FolderLimits.conflictFiles).compactMap(
             \.conflict.report)

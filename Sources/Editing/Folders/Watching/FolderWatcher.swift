@@ -101,7 +101,10 @@ public final class FolderWatcher {
 
     /// Whether a pass needs the event itself, and not only the state after it.
     @Sendable static func needs(_ event: Event) -> Bool {
-        let actions = [ChangeNotice.actionType, Resolution.actionType, AncestryReport.actionType]
+        let actions = [
+            ChangeNotice.actionType, Resolution.actionType, AncestryReport.actionType,
+            ReplacedText.actionType,
+        ]
         return actions.contains { $0 == event.action?.type } || event.saves != nil
             || event.name == .claimed && event.lock?.isClaimedByHand == true
     }
@@ -133,6 +136,7 @@ public final class FolderWatcher {
         let reports = notices.filter { !$0.by.isSelf }
         for event in events { context.services.conflicts.apply(event) }
         context.beginPass(newsroom)
+        events.compactMap(\.action).forEach(context.tellOfReplacedText)
         await reloadSettings()
         await findInnerFolders()
         for entry in entries {
@@ -153,8 +157,8 @@ public final class FolderWatcher {
         }
         recallSaves()
         guestListing.update(folders, in: home)
-        await context.holderAlerts.send(through: context.client)
         await conflictNews.update(context, connection: session.connection)
+        await context.holderAlerts.send(through: context.client)
         await report(in: session)
         prune()
     }

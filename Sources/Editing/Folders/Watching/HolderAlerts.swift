@@ -3,10 +3,15 @@ internal import DocumentIO
 internal import Documents
 internal import Languages
 
-/// Delivers alerts to the holder of an article, who is this machine's editor or one of its guests.
+/// Delivers alerts to this machine's editor, or to one of its guests who holds an article.
 final class HolderAlerts {
     /// They wait while the daemon or the gateway restarts.
-    private var pending: [(holder: Holder, alert: FileAlert)] = []
+    private var pending: [(guest: String?, alert: FileAlert)] = []
+
+    /// - Parameter guest: the member id of the guest to tell; nil for this machine's editor.
+    func add(_ alert: FileAlert, forGuest guest: String? = nil) {
+        pending = pending.suffix(FolderLimits.pendingAlerts - 1) + [(guest, alert)]
+    }
 
     func add(
         for lock: Lock, in newsroom: NewsroomMirror.View, writer: String? = nil,
@@ -22,7 +27,7 @@ final class HolderAlerts {
                 $0[$1.code] = text(newsroom.wording(about: lock.article, in: $1.code))
             }
         }
-        pending = pending.suffix(FolderLimits.pendingAlerts - 1) + [(lock.holder, alert)]
+        add(alert, forGuest: lock.holder.isSelf ? nil : lock.holder.member)
     }
 
     /// Passes a watcher's notice on, if a guest of this machine holds its article.
@@ -36,12 +41,15 @@ final class HolderAlerts {
     }
 
     func send(through client: DaemonClient) async {
-        for (holder, alert) in exchange(&pending, with: []) {
+        for (guest, alert) in exchange(&pending, with: []) {
             do {
-                try await holder.isSelf
-                    ? client.alert(alert) : client.alert(alert, toGuest: holder.member)
+                if let guest {
+                    try await client.alert(alert, toGuest: guest)
+                } else {
+                    try await client.alert(alert)
+                }
             } catch {
-                pending.append((holder, alert))
+                pending.append((guest, alert))
             }
         }
     }

@@ -13,6 +13,8 @@ final class WatchContext {
     var newsroom = NewsroomMirror.View()
     /// Whether a version was kept since the store was last pruned.
     var hasCopied = true
+    /// Whether the messages about replaced texts must be compared with the daemon's.
+    var needsExchange = false
     /// How soon the next pass is needed.
     private(set) var pause = DocumentLimits.idlePause
     /// The time since the pass before this one.
@@ -50,6 +52,33 @@ final class WatchContext {
     }
 
     func log(_ text: String) { services.log(text) }
+
+    /// Alerts this machine's editor.
+    func tell(_ alert: Alert, about article: String) {
+        let shown = FileAlert(alert, about: article, services.wording(article))
+        log(shown.text)
+        holderAlerts.add(shown)
+    }
+
+    func announce(_ text: ReplacedText) {
+        do {
+            try services.conflicts.announce(text)
+            needsExchange = true
+        } catch {
+            log("warning: \(error)")
+        }
+    }
+
+    /// Tells the editor if an action says that a colleague has replaced one of her saves.
+    func tellOfReplacedText(in action: EmittedAction) {
+        let sender = action.emission.by
+        guard !sender.isSelf, let text = ReplacedText(action),
+            let save = versions.ownSave(text.revision, of: text.article),
+            services.conflicts.markTold(of: text, by: sender.member)
+        else { return }
+        versions.markReplaced(save, of: text.article)
+        tell(.replacedUnread(revision: text.revision, by: sender), about: text.article)
+    }
 
     /// A restarted watcher derives the same id, and so continues the session.
     func sessionID(for purpose: String) -> String {

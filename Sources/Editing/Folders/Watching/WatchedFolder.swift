@@ -12,6 +12,7 @@ final class WatchedFolder {
     private(set) var tree: FolderTree?
     var table: MarkerTable
     private(set) var conflicts = ConflictTable()
+    var followed = FollowedFiles(isPolled: false, isCarriedByGit: false)
     /// By article.
     private(set) var files: [String: WatchedFile] = [:]
     /// The newest files as last reported. Deriving their ids is most of the work of an idle pass.
@@ -72,6 +73,7 @@ final class WatchedFolder {
             await file.update(
                 reports: reports.filter { $0.notice.article == file.document.article })
         }
+        if let tree { followSaves(in: tree) }
         files = files.filter { !$0.value.document.isFinished }
         guard tree != nil else { return }
         // Right after its start, the watcher does not know yet which markers are still right.
@@ -110,8 +112,10 @@ final class WatchedFolder {
         if isNewTree {
             tree = identity.map { _ in
                 FolderTree(
-                    root: folder.root, pollsOnly: entry.poll == true, wake: context.services.wake)
+                    root: folder.root, pollsOnly: entry.poll == true, followsSaves: canFollowSaves,
+                    wake: context.services.wake)
             }
+            followed = FollowedFiles(isPolled: entry.mode == .share, isCarriedByGit: isCarriedByGit)
             listings = tree?.listings ?? listings
             table = MarkerTable(folder: folder, listings: listings, clock: context.services.clock)
             listed = nil

@@ -14,6 +14,7 @@ internal import Documents
 /// LibreOffice, and a colleague runs `sed`. Ada's own `sed` then passes for a save from her window.
 extension Office {
     func check(_ alert: Alert, about name: String, on machine: Machine) {
+        checkFreeSave(alert, on: machine)
         let hasCause =
             switch alert {
             case .changed(let notice, let holder, let source, _):
@@ -35,6 +36,8 @@ extension Office {
             case .outdated(let save):
                 machine.program.map { $0.loaded != machine.directory.text(of: name) } ?? true
                     || machine.acts.contains(.reload) && isByOther(save?.revision, than: machine)
+            // D11 checks these.
+            case .unread, .savedOverUnread, .replacedUnread: true
             case .savedOverNewer(let save): hasReplaced(save?.revision, on: machine)
             case .replaced(let revision, let author):
                 self.machine(of: author).map { hasReplaced(revision, on: $0) } == true
@@ -78,7 +81,7 @@ extension Office {
         let written = clock.wall - (now - write.at)
         let wasContested =
             rival.map { .milliseconds($0.since.milliseconds) - written < .seconds(2) } ?? false
-        return write.author != .script && write.isLegitimate && !wasDisturbed && !wasContested
+        return !write.author.ignoresLocks && write.isLegitimate && !wasDisturbed && !wasContested
     }
 
     private func hasCause(

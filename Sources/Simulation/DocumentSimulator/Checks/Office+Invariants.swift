@@ -54,7 +54,7 @@ extension Office {
             client.document.setup.role == .buffer
                 || isReportedOn == true && isUndisturbed
                     && !(machine.program?.isUnprotectedByChoice ?? false)
-                || write.machine != machine.index && isUndisturbed && write.author != .script
+                || write.machine != machine.index && isUndisturbed && !write.author.ignoresLocks
         else { return }
         fail(
             .savedIsTrue,
@@ -67,7 +67,7 @@ extension Office {
     /// An editor who has released or given the article herself is exempt.
     func checkOpenDocuments() {
         for machine in machines {
-            guard let program = machine.program else { continue }
+            guard let program = machine.program, program.kind != .unmarked else { continue }
             let isHeld = [Directory.article, Directory.moved].contains {
                 machine.lock(of: $0)?.isEditorsOwn == true
             }
@@ -172,6 +172,8 @@ extension Office {
             || rivals.contains {
                 // She has confirmed it herself, no watcher ran, or no hash shows what was replaced.
                 $0.machine == write.machine || !$0.isObserved || scenario.storage == .smb
+                    // D10 says when such a save must be reported.
+                    || $0.author == .unmarkedProgram && $0.isLegitimate
             }
     }
 }

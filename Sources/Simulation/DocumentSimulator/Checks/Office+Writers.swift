@@ -9,7 +9,7 @@ internal import Documents
 extension Office {
     func checkWriters() {
         var faults: [(invariant: DocumentInvariant, text: String, limit: Int)] = []
-        let writers = machinesInTouch.filter { $0.program?.isDirty == true }
+        let writers = machinesInTouch.filter { $0.program?.isDirty == true && !$0.hasUnmarkedProgram }
         for machine in writers {
             guard let program = machine.program, let lock = machine.lock(of: Directory.article)
             else { continue }
@@ -29,6 +29,7 @@ extension Office {
                 || machine.lock(of: Directory.article)?.isEditorsOwn == true
         }
         if ahead.count > 1 { faults.append((.oneWriter, "\(ahead.map(\.index)) all go ahead", 8)) }
+        checkLocksOfUnmarkedPrograms()
         let earlier = exchange(&record.faults, with: [:])
         for (invariant, text, limit) in faults {
             record.faults[text] = earlier[text] ?? now

@@ -3,7 +3,12 @@ internal import Documents
 
 /// What has really happened, against which the checks hold what Byline says.
 struct Record {
-    enum Author { case program, agent, script, git }
+    enum Author {
+        case program, unmarkedProgram, agent, script, git
+
+        /// Whether it writes without regard to any lock.
+        var ignoresLocks: Bool { self == .script || self == .unmarkedProgram }
+    }
 
     struct Write {
         let text: Int
@@ -24,6 +29,11 @@ struct Record {
     var writes: [Write] = []
     var notices: [ChangeNotice] = []
     var reports: [AncestryReport] = []
+    var replacements: [ReplacedText] = []
+    /// The saves of a free article that a watcher had to keep, and those of them that it had to
+    /// report as stale.
+    var freeSaves: [Write] = []
+    var staleFreeSaves: [Write] = []
     var permissions: [Permission] = []
     var forks = 0
     var hasMoved = false
@@ -83,6 +93,7 @@ extension Office {
                 $0.holder.member == machine.member && ($0.holder.agent != nil) == (author == .agent)
             } ?? true
         }
+        defer { if author == .unmarkedProgram { expectJudgementOfLastWrite() } }
         record.writes.append(
             Record.Write(
                 text: text, name: name, machine: machine.index, author: author, at: now,

@@ -36,6 +36,7 @@ extension Machine {
             let other = Texts.text(of: rival.revision),
             (try? view.checkFile(is: Texts.revision(of: own))) != nil
         else { return nil }
+        recordRead()
         let result = office.texts.make(from: own, other)
         let parents = [office.write(in: file), office.write(of: rival, on: self)]
         office.recordWrite(of: result, to: Directory.article, on: self, by: .program, from: parents)

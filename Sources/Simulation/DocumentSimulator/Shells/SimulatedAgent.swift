@@ -56,6 +56,7 @@ final class SimulatedAgent {
         }
         guard let claim, let old = text, !exchange(&isWorking, with: true) else { return }
         let office = machine.office
+        machine.recordRead()
         let seen = machine.directory.text(of: client.name)
         let wasOpenInWord = office.isOpenInWord
         ask(.asksToWrite(claim: claim, revision: nil)) { [self] permission in

@@ -16,9 +16,11 @@ final class SimulatedWatcher {
     private var hadFolder = true
     private var nextPass: Duration?
     private var isRunning = true
+    private(set) var follower: SimulatedFollower?
 
     init(on machine: Machine) {
         self.machine = machine
+        follower = SimulatedFollower(on: machine)
         wake()
     }
 
@@ -35,6 +37,7 @@ final class SimulatedWatcher {
 
     /// Takes a report of the kernel.
     func recordActivity(_ operation: FileOperation) {
+        follower?.record(operation)
         var change = FileActivity.written
         switch operation {
         case .create(let name), .write(let name), .delete(let name):
@@ -77,6 +80,9 @@ final class SimulatedWatcher {
             file.observe(.scan(scan(at: file)))
             pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
         }
+        if !machine.hasFolder { follower = SimulatedFollower(on: machine) }
+        if machine.hasFolder { follower?.pass { files[$0]?.document } }
+        pause = min(pause, follower?.pause ?? pause)
         activity = [:]
         reports = []
         hadFolder = machine.hasFolder
@@ -158,7 +164,7 @@ final class SimulatedWatcher {
         scan.file?.tellsLocalChanges = !machine.storage.isCopy
         scan.file?.conflictFiles = conflictFiles(of: file.name)
         scan.file?.mergedRevisions = machine.conflict.endedTexts
-        scan.file?.mayHaveUnseenSave = machine.acts.contains(.sed)
+        scan.file?.mayHaveUnseenSave = machine.acts.contains(.sed) || machine.hasUnmarkedProgram
         scan.file?.ownRevisions = Set(
             machine.office.record.saves(on: machine).filter(machine.versions.contains).map(
                 Texts.revision))

@@ -39,6 +39,8 @@ extension Machine {
             agent = agent ?? SimulatedAgent(on: self, waits: act == .agentWaits)
         case .agentWrites: agent?.write()
         case .sed: runSed()
+        case .backUp: recordRead()
+        case .peek: peek()
         case .move: move()
         case .template: beginAgain()
         case .pull: pull()
@@ -138,12 +140,27 @@ extension Machine {
 
     private func runSed() {
         guard let old = directory.text(of: Directory.article) else { return }
+        recordRead()
         let text = office.texts.make(from: old)
         office.recordWrite(of: text, to: Directory.article, on: self, by: .script)
         for operation in [
             FileOperation.create("sedN"), .write("sedN"), .rename("sedN", Directory.article),
         ] {
             apply(operation, text: text)
+        }
+    }
+
+    /// Replaces a colleague's swap file with nano's own, and deletes that a moment later.
+    private func peek() {
+        let marker = MarkerName(.swap, of: Directory.article).fileName
+        guard !storage.isCopy, program == nil, directory.files[marker] != nil else { return }
+        recordRead()
+        for operation in [FileOperation.delete(marker), .create(marker), .write(marker)] {
+            apply(operation)
+        }
+        let own = directory.files[marker]?.stamp.identity
+        later(.milliseconds(Int.random(in: 50...2_000, using: &office.random))) { [unowned self] in
+            if hasFolder, directory.files[marker]?.stamp.identity == own { apply(.delete(marker)) }
         }
     }
 

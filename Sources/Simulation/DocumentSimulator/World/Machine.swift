@@ -27,6 +27,16 @@ final class Machine {
     var bases: [Int: Base] = [:]
     /// The base of the unsaved text that a reloading editor has left.
     var leftBase: Base?
+    /// The texts that she has saved without a marker, and kept.
+    var freeSaves: Set<Int> = []
+    /// The messages about replaced texts that wait for the daemon, and those that wait for the
+    /// watcher.
+    var unsentReplacements: [ReplacedText] = []
+    var heardReplacements: [(text: ReplacedText, by: Holder)] = []
+    private var seenReplacements: Set<Int> = []
+    /// When a process here last read the article, and when its text last came from a sync tool.
+    private(set) var lastRead: Duration?
+    private(set) var lastDownload: Duration?
     var conflict = OpenConflict(of: Directory.article)
     var arrivals: [String: String] = [:]
     var storedSaves: [String: (save: Documents.Save, owner: SimulatedClient?)] = [:]
@@ -71,6 +81,7 @@ final class Machine {
     }
 
     var storage: Scenario.Storage { office.scenario.storage }
+    var hasUnmarkedProgram: Bool { office.scenario.programs[index] == .unmarked }
     var isAwake: Bool { isOn && !isAsleep }
     var isReachable: Bool { isAwake && !isAtHome && isDaemonRunning }
     /// At home, the file server cannot be reached.
@@ -90,7 +101,16 @@ final class Machine {
         directory.apply(operation, text: text, of: office.texts, at: office.clock.wall)
         office.log(index, "\(operation) \(text.map(String.init) ?? "")")
         if fileEvents.last != "\(operation)" { fileEvents.append("\(operation)") }
+        if case .rename(let old, Directory.article) = operation, FileName.isDownload(old) {
+            lastDownload = office.now
+        }
         watcher?.recordActivity(operation)
+    }
+
+    /// A process other than the watcher reads the article.
+    func recordRead() {
+        let isFirst = exchange(&lastRead, with: office.now) == nil
+        if isFirst || office.bug != .freeSaveIsQuiet { watcher?.follower?.recordRead() }
     }
 
     // MARK: The daemon
@@ -172,6 +192,9 @@ final class Machine {
             let sender = view.holder(action.id.member)
             if "\(action.type)" == AncestryReport.actionType {
                 conflict.apply(office.record.reports[index], by: TextAuthor(sender))
+            } else if "\(action.type)" == ReplacedText.actionType {
+                let isNew = seenReplacements.insert(index).inserted
+                if isNew { heardReplacements.append((office.record.replacements[index], sender)) }
             } else if let watcher,
                 conflict.recordNotice(stamp: action.id.lamport.value, from: sender.member)
             {

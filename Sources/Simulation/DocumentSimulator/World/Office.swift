@@ -97,7 +97,7 @@ final class Office {
             rivals: machines.map(rivals), permissions: record.permissions,
             isBlocked: machines.map { $0.program?.isBlocked == true },
             windows: machines.map { $0.program.map { ($0.text, $0.isReadOnly) } },
-            fileEvents: machines[0].fileEvents)
+            versions: machines.map(\.versions), fileEvents: machines[0].fileEvents)
     }
 
     private func rivals(on machine: Machine) -> [DocumentRun.Rival] {
@@ -130,6 +130,7 @@ final class Office {
         run(.seconds(45))
         checkLocksAtRest()
         checkTextsAtRest()
+        checkFreeSavesAtRest()
         resolveConflictsAtRest()
     }
 }

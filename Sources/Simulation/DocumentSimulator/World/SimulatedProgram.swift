@@ -41,7 +41,7 @@ final class SimulatedProgram {
                 ? .libreOffice : kind == .emacs ? .emacs : .swap, of: name
         ).fileName
         let isMarked = Self.isTaken(usual, on: machine)
-        guard !isMarked || [.vim, .emacs, .neovim, .window].contains(kind) else { return nil }
+        guard !isMarked || [.vim, .emacs, .neovim, .window, .unmarked].contains(kind) else { return nil }
         markerName =
             isMarked && kind == .vim ? ".\(name).sw\(["o", "n", "m"][machine.index])" : usual
         self.kind = kind
@@ -55,6 +55,7 @@ final class SimulatedProgram {
             machine.office.isSettled && machine.lock(of: name).map { !$0.holder.isSelf } == true
         let marker = [FileOperation.create(markerName), .write(markerName)]
         let probe = ".\(name).swx"
+        if !isSavingAs { machine.recordRead() }
         switch kind {
         case _ where isSavingAs:
             self.isSavingAs = true
@@ -64,7 +65,7 @@ final class SimulatedProgram {
             run(
                 [.create(markerName), .create(probe), .delete(probe), .delete(markerName)] + marker)
         case .nano, .libreOffice: run(marker)
-        case .emacs: break
+        case .emacs, .unmarked: break
         case .neovim:
             server = SimulatedServer(for: self, on: machine)
             report(.opened)
@@ -144,8 +145,10 @@ final class SimulatedProgram {
     private func write(then done: @escaping () -> Void) {
         let onDisk = machine.directory.text(of: name)
         let base = machine.office.write(of: loaded, by: kind == .window ? nil : loadedTime)
-        machine.office.recordWrite(of: text, to: name, on: machine, by: .program, from: [base])
+        let author: Record.Author = kind == .unmarked ? .unmarkedProgram : .program
+        machine.office.recordWrite(of: text, to: name, on: machine, by: author, from: [base])
         let backup = name + "~"
+        let output = ".goutputstream-N"
         let recreate = [FileOperation.create(name), .write(name)]
         let moveToBackup = onDisk == nil ? [] : [FileOperation.rename(name, backup)]
         let probe = [FileOperation.create("4913"), .delete("4913")]
@@ -156,6 +159,7 @@ final class SimulatedProgram {
                     .write(markerName), .delete(backup),
                 ]
             case .neovim: probe + moveToBackup + recreate + [.delete(backup)]
+            case .unmarked: [.create(output), .write(output), .rename(output, name)]
             case .nano: onDisk == nil ? recreate : [.write(name)]
             case .emacs:
                 (hasBackup && onDisk != nil ? [.write(name)] : moveToBackup + recreate) + [
@@ -177,6 +181,7 @@ final class SimulatedProgram {
             let new = file.text
         else { return }
         let wasDirty = isDirty
+        machine.recordRead()
         text = new
         loaded = new
         loadedTime = file.stamp.modified
@@ -261,6 +266,7 @@ final class SimulatedProgram {
         guard isRunning, !isDirty, machine.directory.busy == 0, machine.hasFolder,
             let new = machine.directory.text(of: name)
         else { return }
+        machine.recordRead()
         report(.window(.willLoad(isViewOnly: false)))
         let wasReadOnly = exchange(&isReadOnly, with: server?.document.shouldBeReadOnly == true)
         text = new

@@ -53,6 +53,7 @@ extension Office {
         guard own?.text != file.text else { return }
         guard let text = file.text else { return machine.apply(.delete(name)) }
         let download = ".syncthing.\(name).tmp"
+        if name == Directory.article, own?.text != nil { machine.recordRead() }
         machine.apply(.create(download))
         machine.apply(.write(download), text: text)
         machine.directory.files[download]?.stamp.modified = file.modified

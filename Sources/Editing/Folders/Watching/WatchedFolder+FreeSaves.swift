@@ -1,0 +1,82 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+
+/// The shell of ``FollowedFiles``, which keeps and judges the saves of programs without a marker.
+extension WatchedFolder {
+    /// Whether this machine's writes can be told from all others, and documents may be read.
+    var canFollowSaves: Bool {
+        let mount = Mount(covering: folder.root)
+        guard mount.isSafeToRead, !context.isUnattended else { return false }
+        return entry.mode == .share ? mount.isOnNetwork : recognizesArrivals
+    }
+
+    func followSaves(in tree: FolderTree) {
+        guard let events = tree.documentEvents?.take() else { return }
+        let claims = files.values.compactMap { file in
+            file.document.claimByHand.map { FollowedFiles.Observation.claimed(file.path, $0) }
+        }
+        var observations = (events + claims + [.pass])[...]
+        while let observation = observations.popFirst() {
+            let effects = followed.reduce(observation, at: context.services.now)
+            observations += effects.compactMap { perform($0, in: tree) }
+        }
+        tree.documentEvents?.reads?.setMuted(followed.isInBurst)
+        context.scanAgain(within: followed.pause)
+    }
+
+    private func perform(_ effect: FollowedFiles.Effect, in tree: FolderTree)
+        -> FollowedFiles.Observation?
+    {
+        switch effect {
+        case .look(let path):
+            var signs = FollowedFiles.Signs(stamp(ofFollowed: path))
+            signs.isExplained = files.values.contains { $0.path == path && $0.document.explainsWrites }
+            signs.seesReads = tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
+            return .found(path, signs)
+        case .hash(let path):
+            return .hashed(path, read(path) { VersionStore.content(of: $0, isIdle: false) })
+        case .capture(let path, let count):
+            let content = read(path) { try? context.versions.capture($0, size: 0) }
+            let prefix = count.flatMap {
+                VersionStore.revision(ofFirst: $0, in: folder.absolute(path))
+            }
+            return .captured(path, content, prefix: prefix)
+        case .keep(let path, let content, let obsolete):
+            keep(content, of: folder.article(of: path), replacing: obsolete)
+        case .alert(let path, let alert): context.tell(alert, about: folder.article(of: path))
+        case .announce(let path, let revision):
+            context.announce(
+                ReplacedText(article: folder.article(of: path), revision: revision, at: .now))
+        }
+        return nil
+    }
+
+    /// A listing's stamp may be from before the last read, so this asks for the file itself. It is
+    /// nil for a file that is too large to keep, and for a sync tool's conflict file.
+    private func stamp(ofFollowed path: String) -> FileStamp? {
+        guard let stamp = FileStamp(folder.absolute(path)), stamp.isFile,
+            stamp.size >> 20 < context.versions.limits.fileMiB,
+            FileName.original(ofConflict: Path.split(path).name) == nil
+        else { return nil }
+        return stamp
+    }
+
+    /// The stamp is from before the read, so that the next look finds a change during it.
+    private func read(_ path: String, with reader: (String) -> FileContent?) -> FileContent? {
+        guard let before = stamp(ofFollowed: path), var content = reader(folder.absolute(path))
+        else { return nil }
+        content.stamp = before
+        return content
+    }
+
+    private func keep(_ content: FileContent, of article: String, replacing obsolete: String?) {
+        do {
+            try context.versions.keep(content, of: article, because: .saved, isFree: true)
+            if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
+            context.hasCopied = true
+        } catch {
+            context.log("warning: no version of \(article) is kept: \(error)")
+        }
+    }
+}

@@ -1,0 +1,123 @@
+internal import BylineClient
+internal import Documents
+
+/// D10 and D11, about the saves of a free article in a program without a marker.
+///
+/// D10 exempts SMB, and a save within four seconds of another write, a lock, a sleep or a restart
+/// of the watcher. It expects an alarm only if the watcher has followed the article since three
+/// seconds before the replaced text came, and no process there has read it since.
+extension Office {
+    private static let margin = Duration.seconds(3)
+    private static let judgement = Duration.seconds(4)
+
+    // MARK: D10
+
+    func expectJudgementOfLastWrite() {
+        guard let write = record.writes.last else { return }
+        let machine = machines[write.machine]
+        guard let follower = machine.watcher?.follower, isFree(for: machine) else { return }
+        let isStale = isUnread(write, on: machine, following: follower)
+        let count = record.writes.count
+        machine.later(Self.judgement) { [self] in
+            guard machine.watcher?.follower === follower, record.writes.count == count,
+                machine.lastDisturbance ?? .zero < write.at, isFree(for: machine),
+                machine.lastDownload ?? .zero < write.at
+            else { return }
+            record.freeSaves.append(write)
+            if isStale { record.staleFreeSaves.append(write) }
+        }
+    }
+
+    /// Whether nobody holds the article, or is about to release it.
+    private func isFree(for machine: Machine) -> Bool {
+        machine.isDaemonRunning && machine.clients.isEmpty && machine.agent == nil
+            && machines.allSatisfy { $0.lock(of: Directory.article) == nil }
+    }
+
+    private func isUnread(
+        _ write: Record.Write, on machine: Machine, following follower: SimulatedFollower
+    ) -> Bool {
+        let earlier = record.writes.dropLast()
+        guard scenario.storage != .git, let old = earlier.last(where: { $0.text == write.replaced }),
+            old.machine != write.machine, !texts.leads(old.text, to: write.text),
+            let arrival = scenario.storage.isCopy ? machine.lastDownload : old.at,
+            let firstRead = follower.firstRead, let lastRead = machine.lastRead
+        else { return false }
+        // A sync tool reads the old text as it downloads, but that read comes first.
+        let readMargin = scenario.storage.isCopy ? .zero : Self.margin
+        let ownWrite = earlier.last { $0.machine == write.machine }?.at ?? .zero
+        let quietSince = max(firstRead, ownWrite + Self.margin, machine.lastDisturbance ?? .zero)
+        return quietSince + Self.margin < arrival && lastRead + readMargin <= arrival
+            && arrival + Self.margin < write.at
+    }
+
+    func checkFreeSavesAtRest() {
+        for write in record.freeSaves {
+            // An autosave may give way to a later one of the same editor.
+            let isKept = machines[write.machine].versions.contains { texts.leads(write.text, to: $0) }
+            let isReplacedByHerself = record.writes.contains {
+                $0.replaced == write.text && $0.machine == write.machine
+            }
+            if !isKept, !isReplacedByHerself {
+                fail(.freeSaveIsKept, "the save \(write.text) of \(write.machine) is not kept")
+            }
+        }
+        for write in record.staleFreeSaves {
+            let isSaverTold = machines[write.machine].alerts.contains { alert, time in
+                if case .savedOverUnread = alert { time > write.at } else { false }
+            }
+            if !isSaverTold || !isAuthorTold(ofTextReplacedBy: write) {
+                fail(.freeSaveIsKept, "the stale save \(write.text) has gone unnoticed")
+            }
+        }
+    }
+
+    /// Only an editor who has kept the replaced text can be told.
+    private func isAuthorTold(ofTextReplacedBy write: Record.Write) -> Bool {
+        guard let old = record.writes.first(where: { $0.text == write.replaced }),
+            machines[old.machine].versions.contains(old.text)
+        else { return true }
+        return machines[old.machine].alerts.contains { alert, _ in
+            guard case .replacedUnread(let revision, _) = alert else { return false }
+            return Texts.text(of: revision) == old.text
+        }
+    }
+
+    // MARK: D11
+
+    func checkFreeSave(_ alert: Alert, on machine: Machine) {
+        let hasCause =
+            switch alert {
+            case .savedOverUnread: hasSaved(on: machine) { _ in true }
+            case .replacedUnread(let revision, let author):
+                hasSaved(on: self.machine(of: author)) { $0 == Texts.text(of: revision) }
+            case .unread:
+                machine.hasTaken && machine.program?.loaded != machine.directory.text(of: Directory.article)
+            default: true
+            }
+        guard !hasCause else { return }
+        let text = alert.text(about: Directory.article, now: Timestamp(since1970: clock.wall))
+        fail(.freeSaveIsQuiet, "\(machine.index) is told: \(text)")
+    }
+
+    /// Whether a machine has saved over such a text from a window that had not loaded it.
+    private func hasSaved(on machine: Machine?, over isWanted: (Int) -> Bool) -> Bool {
+        record.writes.contains { write in
+            guard write.machine == machine?.index, let old = write.replaced else { return false }
+            return isWanted(old) && !texts.leads(old, to: write.text)
+        }
+    }
+
+    func checkLocksOfUnmarkedPrograms() {
+        for machine in machines where machine.hasUnmarkedProgram && !machine.hasTaken {
+            // A save over a colleague's last known lock is recorded under a brief claim.
+            let hasIgnoredLock = record.writes.contains {
+                $0.machine == machine.index && !$0.isLegitimate
+            }
+            guard machine.lock(of: Directory.article)?.isEditorsOwn == true, !hasIgnoredLock,
+                scenario.storage != .git
+            else { continue }
+            fail(.freeSaveIsQuiet, "a save of \(machine.index) has taken the lock")
+        }
+    }
+}

@@ -1,0 +1,115 @@
+internal import BylineClient
+internal import Documents
+internal import Newsroom
+
+/// The watcher's shell for the saves of programs without a marker.
+final class SimulatedFollower {
+    private unowned let machine: Machine
+    private var followed: FollowedFiles
+    private var observations: [FollowedFiles.Observation] = []
+    /// When it first saw a read of the article.
+    private(set) var firstRead: Duration?
+
+    /// Nil on SMB, where no document may be read.
+    init?(on machine: Machine) {
+        guard machine.storage != .smb else { return nil }
+        self.machine = machine
+        followed = FollowedFiles(
+            isPolled: !machine.storage.isCopy, isCarriedByGit: machine.storage == .git)
+    }
+
+    private var office: Office { machine.office }
+    var pause: Duration { followed.pause }
+
+    func recordRead() {
+        firstRead = firstRead ?? office.now
+        observations.append(.read(Directory.article))
+        machine.watcher?.wake()
+    }
+
+    func record(_ operation: FileOperation) {
+        let events: [(FileEvent, String)] =
+            switch operation {
+            case .create(let name): [(.created, name)]
+            case .write(let name): [(.modified, name), (.closed, name)]
+            case .delete(let name): [(.deleted, name)]
+            case .rename(let old, let new) where FileName.isDownload(old): [(.downloaded, new)]
+            case .rename(let old, let new):
+                [(.movedAway, old), (.renamedOnto(from: FileName.isDocument(old) ? old : nil), new)]
+            }
+        guard office.bug != .freeSaveIsKept else { return }
+        observations += events.filter { FileName.isDocument($1) }.map { .event($0, $1) }
+    }
+
+    /// - Parameter document: the watcher's model of the article, if it has one.
+    func pass(beside document: (String) -> Document?) {
+        if let lock = document(Directory.article)?.claimByHand {
+            observations.append(.claimed(Directory.article, lock))
+        }
+        var queue = exchange(&observations, with: []) + [.pass]
+        while !queue.isEmpty {
+            let effects = followed.reduce(queue.removeFirst(), at: office.clock)
+            queue += effects.compactMap { perform($0, beside: document) }
+        }
+        exchangeReplacements()
+    }
+
+    private func perform(_ effect: FollowedFiles.Effect, beside document: (String) -> Document?)
+        -> FollowedFiles.Observation?
+    {
+        let source = (office.now, machine.index)
+        office.effects?.mix(contentsOf: (source, effect))
+        switch effect {
+        case .look(let name):
+            let isConflictFile = FileName.original(ofConflict: name) != nil
+            var signs = FollowedFiles.Signs(isConflictFile ? nil : machine.directory.files[name]?.stamp)
+            signs.isExplained = document(name)?.explainsWrites == true
+            return .found(name, signs)
+        case .hash(let name): return .hashed(name, content(of: name))
+        case .capture(let name, let count):
+            // No simulated text begins with another.
+            let content = content(of: name)
+            return .captured(name, content, prefix: count == nil ? nil : content?.revision)
+        case .keep(_, let content, let obsolete):
+            guard let text = Texts.text(of: content.revision) else { break }
+            if let old = Texts.text(of: obsolete), machine.freeSaves.remove(old) != nil {
+                machine.versions.remove(old)
+            }
+            if machine.versions.insert(text).inserted { machine.freeSaves.insert(text) }
+        case .alert(let name, let alert): machine.show(alert, about: name)
+        case .announce(let name, let revision):
+            let time = Timestamp(since1970: office.clock.wall)
+            machine.unsentReplacements.append(ReplacedText(article: name, revision: revision, at: time))
+        }
+        return nil
+    }
+
+    private func content(of name: String) -> FileContent? {
+        guard let file = machine.directory.files[name], let text = file.text else { return nil }
+        var content = FileContent(digest: Texts.revision(of: text))
+        content.stamp = file.stamp
+        return content
+    }
+
+    private func exchangeReplacements() {
+        for (replaced, sender) in exchange(&machine.heardReplacements, with: []) {
+            guard let text = Texts.text(of: replaced.revision), machine.versions.contains(text),
+                office.record.writes.contains(where: {
+                    $0.text == text && $0.machine == machine.index && $0.author != .git
+                })
+            else { continue }
+            machine.freeSaves.remove(text)
+            machine.show(.replacedUnread(revision: replaced.revision, by: sender), about: replaced.article)
+        }
+        guard machine.isDaemonRunning, let type = SimulatedClient.text(ReplacedText.actionType) else {
+            return
+        }
+        for replaced in exchange(&machine.unsentReplacements, with: []) {
+            office.record.replacements.append(replaced)
+            let payload = Array("\(office.record.replacements.count - 1)".utf8)
+            machine.send(.emit(type, payload)) { [machine] reply, _ in
+                if reply == nil { machine.unsentReplacements.append(replaced) }
+            }
+        }
+    }
+}

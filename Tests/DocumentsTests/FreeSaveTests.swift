@@ -1,0 +1,70 @@
+import BylineClient
+import DocumentSimulator
+import Documents
+import TestSupport
+import Testing
+
+/// Ada and Grace use programs without a marker. A text is numbered when it is typed.
+@Suite(.long) struct FreeSaveTests {
+    private static let storages = [Scenario.Storage.nfs, .syncthing]
+    private let programs = [Scenario.Program.unmarked, .unmarked]
+    private let bothOpen = ada(.open) + grace(.open, after: 3_000)
+
+    @Test(arguments: storages, [Scenario.Program.unmarked, .vim])
+    func `a save from an old window alarms both, and the replaced text is kept`(
+        storage: Scenario.Storage, adas: Scenario.Program
+    ) {
+        let result = play(
+            storage, [adas, .unmarked], bothOpen, ada(.type, .save, .close),
+            grace(.type, .saveAnyway))
+        #expect(result.texts(of: 0).map { $0.contains("over your version") } == [true])
+        #expect(result.texts(of: 1).map { $0.contains("may have replaced") } == [true])
+        #expect(result.versions[0].contains(1) && result.holder == nil)
+    }
+
+    @Test(arguments: storages)
+    func `autosaves raise one alarm, and only their first and last texts stay`(
+        storage: Scenario.Storage
+    ) {
+        let autosaves = steps(1, (0..<5).flatMap { _ in [.type, .saveAnyway] }, 25_000)
+        let result = play(storage, programs, bothOpen, ada(.type, .save), autosaves)
+        #expect(result.alerts.map(\.count) == [1, 1] && result.versions == [[1], [2, 6]])
+    }
+
+    @Test(arguments: storages)
+    func `a claim by hand advises a reload if the text is unread`(storage: Scenario.Storage) {
+        let result = play(
+            storage, programs, bothOpen, ada(.take, .type, .save, .release), grace(.take))
+        #expect(result.alerts[0] == [])
+        #expect(result.texts(of: 1).map { $0.contains("saved") && $0.contains("reload") } == [true])
+    }
+
+    @Test(arguments: storages, [Scenario.Act.reload, .backUp])
+    func `any read of the newer text prevents the alarm`(
+        storage: Scenario.Storage, read: Scenario.Act
+    ) {
+        let result = play(
+            storage, programs, bothOpen, ada(.type, .save), grace(read, .type, .saveAnyway))
+        #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
+    }
+
+    @Test(arguments: storages)
+    func `a restart of the watcher costs the alarm, but not the text`(storage: Scenario.Storage) {
+        let result = play(
+            storage, programs, bothOpen, ada(.type, .save), grace(.restartWatcher, .type, .saveAnyway))
+        #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
+    }
+
+    @Test func `an editor who was away is told when she is back`() {
+        let result = play(
+            .nfs, programs, bothOpen, ada(.type, .save, .close, .power), grace(.type, .saveAnyway),
+            ada(.power))
+        #expect(result.alerts.map(\.count) == [1, 1])
+    }
+
+    @Test(arguments: [DocumentInvariant.freeSaveIsKept, .freeSaveIsQuiet])
+    func `the checks notice a watcher that misses saves or reads`(bug: DocumentInvariant) {
+        let steps = bothOpen + ada(.type, .save) + grace(.reload, .type, .save)
+        #expect(DocumentRun(Scenario(.nfs, programs, steps), bug: bug).violation?.invariant == bug)
+    }
+}

@@ -17,6 +17,14 @@ import Testing
         #expect(result.alerts == [[], []] && result.holder == nil && result.forks == 0)
     }
 
+    @Test func `an unsaved buffer keeps its lock while its window reloads, and no longer`() {
+        let work = ada(.open, .type, .reloadWindow) + [Step(1, .open, after: 1_500)]
+        let reloaded = play(.nfs, [.neovim, .vim], work)
+        #expect(reloaded.holder == 0 && reloaded.isUnsaved && reloaded.alerts[0] == [])
+        let closed = play(.nfs, [.neovim, .vim], ada(.open, .type, .reloadWindow, .save, .close))
+        #expect(closed.holder == nil && closed.alerts == [[], []])
+    }
+
     // MARK: "Saved", and permission to write
 
     @Test(arguments: [Scenario.Storage.syncthing, .smb])

@@ -1,57 +1,18 @@
 internal import BylineClient
 
-/// The observed state of the marker file and the process of one of this editor's programs.
-package struct ProgramSigns: Hashable, Sendable {
-    /// The kind of file that is at the marker's path.
-    package enum Marker: Hashable, Sendable {
-        /// - Parameter documentTime: when Vim last read or wrote the document, in seconds.
-        case own(isDirty: Bool, documentTime: UInt32?)
-        /// Another program's marker, or one that is being written.
-        case other
-        /// A marker that the watcher has created to show a colleague's lock.
-        case planted
-        /// The watcher has replaced the marker to block saves. `revision` is the program's base.
-        case replaced(revision: String)
-    }
-
-    /// The id that the calling code has given to this program.
-    package let id: Int
-    package let program: EditorProgram
-    package var marker: Marker?
-    package var markerStamp: FileStamp?
-    /// False where the marker must not be read, as on SMB. Only the process is then observed.
-    package var readsMarker = true
-    package var isRunning = true
-    /// Whether LibreOffice has the document open, or Vim its swap file.
-    package var hasFileOpen = false
-    /// The total number of bytes that the process has written, to any file.
-    package var bytesWritten: Int64?
-    /// Whether inotify misses the program's saves, because the program uses another spelling of the
-    /// directory's path.
-    package var bypassesWatch = false
-    /// Whether the document was written on this machine after the marker had appeared.
-    package var hasWritten = false
-    /// Whether Vim has the document open for writing.
-    package var isWriting = false
-    /// The file to which Vim moves the document at the start of a save.
-    package var backup: FileStamp?
-    /// Whether LibreOffice was in the middle of a save when the watcher first found it.
-    package var wasSaving = false
-    /// The program's base revision, if the watcher stored one before it restarted.
-    package var storedBase: String?
-    /// The name under which the program saves, if the file has been renamed since it was opened.
-    package var oldName: NewName?
-    /// The stamp of the file that now has the old name, if there is one.
-    package var oldNameStamp: FileStamp?
-
-    package init(id: Int, _ program: EditorProgram) {
-        self.id = id
-        self.program = program
-    }
-}
-
 /// A program that has the document open, judging by its marker file and process.
 package struct MarkedProgram: Hashable, Sendable {
+    /// What became of the program's marker.
+    private enum MarkerFate {
+        case present
+        /// The program may have deleted it.
+        case deleted
+        /// It is certain that a program on this machine has deleted it.
+        case deletedHere
+        /// A colleague's program has replaced or deleted it, which is no proof of closing.
+        case lost
+    }
+
     package var id: Int { signs.id }
     private(set) var signs: ProgramSigns
     /// The revision that the program's text was made from; nil until the file has been read.
@@ -74,6 +35,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private var wasUsed = true
     private var becameDirty = false
 
+    private var markerFate = MarkerFate.present
     private var isDirty = false
     private var hasSaved = false
     /// Whether the file's next change is the Save As that gave the document this name.
@@ -111,6 +73,7 @@ package struct MarkedProgram: Hashable, Sendable {
     }
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
+    private var isMarkerLost: Bool { markerFate == .lost }
 
     /// The state of unsaved changes to report to colleagues.
     func changes(at now: Duration) -> ChangeState {
@@ -126,6 +89,8 @@ package struct MarkedProgram: Hashable, Sendable {
             case .presence: false
             }
         if isUnknown { return .possiblyUnsaved }
+        // Without its marker, Vim and nano cannot show a change.
+        if isMarkerLost, !isDirty { return .possiblyUnsaved }
         return isDirty ? .unsaved : .unchanged
     }
 
@@ -153,6 +118,7 @@ package struct MarkedProgram: Hashable, Sendable {
         }
         if signs.isWriting || new.isWriting { lastSeenWriting = now }
         signs = new
+        markerFate = fateOfMarker
         updateDirtyFlag(at: time.wall)
         hasCrashed = !new.isRunning && hasOwnMarker
         if new.isRunning, isOpen(at: now, quietTime) {
@@ -162,7 +128,28 @@ package struct MarkedProgram: Hashable, Sendable {
         }
     }
 
+    /// On a share, programs delete each other's markers. For example, Grace's nano replaces the
+    /// swap file of Ada's nano, and deletes it on exit, while Ada still has unsaved text.
+    private var fateOfMarker: MarkerFate {
+        if hasOwnMarker { return .present }
+        switch rules.process {
+        case .opensDocument, .none: return .deleted
+        case .opensMarker: return signs.isRunning && signs.hasFileOpen ? .lost : .deleted
+        case .hasPID: break
+        }
+        if signs.tellsLocalChanges, signs.wasMarkerDeleted { return .deletedHere }
+        guard signs.isRunning else { return .deleted }
+        switch (markerFate, signs.marker) {
+        case (.present, nil): return signs.tellsLocalChanges ? .lost : .deleted
+        case (.present, .other?): return .lost
+        // The colleague's nano first deletes the marker, and then creates its own.
+        case (.deleted, .other?) where rules.changes == .stickyFlag: return .lost
+        default: return markerFate == .present ? .deleted : markerFate
+        }
+    }
+
     private mutating func updateDirtyFlag(at wall: Duration) {
+        guard !isMarkerLost else { return }
         let isCleanWithoutMarker = signs.marker == nil && rules.changes != .stickyFlag
         guard hasOwnMarker || isCleanWithoutMarker else { return }
         let isDirtyNow = if case .own(true, _) = signs.marker { true } else { false }
@@ -188,12 +175,13 @@ package struct MarkedProgram: Hashable, Sendable {
         case (_, .presence):
             // Emacs and Kate delete their marker at each save, and give no sign of closing. Assume
             // that the document stays open for `quietTime`.
-            if hasOwnMarker { lastSeenOpen = now }
-            return hasOwnMarker || now - lastSeenOpen < quietTime
+            let hasChanges = hasOwnMarker || isMarkerLost
+            if hasChanges { lastSeenOpen = now }
+            return hasChanges || now - lastSeenOpen < quietTime
         case (.opensMarker, _):
             if signs.hasFileOpen { return true }
             return hasOwnMarker && signs.readsMarker
-        default: return signs.marker != nil
+        default: return markerFate == .present || isMarkerLost || signs.marker == .planted
         }
     }
 
@@ -238,7 +226,7 @@ package struct MarkedProgram: Hashable, Sendable {
     mutating func updateStoredBase() -> (isNew: Bool, base: String?) {
         // If a marker exists only during unsaved changes, no base is stored while it is absent: the
         // next change starts from the file's current text.
-        let startsFromFile = rules.changes == .presence && !hasOwnMarker
+        let startsFromFile = rules.changes == .presence && !hasOwnMarker && !isMarkerLost
         let hasDroppedText = closed != nil && rules.changes != .stickyFlag
         let new = startsFromFile || hasDroppedText ? nil : base
         return (exchange(&storedBase, with: new) != new, new)
@@ -271,7 +259,8 @@ package struct MarkedProgram: Hashable, Sendable {
     private func hasReloaded(_ file: FileStamp, at now: Duration) -> Bool {
         // A reload in Emacs or Kate cannot be detected. Assume one while there are no unsaved
         // changes, because both programs warn before an outdated text is edited.
-        if rules.changes == .presence, signs.marker == nil { return true }
+        if rules.changes == .presence, signs.marker == nil { return !isMarkerLost }
+        guard !isMarkerLost else { return false }
         if newDocumentTime == file.vimTime { return true }
         guard let markerChanged, seemsToHaveRead(file) else { return false }
         // Wait before assuming a reload: LibreOffice also rewrites its marker just before a save.
@@ -306,6 +295,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Whether this program may have made the write that left the file with this metadata.
     func mayHaveSaved(_ file: FileStamp, at now: Duration) -> Bool {
         if isSavingAs { return true }
+        if isMarkerLost { return hasWrittenEnough(for: file) }
         // Allow more time for LibreOffice, which may save a large file long after updating its
         // marker.
         let window = Duration.seconds(rules.saves == .renewedMarker ? 60 : 5)
@@ -341,6 +331,12 @@ package struct MarkedProgram: Hashable, Sendable {
         return file.changed - becameClean < DocumentLimits.formatting
     }
 
+    /// After a save, Emacs would have deleted its marker. Vim and nano may be changed again unseen.
+    private mutating func forgetLostChanges() {
+        isDirty = false
+        if rules.changes == .presence { markerFate = .deleted }
+    }
+
     /// Clears the evidence of a save once a change is classified, so that it is not used again.
     mutating func resetSignsOfSave(_ revision: String?, isOwnSave: Bool, at now: Duration) {
         if hasLoadedChange {
@@ -353,6 +349,7 @@ package struct MarkedProgram: Hashable, Sendable {
         if let revision, isOwnSave {
             base = revision
             hasSaved = true
+            if isMarkerLost { forgetLostChanges() }
             wasUsed = true
             lastSeenOpen = now
         }

@@ -43,6 +43,8 @@ final class FolderTree {
     private(set) var conflictFiles: Set<String> = []
     /// By marker: when its document was last written here while the marker existed, since 1970.
     private(set) var writes: [String: Duration] = [:]
+    /// The markers whose deletion the kernel has reported in the last update.
+    private(set) var deletedMarkers: Set<String> = []
     /// When the kernel last dropped events.
     private(set) var lastOverflow: ContinuousClock.Instant?
 
@@ -128,6 +130,7 @@ final class FolderTree {
         -> (markers: Set<String>, activity: [String: Activity])
     {
         var restructured: Set<String> = []
+        deletedMarkers = []
         let events = inotify.map { documentEvents?.catchUp(with: $0) ?? $0.take() }
         for event in events ?? [] {
             guard !event.has(IN_Q_OVERFLOW) else {
@@ -243,6 +246,7 @@ final class FolderTree {
             if event.has(IN_DELETE | IN_MOVED_FROM) {
                 directories[directory]?.markers.remove(event.name)
                 writes[path] = nil
+                deletedMarkers.insert(path)
             } else {
                 directories[directory]?.markers.insert(event.name)
             }

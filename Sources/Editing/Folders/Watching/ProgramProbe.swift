@@ -64,6 +64,9 @@ final class ProgramProbe {
         let seen = watched.table.markers[markerPath]
         signs.marker = seen.map { kind(of: $0.marker) }
         signs.markerStamp = seen?.stamp
+        // A marker that inotify misses would always seem to be deleted by another machine.
+        signs.tellsLocalChanges = watched.tellsLocalChanges(of: markerPath) && !bypassesWatch
+        if let tree = watched.tree { signs.wasMarkerDeleted = tree.deletedMarkers.contains(markerPath) }
         if program.rules.opensDocument {
             signs.hasFileOpen = process.hasOpen(
                 path, in: folder, forWriting: !readsMarker, known: &openFile)

@@ -146,6 +146,13 @@ final class WatchedFolder {
             let versions = context.versions.versions(of: folder.article(of: path))
             if versions.contains(where: { $0.reason == .saved }) { watch(path) }
         }
+        // The first save of a claimed new file must not lose its event.
+        for path in reported.keys where !unresolved.isEmpty {
+            guard unresolved[folder.article(of: path)] != nil, tree.document(at: path) != nil else {
+                continue
+            }
+            watch(path, isNew: true)
+        }
         // The kernel reports a name as the program has spelled it.
         let activity = Dictionary(grouping: reported) { folder.key($0.key) }
         for file in files.values {

@@ -9,6 +9,7 @@ final class SimulatedWatcher {
     /// The programs that have been found, each with the name that its document has now.
     private var programs: [(program: SimulatedProgram, name: String)] = []
     private var activity: [String: FileActivity] = [:]
+    private var deletedFiles: Set<String> = []
     /// The held articles that had no file.
     private var unresolved: Set<String> = []
     var reports: [(notice: ChangeNotice, by: Holder)] = []
@@ -38,6 +39,7 @@ final class SimulatedWatcher {
     /// Takes a report of the kernel.
     func recordActivity(_ operation: FileOperation) {
         follower?.record(operation)
+        if case .delete(let name) = operation { deletedFiles.insert(name) }
         var change = FileActivity.written
         switch operation {
         case .create(let name), .write(let name), .delete(let name):
@@ -84,6 +86,7 @@ final class SimulatedWatcher {
         if machine.hasFolder { follower?.pass { files[$0]?.document } }
         pause = min(pause, follower?.pause ?? pause)
         activity = [:]
+        deletedFiles = []
         reports = []
         hadFolder = machine.hasFolder
         sendAncestry()
@@ -183,6 +186,8 @@ final class SimulatedWatcher {
         signs.hasFileOpen = program.isRunning
         signs.bytesWritten = program.isRunning ? program.output : nil
         signs.readsMarker = machine.access == .always
+        signs.tellsLocalChanges = !machine.storage.isCopy
+        signs.wasMarkerDeleted = deletedFiles.contains(program.markerName)
         signs.storedBase = machine.bases[program.id]?.revision
         signs.hasWritten = exchange(&program.isSavingAs, with: false)
         if let file = directory.files[program.markerName] {

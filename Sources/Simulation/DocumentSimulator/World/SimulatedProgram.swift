@@ -19,6 +19,7 @@ final class SimulatedProgram {
     private(set) var loaded: Int
     private var loadedTime: Duration
     private var hasEverChanged = false
+    private var hasWrittenMarker = false
     private var hasBackup = false
     private(set) var lastTyped = Duration.zero
     /// Whether it was opened under a colleague's lock, and has only been read since.
@@ -87,6 +88,8 @@ final class SimulatedProgram {
     var isReloading: Bool { restoresBuffers && server == nil }
 
     var isDirty: Bool { text != loaded }
+
+    private var hasMarker: Bool { machine.directory.files[markerName]?.marker?.program == id }
 
     var isBlocked: Bool {
         if case .replaced = machine.directory.files[markerName]?.marker?.state {
@@ -199,7 +202,6 @@ final class SimulatedProgram {
     func close(isKilled: Bool) {
         report(.ended(hasDied: isKilled))
         if kind == .neovim, isDirty { machine.office.checkKept(text, on: machine) }
-        let hasMarker = machine.directory.files[markerName]?.marker?.program == id
         if !isKilled, hasMarker, machine.hasFolder { machine.apply(.delete(markerName)) }
         isRunning = false
     }
@@ -210,6 +212,9 @@ final class SimulatedProgram {
         machine.later(machine.office.latency()) { [self] in
             machine.directory.busy -= 1
             let isMarker = ["create", "write"].contains { "\(operation)" == "\($0) \(markerName)" }
+            // Vim goes on writing to the swap file that it has open, even after its deletion.
+            let hasLostMarker = kind == .vim && hasWrittenMarker && !hasMarker
+            if isMarker, hasLostMarker { return run(Array(operations.dropFirst()), then: done) }
             machine.apply(operation, text: isMarker ? nil : text)
             if machine.directory.text(of: name) == text { loaded = text }
             if case .write = operation {
@@ -230,6 +235,7 @@ final class SimulatedProgram {
         // Only the link of Emacs has its content from the start.
         if case .create = operation, kind != .emacs { state = .other }
         machine.directory.files[markerName]?.marker = (id, state)
+        if case .write = operation { hasWrittenMarker = true }
     }
 
     // MARK: The language server

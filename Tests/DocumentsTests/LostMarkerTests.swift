@@ -1,0 +1,84 @@
+import BylineClient
+import DocumentSimulator
+import TestSupport
+import Testing
+
+@testable import Documents
+
+/// On a share, a colleague's program replaces or deletes Ada's marker.
+@Suite struct LostMarkerTests {
+    private var signs = ProgramSigns(id: 1, .nano)
+    private var program: MarkedProgram?
+    private var now = Duration.zero
+
+    private mutating func open(_ kind: EditorProgram, tellsLocalChanges: Bool = true) {
+        signs = ProgramSigns(id: 1, kind)
+        signs.marker = .own(isDirty: true, documentTime: nil)
+        signs.tellsLocalChanges = tellsLocalChanges
+        program = MarkedProgram(signs, at: now)
+    }
+
+    /// Returns the state of the changes after five minutes; nil if the document counts as closed.
+    private mutating func see(_ marker: ProgramSigns.Marker?, isDeletedHere: Bool = false)
+        -> ChangeState?
+    {
+        signs.marker = marker
+        for isFirst in [true, false] {
+            signs.wasMarkerDeleted = isDeletedHere && isFirst
+            now += .seconds(150)
+            program?.update(signs, at: .init(monotonic: now, wall: now), quietTime: .seconds(120))
+        }
+        return program?.closed == nil ? program?.changes(at: now) : nil
+    }
+
+    @Test(arguments: [EditorProgram.nano, .emacs])
+    mutating func `another machine's deletion closes nothing, but the process's end does`(
+        kind: EditorProgram
+    ) {
+        open(kind)
+        #expect(see(nil) == .unsaved)
+        signs.isRunning = false
+        #expect(see(nil) == nil)
+    }
+
+    @Test(arguments: [EditorProgram.nano, .emacs])
+    mutating func `her own program's deletion closes the document`(kind: EditorProgram) {
+        open(kind)
+        #expect(see(nil, isDeletedHere: true) == nil)
+        #expect(see(.other) == nil)
+    }
+
+    @Test mutating func `her nano closes the document by deleting the colleague's marker`() {
+        open(.nano)
+        #expect(see(.other) == .unsaved)
+        #expect(see(nil, isDeletedHere: true) == nil)
+    }
+
+    @Test mutating func `on a local disk, only a replaced marker shows a colleague's program`() {
+        open(.nano, tellsLocalChanges: false)
+        #expect(see(.other) == .unsaved)
+        #expect(see(nil, isDeletedHere: true) == .unsaved)
+        open(.nano, tellsLocalChanges: false)
+        #expect(see(nil, isDeletedHere: true) == nil)
+    }
+
+    @Test mutating func `Kate stays unsaved while it has its swap file open`() {
+        open(.kate)
+        signs.hasFileOpen = true
+        #expect(see(nil) == .unsaved)
+        signs.hasFileOpen = false
+        #expect(see(nil) == nil)
+    }
+
+    @Test(.long, arguments: [Scenario.Program.nano, .vim], [Scenario.Storage.nfs, .smb])
+    func `she keeps her lock, and her next save is hers`(
+        kind: Scenario.Program, storage: Scenario.Storage
+    ) {
+        let work = ada(.open, .type) + grace(.peek, after: 3_000)
+        let unsaved = play(storage, [kind, .nano], work)
+        #expect(unsaved.holder == 0 && unsaved.isUnsaved)
+        let closed = play(storage, [kind, .nano], work, ada(.save, .close))
+        #expect(closed.holder == nil && closed.alerts == [[], []])
+        #expect(storage == .smb || closed.versions[0].contains(1))
+    }
+}

@@ -69,6 +69,43 @@ import Testing
         #expect(result.alerts.map { $0.map(\.event) } == [[.fileChanged], [.fileChanged], []])
     }
 
+    // MARK: Sentences that were cut
+
+    @Test func `no merge puts back a sentence that Ada has cut without a claim`() {
+        let steps: [(String, Holder, String?)] = [
+            ("a", .ada, nil), ("b", .ada, "a"), ("c", .ada, "a"), ("g", .me, "b"),
+        ]
+        let saves = steps.map { revision, author, base in
+            var save = Revision(revision: revision, by: author, at: Timestamp(milliseconds: 0))
+            save.base = base
+            return save
+        }
+        var conflict = OpenConflict(of: "a.md")
+        conflict.add(["c", "g"].map { ConflictText($0, among: saves) })
+        for file in ["c", "g"] {
+            let view = ConflictView(conflict, revision: file, saves: saves)
+            #expect(view.rivals.map(view.base) == [nil])
+        }
+    }
+
+    @Test(arguments: [Scenario.Program.vim, .neovim], [false, true])
+    func `no merge puts back an overwrite that Ada has reloaded and cut`(
+        program: Scenario.Program, editsOn: Bool
+    ) {
+        let result = play(
+            .nfs, [program, .vim], ada(.open, .type, .save), grace(.open, .type, .saveAnyway, .close),
+            ada(.reload, .revert, .save), editsOn ? ada(.type, .save) : [])
+        #expect(result.rivals.map { $0.map(\.base) } == [[nil], [nil]])
+    }
+
+    /// Seed 771284 of the conflicts.
+    @Test func `no merge puts back a text that Grace has undone without the lock`() {
+        let result = play(
+            .syncthing, [.vim, .nano], ada(.open, .type, .save, .home),
+            grace(.open, .type, .saveAnyway, .revert, .saveAnyway), ada(.home))
+        #expect(result.rivals.joined().allSatisfy { $0.base == nil })
+    }
+
     // MARK: Records without stamps
 
     private func graph(_ lines: [String]..., merges: [Merge] = []) -> SaveGraph {

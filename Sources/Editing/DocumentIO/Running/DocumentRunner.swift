@@ -103,7 +103,8 @@ package final class DocumentRunner {
         case .storeArrival(let revision): services.notes.storeArrival(of: revision, for: article)
         case .storeBase(let base, nil): services.notes.store(base, of: article, in: writer)
         case .leaveBase(let base): leave(base)
-        case .storeConflict(let texts): store(texts)
+        case .storeConflict(let texts): updateConflict { $0.add(texts) }
+        case .storeUndoneText(let revision): updateConflict { $0.markUndone([revision]) }
         case .askGit: return .askedGit(isCommitted: isCheckedOut)
         case .openSession: openSession()
         case .alert where document.setup.role == .watcher, .send, .broadcast, .reportActivity,
@@ -177,9 +178,9 @@ package final class DocumentRunner {
         return revertAnswer?.isRevert == true ? stamp : nil
     }
 
-    private func store(_ texts: [ConflictText]) {
+    private func updateConflict(_ change: (inout OpenConflict) -> Void) {
         do {
-            try services.conflicts.update(document.article, at: file.path) { $0.add(texts) }
+            try services.conflicts.update(document.article, at: file.path, change)
         } catch {
             services.log("warning: \(error)")
         }

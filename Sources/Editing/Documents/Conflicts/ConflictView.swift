@@ -12,6 +12,7 @@ package struct ConflictView: Sendable {
     private let others: [ConflictText]
     private let conflict: OpenConflict
     private let graph: SaveGraph
+    private let saves: [Revision]
 
     /// - Parameters:
     ///   - revision: the file's current revision.
@@ -32,6 +33,7 @@ package struct ConflictView: Sendable {
         article = conflict.article
         self.conflict = conflict
         self.graph = graph
+        self.saves = saves
         self.current = current
         others = texts.filter { $0.key != revision && !conflict.endedTexts.contains($0.key) }
         let open = others.filter(isRival)
@@ -83,11 +85,27 @@ package struct ConflictView: Sendable {
     /// Returns nil if the recorded saves name the rival itself as the base. The texts would then
     /// not compete, so the record is wrong, and a merge would drop all the rival's changes.
     package func base(of rival: ConflictText) -> String? {
-        let base = graph.commonBase(of: current.key, and: rival.key)
-        // A conflict file proves that both sides changed the article. So if the file equals the
-        // base, an unrecorded save has undone something, and a merge could bring that back.
-        if base == current.key, others.contains(where: { $0.file != nil }) { return nil }
-        return base == rival.key ? nil : base
+        guard let base = graph.commonBase(of: current.key, and: rival.key), base != rival.key else {
+            return nil
+        }
+        // Both sides have changed the article. So if the file equals the base, an unrecorded save
+        // has undone something, and a merge could bring that back.
+        guard base != current.key else { return nil }
+        let sides = [(text: current, other: rival), (text: rival, other: current)]
+        return sides.contains { mayHaveCut(from: $0.text, since: base, by: $0.other) } ? nil : base
+    }
+
+    /// Whether the other text's author may have had a part of this text, and removed it unrecorded.
+    ///
+    /// For example, Ada saves A, and then B with one more sentence. She cuts that sentence without
+    /// a claim, which gives A again, and edits on. Grace edits B. The records name A as the base, so
+    /// a merge would take the sentence for Grace's, and put it back.
+    private func mayHaveCut(from text: ConflictText, since base: String, by other: ConflictText)
+        -> Bool
+    {
+        let between = text.ancestors.firstIndex(of: base).map { text.ancestors[..<$0] } ?? []
+        if (between + [text.key]).contains(where: conflict.undoneTexts.contains) { return true }
+        return saves.contains { between.contains($0.revision) && TextAuthor($0.by) == other.author }
     }
 
     /// Returns a rival's position in the list, such as "1 of 2"; nil if it is the only rival.

@@ -16,12 +16,18 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     private var authors: [ConflictText]?
     /// The stamp of each member's latest ``ChangeNotice``. Nil in data stored before 0.12.0.
     private var noticeStamps: [String: UInt64]?
+    /// The ``undoneTexts``. Nil in data stored before 0.17.0.
+    private var undone: [String]?
 
     package init(of article: String) { self.article = article }
 
     package var isOpen: Bool { !texts.isEmpty }
     package var endedTexts: [String] { ended ?? resolved }
     package var merges: [Merge] { storedMerges ?? [] }
+
+    /// The texts whose changes an editor has cut again, by a save that the daemon does not record
+    /// because it equals the last revision.
+    var undoneTexts: [String] { undone ?? [] }
 
     private var ancestry: Ancestry {
         storedAncestry ?? texts.reduce(into: Ancestry()) { $0.add(line: [$1.key] + $1.ancestors) }
@@ -128,6 +134,11 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         authors = Self.limited((authors ?? []) + named, to: DocumentLimits.lineage)
     }
 
+    package mutating func markUndone(_ revisions: [String]) {
+        let new = revisions.filter { !undoneTexts.contains($0) }
+        if !new.isEmpty { undone = Self.limited(undoneTexts + new, to: DocumentLimits.recentTexts) }
+    }
+
     /// Records a merge. Call this before writing the merged file, so that the watcher recognizes
     /// the new text.
     package mutating func record(_ merge: Merge, by author: TextAuthor) {
@@ -192,15 +203,19 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     // MARK: Other machines
 
-    /// The ancestry of this editor's texts, to send to colleagues; nil if none of the texts is
-    /// hers.
+    /// The ancestry of this editor's texts, to send to colleagues; nil if she has nothing to
+    /// tell them.
     package var report: AncestryReport? {
         let own = texts.filter(\.isOwn).map { text in
             var bare = ConflictText(text.revision)
             bare.lineage = text.lineage.map { Array($0.prefix(1)) }
             return bare
         }
-        return own.isEmpty ? nil : AncestryReport(article: article, texts: own, ancestry: ancestry)
+        let listed = texts.flatMap { [$0.key] + $0.ancestors }
+        let undone = undoneTexts.filter(listed.contains)
+        guard !own.isEmpty || !undone.isEmpty else { return nil }
+        return AncestryReport(
+            article: article, texts: own, ancestry: ancestry, undone: undone.isEmpty ? nil : undone)
     }
 
     /// Records a member's ``ChangeNotice`` by its Lamport stamp, and returns whether it is new.
@@ -219,6 +234,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     /// Stores the save history that a colleague has sent, without opening a conflict. Reported
     /// texts that have no known author are attributed to the sender.
     package mutating func apply(_ report: AncestryReport, by sender: TextAuthor) {
+        markUndone(report.undone ?? [])
         remember(
             report.texts.map { text in
                 var named = ConflictText(text.revision, author: author(of: text.key) ?? sender)
@@ -272,6 +288,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         other.forget(resolved)
         other.storedAncestry = other.ancestry
         other.storedAncestry?.add(ancestry)
+        other.markUndone(undoneTexts)
         other.storedMerges = Self.limited(other.merges + merges, to: DocumentLimits.merges)
         other.authors = Self.limited(
             (other.authors ?? []) + (authors ?? []), to: DocumentLimits.lineage)

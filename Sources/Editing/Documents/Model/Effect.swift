@@ -27,6 +27,8 @@ package enum Effect: Hashable, Sendable {
     case endLease
     /// Adds texts to the article's open conflict.
     case storeConflict([ConflictText])
+    /// Records that this editor has cut the changes of a text, by saving the last revision again.
+    case storeUndoneText(revision: String)
     case transfer(Transfer)
     /// Writes a colleague's name into a program's marker, so that the program refuses to save.
     case blockSave(program: Int, revision: String, holder: Holder, since: Timestamp)

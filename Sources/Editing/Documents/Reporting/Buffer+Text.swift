@@ -108,6 +108,11 @@ extension Buffer {
         adoptFile()
         formerBase = nil
         unconfirmedSave = nil
+        if let savedBase, savedBase != content.revision, file.lastSave?.revision == content.revision,
+            !file.isKnown(savedBase)
+        {
+            file.emit(.storeUndoneText(revision: savedBase))
+        }
         let isNew = savedBase != content.revision && file.lastSave?.revision != content.revision
         let isWrittenUnderClaim = file.claim.isHeld && isRecent(file.written)
         guard isNew || isWrittenUnderClaim else {

@@ -21,7 +21,9 @@ extension Watcher {
         let isRecordedOwnSave = facts.isLastRevision && file.lastSave?.by.isSelf == true
         warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
         switch facts.verdict {
-        case .expected: handleExpectedWrite(over: old, facts)
+        case .expected:
+            recordUndoing(of: old, from: bases, facts)
+            handleExpectedWrite(over: old, facts)
         case .ownSave: handleOwnSave(over: old, from: bases, change, facts)
         case .overwrite: handleOverwrite(of: old, facts)
         }
@@ -159,6 +161,21 @@ extension Watcher {
         // A save by the editor's program while her agent holds the lock is a save without the lock.
         if isByProgram, file.isHeldByAgent { return nil }
         return isMine ? lock?.claim : change.ownClaim
+    }
+
+    /// Notes a write that has put the last revision back over an overwrite.
+    ///
+    /// For example, Grace adds a sentence in spite of Ada's lock. Ada reloads, cuts it, and saves.
+    /// If Ada's program has not reloaded, she has never had that sentence, and a merge may add it.
+    private mutating func recordUndoing(
+        of old: FileContent?, from bases: [String?], _ facts: WriteFacts
+    ) {
+        guard let old, facts.isLastRevision, facts.origin != .remote, !newsroom.hasReporter,
+            let lastSave = file.lastSave, let written = old.stamp?.changed,
+            written > lastSave.at.since1970
+        else { return }
+        let mayHaveLoaded = bases.isEmpty ? facts.holder == .me : bases.contains(old.revision)
+        if mayHaveLoaded { file.emit(.storeUndoneText(revision: old.revision)) }
     }
 
     private mutating func handleExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {

@@ -6,8 +6,8 @@ internal import Documents
 /// ended.
 struct ConflictNews {
     private var open: Set<String> = []
-    /// By article: this editor's texts whose ancestry has been sent.
-    private var reported: [String: [ConflictText]] = [:]
+    /// By article: the last report of this editor's texts that has been sent.
+    private var reported: [String: AncestryReport] = [:]
     private var lastExchange: (connection: Int, at: ContinuousClock.Instant)?
 
     /// - Parameter connection: the number of the connection to the daemon; nil while it is away.
@@ -33,11 +33,11 @@ struct ConflictNews {
         }
         for report in context.conflicts.prefix(FolderLimits.conflictFiles).compactMap(
             \.conflict.report)
-        where reported[report.article] != report.texts {
+        where report.isNews(after: reported[report.article]) {
             guard (try? await context.client.emit(AncestryReport.actionType, report)) != nil else {
                 continue
             }
-            reported[report.article] = report.texts
+            reported[report.article] = report
         }
         let current = Set(context.conflicts.map(\.conflict.article))
         for article in exchange(&open, with: current).subtracting(current) {

@@ -5,8 +5,7 @@ internal import NewsroomAPI
 
 /// D9: a merge that is offered uses the text of the true last common save.
 ///
-/// It has the exemptions of D8. A run with `--conflicts` can still fail, through a known limit of
-/// merging: see Conflicts.md, Special cases.
+/// It has the exemptions of D8.
 extension Office {
     /// Stands for the write that made the article before the run began.
     private static let firstWrite = -1

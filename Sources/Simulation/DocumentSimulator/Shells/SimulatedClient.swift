@@ -96,6 +96,7 @@ final class SimulatedClient {
         case .leaveBase(let base): machine.leftBase = base
         case .storeConflict(let texts):
             if name == Directory.article { office.store(texts, on: machine) }
+        case .storeUndoneText(let revision): machine.conflict.markUndone([revision])
         case .keep(let kept, _):
             let text =
                 if case .content(let content) = kept { Texts.text(of: content.revision) } else {

@@ -13,7 +13,7 @@ final class SimulatedWatcher {
     /// The held articles that had no file.
     private var unresolved: Set<String> = []
     var reports: [(notice: ChangeNotice, by: Holder)] = []
-    private var reportedTexts: [ConflictText] = []
+    private var lastReport: AncestryReport?
     private var hadFolder = true
     private var nextPass: Duration?
     private var isRunning = true
@@ -96,8 +96,9 @@ final class SimulatedWatcher {
     private func sendAncestry() {
         guard machine.isDaemonRunning, let report = machine.conflict.report,
             let type = SimulatedClient.text(AncestryReport.actionType),
-            exchange(&reportedTexts, with: report.texts) != report.texts
+            report.isNews(after: lastReport)
         else { return }
+        lastReport = report
         machine.office.record.reports.append(report)
         machine.send(.emit(type, Array("\(machine.office.record.reports.count - 1)".utf8)))
     }

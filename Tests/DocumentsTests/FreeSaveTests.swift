@@ -51,7 +51,8 @@ import Testing
     @Test(arguments: storages)
     func `a restart of the watcher costs the alarm, but not the text`(storage: Scenario.Storage) {
         let result = play(
-            storage, programs, bothOpen, ada(.type, .save), grace(.restartWatcher, .type, .saveAnyway))
+            storage, programs, bothOpen, ada(.type, .save),
+            grace(.restartWatcher, .type, .saveAnyway))
         #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
     }
 

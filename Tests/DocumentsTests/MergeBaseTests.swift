@@ -93,7 +93,8 @@ import Testing
         program: Scenario.Program, editsOn: Bool
     ) {
         let result = play(
-            .nfs, [program, .vim], ada(.open, .type, .save), grace(.open, .type, .saveAnyway, .close),
+            .nfs, [program, .vim], ada(.open, .type, .save),
+            grace(.open, .type, .saveAnyway, .close),
             ada(.reload, .revert, .save), editsOn ? ada(.type, .save) : [])
         #expect(result.rivals.map { $0.map(\.base) } == [[nil], [nil]])
     }

@@ -45,7 +45,7 @@ package struct Scenario: Hashable, Sendable {
         case reloadWindow
         /// A process only reads the article, as a backup does.
         case backUp
-        /// On a share, nano opens the article despite a colleague's marker, and closes it unchanged.
+        /// On a share, nano opens the article despite a colleague's marker, and quits unchanged.
         case peek
         /// Undoes the program's last saved change, so that the next save has an earlier hash.
         case revert
@@ -109,7 +109,9 @@ package struct Scenario: Hashable, Sendable {
                 !Self.undrawnActs.contains($0)
                     && pick([true, false])
             }
-        let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases.filter { $0 != .unmarked }) }
+        let programs = (0..<pick([2, 2, 3])).map { _ in
+            pick(Program.allCases.filter { $0 != .unmarked })
+        }
         var machine = 0
         let steps = (0..<pick([20, 40, 80])).map { _ in
             if pick([true, false, false]) { machine = pick(Array(programs.indices)) }
@@ -130,15 +132,21 @@ extension Scenario {
         func pick<Item>(_ items: [Item]) -> Item {
             items[Int.random(in: items.indices, using: &random)]
         }
-        let work: [[Act]] = [[.open], [.open], [.type, .saveAnyway], [.type, .saveAnyway], [.close]]
+        let work: [[Act]] = [
+            [.open], [.open], [.type, .saveAnyway], [.type, .saveAnyway], [.close],
+        ]
         let others: [Act] = [
             .reload, .backUp, .sed, .take, .release, .pull, .lid, .restartWatcher, .restartDaemon,
         ]
         let choices = work + work + others.filter { _ in pick([true, false]) }.map { [$0] }
-        let programs = [.unmarked] + (0..<pick([1, 1, 2])).map { _ in pick([Program.unmarked, .unmarked, .vim]) }
+        let programs =
+            [.unmarked]
+            + (0..<pick([1, 1, 2])).map { _ in pick([Program.unmarked, .unmarked, .vim]) }
         let steps = (0..<pick([15, 30])).flatMap { _ -> [Step] in
             let machine = pick(Array(programs.indices))
-            return pick(choices).map { Step(machine, $0, after: pick([400, 3_000, 5_000, 12_000])) }
+            return pick(choices).map {
+                Step(machine, $0, after: pick([400, 3_000, 5_000, 12_000]))
+            }
         }
         self.init(pick([.syncthing, .syncthing, .nfs, .nfs, .git, .smb]), programs, steps)
         timing = seed

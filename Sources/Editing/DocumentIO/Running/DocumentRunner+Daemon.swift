@@ -11,7 +11,8 @@ extension DocumentRunner {
         case .send(let request): return await answer(to: request)
         case .alert(let alert):
             let session = if case .held = alert { link?.id } else { String?.none }
-            var shown = FileAlert(alert, about: article, services.wording(article), session: session)
+            var shown = FileAlert(
+                alert, about: article, services.wording(article), session: session)
             services.log(shown.text)
             shown.holdersWrite = document.holdersWrite
             if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true

@@ -14,12 +14,16 @@ package struct AncestryReport: Codable, Hashable, Sendable {
     var undone: [String]?
 
     /// Whether it must be sent although that one was. The ancestry alone grows with every report.
-    package func isNews(after sent: Self?) -> Bool { texts != sent?.texts || undone != sent?.undone }
+    package func isNews(after sent: Self?) -> Bool {
+        texts != sent?.texts || undone != sent?.undone
+    }
 
     /// Whether a received report is within the size limits that Byline's own reports obey.
     package var isPlausible: Bool {
         let saves = ancestry.records.flatMap { [$0.save, $0.base, $0.origin] }
-        let names = [article] + texts.map(\.revision) + (undone ?? []) + saves.flatMap { [$0?.revision, $0?.run] }
+        let names =
+            [article] + texts.map(\.revision) + (undone ?? [])
+            + saves.flatMap { [$0?.revision, $0?.run] }
         return ancestry.records.count <= 2 * DocumentLimits.lineage
             && names.compactMap(\.self).allSatisfy { $0.utf8.count <= Limits.articleBytes }
     }

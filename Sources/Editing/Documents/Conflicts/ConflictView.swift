@@ -98,8 +98,8 @@ package struct ConflictView: Sendable {
     /// Whether the other text's author may have had a part of this text, and removed it unrecorded.
     ///
     /// For example, Ada saves A, and then B with one more sentence. She cuts that sentence without
-    /// a claim, which gives A again, and edits on. Grace edits B. The records name A as the base, so
-    /// a merge would take the sentence for Grace's, and put it back.
+    /// a claim, which gives A again, and edits on. Grace edits B. The records name A as the base,
+    /// so a merge would take the sentence for Grace's, and put it back.
     private func mayHaveCut(from text: ConflictText, since base: String, by other: ConflictText)
         -> Bool
     {

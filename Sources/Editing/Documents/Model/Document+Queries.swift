@@ -46,7 +46,9 @@ extension Document {
     package var isSettling: Bool { if let watcher { watcher.isSettling } else { false } }
 
     /// Whether a lock or a marker explains a write, so that ``FollowedFiles`` leaves it alone.
-    package var explainsWrites: Bool { file.isMine || newsroom.obstacle != nil || !programs.isEmpty }
+    package var explainsWrites: Bool {
+        file.isMine || newsroom.obstacle != nil || !programs.isEmpty
+    }
 
     /// This editor's claim by hand, unless she has the file open in a program with a marker.
     package var claimByHand: Lock? {

@@ -108,7 +108,8 @@ extension Buffer {
         adoptFile()
         formerBase = nil
         unconfirmedSave = nil
-        if let savedBase, savedBase != content.revision, file.lastSave?.revision == content.revision,
+        if let savedBase, savedBase != content.revision,
+            file.lastSave?.revision == content.revision,
             !file.isKnown(savedBase)
         {
             file.emit(.storeUndoneText(revision: savedBase))

@@ -2,7 +2,7 @@ internal import DocumentIO
 internal import Documents
 internal import Glibc
 
-/// The reads and writes of a folder's documents, in the order in which ``FollowedFiles`` needs them.
+/// The reads and writes of a folder's documents, in the order that ``FollowedFiles`` needs.
 struct DocumentEvents {
     let reads: Fanotify?
     private var paths: [Fanotify.Handle: String] = [:]

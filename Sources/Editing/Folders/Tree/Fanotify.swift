@@ -76,7 +76,9 @@ final class Fanotify: Sendable {
     func add(_ directory: String) -> Handle? {
         guard watch_reads(descriptor, directory) == 0 else { return nil }
         var handle = Handle(repeating: 0, count: Self.handleHead + Self.handleData)
-        handle.withUnsafeMutableBytes { $0.storeBytes(of: UInt32(Self.handleData), as: UInt32.self) }
+        handle.withUnsafeMutableBytes {
+            $0.storeBytes(of: UInt32(Self.handleData), as: UInt32.self)
+        }
         guard get_handle(directory, &handle) == 0 else { return nil }
         return handle.withUnsafeBytes(Self.handle)
     }
@@ -133,7 +135,8 @@ final class Fanotify: Sendable {
             decoding: bytes.dropFirst(start + directory.count).prefix { $0 != 0 }, as: UTF8.self)
         guard FileName.isDocument(name) else { return false }
         let file = File(directory: directory, name: name)
-        let isRead = event.mask & UInt64(FAN_ACCESS | FAN_CLOSE_NOWRITE) != 0 && event.pid != getpid()
+        let isRead =
+            event.mask & UInt64(FAN_ACCESS | FAN_CLOSE_NOWRITE) != 0 && event.pid != getpid()
         // The kernel merges the events of one process, which reads before it renames.
         if isRead { report.files[file, default: Reads()].addRead() }
         if event.mask & UInt64(FAN_MOVED_TO) != 0 {

@@ -26,7 +26,8 @@ struct ConflictNews {
             context.needsExchange = true
         }
         if context.needsExchange,
-            let actions = await context.services.conflicts.synchronizeReplaced(through: context.client)
+            let actions = await context.services.conflicts.synchronizeReplaced(
+                through: context.client)
         {
             context.needsExchange = false
             actions.forEach(context.tellOfReplacedText)

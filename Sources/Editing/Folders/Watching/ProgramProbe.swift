@@ -66,7 +66,9 @@ final class ProgramProbe {
         signs.markerStamp = seen?.stamp
         // A marker that inotify misses would always seem to be deleted by another machine.
         signs.tellsLocalChanges = watched.tellsLocalChanges(of: markerPath) && !bypassesWatch
-        if let tree = watched.tree { signs.wasMarkerDeleted = tree.deletedMarkers.contains(markerPath) }
+        if let tree = watched.tree {
+            signs.wasMarkerDeleted = tree.deletedMarkers.contains(markerPath)
+        }
         if program.rules.opensDocument {
             signs.hasFileOpen = process.hasOpen(
                 path, in: folder, forWriting: !readsMarker, known: &openFile)

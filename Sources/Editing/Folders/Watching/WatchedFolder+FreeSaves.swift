@@ -31,7 +31,9 @@ extension WatchedFolder {
         switch effect {
         case .look(let path):
             var signs = FollowedFiles.Signs(stamp(ofFollowed: path))
-            signs.isExplained = files.values.contains { $0.path == path && $0.document.explainsWrites }
+            signs.isExplained = files.values.contains {
+                $0.path == path && $0.document.explainsWrites
+            }
             signs.seesReads = tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
             return .found(path, signs)
         case .hash(let path):

@@ -66,7 +66,8 @@ extension Office {
     /// Whether a text was made from one that no program with a marker or a report has written.
     func hasUnseenOrigin(_ text: Int) -> Bool {
         record.writes.contains {
-            texts.leads($0.text, to: text) && ([.git, .unmarkedProgram].contains($0.author) || !$0.isObserved)
+            texts.leads($0.text, to: text)
+                && ([.git, .unmarkedProgram].contains($0.author) || !$0.isObserved)
         }
     }
 }

@@ -38,7 +38,8 @@ extension Office {
         _ write: Record.Write, on machine: Machine, following follower: SimulatedFollower
     ) -> Bool {
         let earlier = record.writes.dropLast()
-        guard scenario.storage != .git, let old = earlier.last(where: { $0.text == write.replaced }),
+        guard scenario.storage != .git,
+            let old = earlier.last(where: { $0.text == write.replaced }),
             old.machine != write.machine, !texts.leads(old.text, to: write.text),
             let arrival = scenario.storage.isCopy ? machine.lastDownload : old.at,
             let firstRead = follower.firstRead, let lastRead = machine.lastRead
@@ -54,7 +55,9 @@ extension Office {
     func checkFreeSavesAtRest() {
         for write in record.freeSaves {
             // An autosave may give way to a later one of the same editor.
-            let isKept = machines[write.machine].versions.contains { texts.leads(write.text, to: $0) }
+            let isKept = machines[write.machine].versions.contains {
+                texts.leads(write.text, to: $0)
+            }
             let isReplacedByHerself = record.writes.contains {
                 $0.replaced == write.text && $0.machine == write.machine
             }
@@ -92,7 +95,8 @@ extension Office {
             case .replacedUnread(let revision, let author):
                 hasSaved(on: self.machine(of: author)) { $0 == Texts.text(of: revision) }
             case .unread:
-                machine.hasTaken && machine.program?.loaded != machine.directory.text(of: Directory.article)
+                machine.hasTaken
+                    && machine.program?.loaded != machine.directory.text(of: Directory.article)
             default: true
             }
         guard !hasCause else { return }

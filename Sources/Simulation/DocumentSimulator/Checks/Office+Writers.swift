@@ -9,7 +9,9 @@ internal import Documents
 extension Office {
     func checkWriters() {
         var faults: [(invariant: DocumentInvariant, text: String, limit: Int)] = []
-        let writers = machinesInTouch.filter { $0.program?.isDirty == true && !$0.hasUnmarkedProgram }
+        let writers = machinesInTouch.filter {
+            $0.program?.isDirty == true && !$0.hasUnmarkedProgram
+        }
         for machine in writers {
             guard let program = machine.program, let lock = machine.lock(of: Directory.article)
             else { continue }

@@ -35,7 +35,10 @@ final class SimulatedFollower {
             case .delete(let name): [(.deleted, name)]
             case .rename(let old, let new) where FileName.isDownload(old): [(.downloaded, new)]
             case .rename(let old, let new):
-                [(.movedAway, old), (.renamedOnto(from: FileName.isDocument(old) ? old : nil), new)]
+                [
+                    (.movedAway, old),
+                    (.renamedOnto(from: FileName.isDocument(old) ? old : nil), new),
+                ]
             }
         guard office.bug != .freeSaveIsKept else { return }
         observations += events.filter { FileName.isDocument($1) }.map { .event($0, $1) }
@@ -62,7 +65,8 @@ final class SimulatedFollower {
         switch effect {
         case .look(let name):
             let isConflictFile = FileName.original(ofConflict: name) != nil
-            var signs = FollowedFiles.Signs(isConflictFile ? nil : machine.directory.files[name]?.stamp)
+            var signs = FollowedFiles.Signs(
+                isConflictFile ? nil : machine.directory.files[name]?.stamp)
             signs.isExplained = document(name)?.explainsWrites == true
             return .found(name, signs)
         case .hash(let name): return .hashed(name, content(of: name))
@@ -79,7 +83,8 @@ final class SimulatedFollower {
         case .alert(let name, let alert): machine.show(alert, about: name)
         case .announce(let name, let revision):
             let time = Timestamp(since1970: office.clock.wall)
-            machine.unsentReplacements.append(ReplacedText(article: name, revision: revision, at: time))
+            machine.unsentReplacements.append(
+                ReplacedText(article: name, revision: revision, at: time))
         }
         return nil
     }
@@ -99,9 +104,11 @@ final class SimulatedFollower {
                 })
             else { continue }
             machine.freeSaves.remove(text)
-            machine.show(.replacedUnread(revision: replaced.revision, by: sender), about: replaced.article)
+            machine.show(
+                .replacedUnread(revision: replaced.revision, by: sender), about: replaced.article)
         }
-        guard machine.isDaemonRunning, let type = SimulatedClient.text(ReplacedText.actionType) else {
+        guard machine.isDaemonRunning, let type = SimulatedClient.text(ReplacedText.actionType)
+        else {
             return
         }
         for replaced in exchange(&machine.unsentReplacements, with: []) {

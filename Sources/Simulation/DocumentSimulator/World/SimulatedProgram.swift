@@ -42,7 +42,9 @@ final class SimulatedProgram {
                 ? .libreOffice : kind == .emacs ? .emacs : .swap, of: name
         ).fileName
         let isMarked = Self.isTaken(usual, on: machine)
-        guard !isMarked || [.vim, .emacs, .neovim, .window, .unmarked].contains(kind) else { return nil }
+        guard !isMarked || [.vim, .emacs, .neovim, .window, .unmarked].contains(kind) else {
+            return nil
+        }
         markerName =
             isMarked && kind == .vim ? ".\(name).sw\(["o", "n", "m"][machine.index])" : usual
         self.kind = kind

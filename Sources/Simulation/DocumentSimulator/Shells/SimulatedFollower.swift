@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import Documents
 internal import Newsroom
+internal import Simulator
 
 /// The watcher's shell for the saves of programs without a marker.
 final class SimulatedFollower {

@@ -14,7 +14,10 @@ packages_of() {
                     prometheus libreoffice-impress nginx-light
                 ;;
 
-            Desktop) packages_of browser windows && echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 procps ;;
+            Desktop)
+                packages_of browser windows
+                echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 procps gnome-text-editor
+                ;;
             Doctor) echo e2fsprogs faketime iptables libreoffice-common wireguard-go wireguard-tools ;;
             Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;
             Interfaces) echo python3-venv nodejs node-redux zsh fish zbar-tools vim ;;

@@ -114,6 +114,24 @@ extension LabSuite {
             try await Lab.play("syncthing", of: "conflicts")
         }
     }
+
+    /// GNOME Text Editor, which leaves no marker.
+    @Suite(.enabled(if: Lab.hasTextEditor && Lab.hasMounts, "needs the desktop, bindfs and FUSE"))
+    struct TextEditor {
+        @Test(arguments: ["overwrite_on_share", "overwrite_with_syncthing"])
+        func `a save from an old window warns both editors, and the replaced text is kept`(
+            scenario: String
+        ) async throws {
+            try await Lab.play(scenario, of: "text_editor")
+        }
+
+        @Test(arguments: ["turns_on_share", "turns_with_syncthing"])
+        func `editors who take turns get no notification and no lock`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "text_editor")
+        }
+    }
 }
 
 extension GuestSuite {
@@ -133,4 +151,7 @@ extension Lab {
         && ["Xvfb", "openbox", "xdotool", "xterm", "nautilus"].allSatisfy {
             FileManager.default.isExecutableFile(atPath: "/usr/bin/\($0)")
         }
+
+    fileprivate static let hasTextEditor =
+        hasDesktop && FileManager.default.isExecutableFile(atPath: "/usr/bin/gnome-text-editor")
 }

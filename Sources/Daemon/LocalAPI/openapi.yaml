@@ -1007,6 +1007,12 @@ paths:
         - `byEditor`: true if the sender knows that its editor made the change. The holder is then told that editor's name, and otherwise only the machine's.
         - `base`: the revision that the new text was made from, if that is known.
         - `replaced`: after a save from a stale window, the revision that it has overwritten.
+
+        `byline-folder/replaced` says that the sender's editor has saved a free article over a text that no process on her machine had read. A watcher that has kept that text as its editor's save warns her. It is repeated for 30 days, and exists since 0.17.0. Its payload has:
+
+        - `article`: the article's id.
+        - `revision`: the replaced text's revision.
+        - `at`: when the sender noticed the save.
       parameters: [{ $ref: '#/components/parameters/type' }]
       responses:
         default: { $ref: '#/components/responses/Error' }

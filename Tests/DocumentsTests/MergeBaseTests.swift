@@ -107,6 +107,18 @@ import Testing
         #expect(result.rivals.joined().allSatisfy { $0.base == nil })
     }
 
+    /// Ada's undo makes the first text the last revision, so Grace's undo is not recorded.
+    @Test func `no merge puts back a save that Grace has undone before she edited on`() {
+        let result = play(
+            .syncthing, [.emacs, .vim],
+            ada(.home, .open, .type, .saveAnyway, .revert, .saveAnyway, .close),
+            grace(.open, .type, .saveAnyway), ada(.home, after: 3_000),
+            grace(.revert, .saveAnyway), grace(.type, .saveAnyway))
+        let offers = result.rivals.joined().map(\.base)
+        #expect(!offers.isEmpty)
+        #expect(DocumentRun(Scenario(conflictSeed: 771_267)).violation?.text == nil)
+    }
+
     // MARK: Records without stamps
 
     private func graph(_ lines: [String]..., merges: [Merge] = []) -> SaveGraph {

@@ -82,20 +82,12 @@ package struct Scenario: Hashable, Sendable {
         self.steps = steps
     }
 
-    /// The acts that sometimes stand in for others, so that adding one changes few seeds.
-    private static let variants: [Act: Act] = [
-        .restartDaemon: .upgradeDaemon, .restartServer: .reloadWindow, .word: .peek,
-    ]
     private static let undrawnActs: [Act] = [
         .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge,
     ]
 
     /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.
     package init(seed: UInt64) {
-        guard !seed.isMultiple(of: 5) else {
-            self.init(unmarkedSeed: seed)
-            return
-        }
         var random = SplitMix64(seed: seed)
         func pick<Item>(_ items: [Item]) -> Item {
             items[Int.random(in: items.indices, using: &random)]
@@ -117,7 +109,8 @@ package struct Scenario: Hashable, Sendable {
             if pick([true, false, false]) { machine = pick(Array(programs.indices)) }
             let act = pick(acts)
             let pause = pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000])
-            return Step(machine, pause == 3_000 ? Self.variants[act] ?? act : act, after: pause)
+            let isUpgrade = act == .restartDaemon && pause == 3_000
+            return Step(machine, isUpgrade ? .upgradeDaemon : act, after: pause)
         }
         self.init(pick(Storage.allCases), programs, steps)
         isQuorum = pick([true, false, false, false])
@@ -126,6 +119,22 @@ package struct Scenario: Hashable, Sendable {
 }
 
 extension Scenario {
+    /// The acts that sometimes stand in for others.
+    private static let variants: [Act: Act] = [.restartServer: .reloadWindow, .word: .peek]
+
+    /// The scenario of a seed in a random run. Regression tests name seeds of ``init(seed:)``, so
+    /// new acts and programs enter here.
+    package init(variedSeed seed: UInt64) {
+        guard !seed.isMultiple(of: 5) else {
+            self.init(unmarkedSeed: seed)
+            return
+        }
+        self.init(seed: seed)
+        for (index, step) in steps.enumerated() where step.milliseconds == 3_000 {
+            if let act = Self.variants[step.act] { steps[index] = Step(step.machine, act) }
+        }
+    }
+
     /// A scenario in which most programs leave no marker.
     private init(unmarkedSeed seed: UInt64) {
         var random = SplitMix64(seed: seed)

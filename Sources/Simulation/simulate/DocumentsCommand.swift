@@ -64,7 +64,7 @@ struct DocumentsCommand: ParsableCommand {
 
     /// Plays a seed, and prints its violation.
     private func play(_ seed: UInt64) -> DocumentRun {
-        var scenario = conflicts ? Scenario(conflictSeed: seed) : Scenario(seed: seed)
+        var scenario = conflicts ? Scenario(conflictSeed: seed) : Scenario(variedSeed: seed)
         if shrink { scenario = DocumentRun.shrink(scenario) }
         let run = DocumentRun(
             scenario, hashesEffects: hashes, trace: trace ? { Output.lines([$0]) } : nil)
@@ -78,7 +78,7 @@ struct DocumentsCommand: ParsableCommand {
     private func findPlantedBugs() throws {
         for bug in DocumentInvariant.allCases {
             let found = (bug.plantedSeed..<bug.plantedSeed + Self.plantedSeeds).first {
-                let scenario = bug == .trueBase ? Scenario(conflictSeed: $0) : Scenario(seed: $0)
+                let scenario = bug == .trueBase ? Scenario(conflictSeed: $0) : Scenario(variedSeed: $0)
                 return DocumentRun(scenario, bug: bug).violation?.invariant == bug
             }
             Output.lines([

@@ -10,7 +10,7 @@ package struct AncestryReport: Codable, Hashable, Sendable {
     /// The sender's own texts. The report is sent again when they change.
     package let texts: [ConflictText]
     let ancestry: Ancestry
-    /// The listed texts whose changes an editor has cut again; nil if none, and before 0.17.0.
+    /// The texts whose changes an editor has cut again; nil if none, and before 0.17.0.
     var undone: [String]?
 
     /// Whether it must be sent although that one was. The ancestry alone grows with every report.

@@ -211,11 +211,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             bare.lineage = text.lineage.map { Array($0.prefix(1)) }
             return bare
         }
-        let listed = texts.flatMap { [$0.key] + $0.ancestors }
-        let undone = undoneTexts.filter(listed.contains)
-        guard !own.isEmpty || !undone.isEmpty else { return nil }
-        return AncestryReport(
-            article: article, texts: own, ancestry: ancestry, undone: undone.isEmpty ? nil : undone)
+        guard !own.isEmpty || undone != nil else { return nil }
+        return AncestryReport(article: article, texts: own, ancestry: ancestry, undone: undone)
     }
 
     /// Records a member's ``ChangeNotice`` by its Lamport stamp, and returns whether it is new.

@@ -109,13 +109,12 @@ import Testing
 
     /// Ada's undo makes the first text the last revision, so Grace's undo is not recorded.
     @Test func `no merge puts back a save that Grace has undone before she edited on`() {
+        let undo: [Scenario.Act] = [.open, .type, .saveAnyway, .revert, .saveAnyway, .close]
         let result = play(
-            .syncthing, [.emacs, .vim],
-            ada(.home, .open, .type, .saveAnyway, .revert, .saveAnyway, .close),
+            .syncthing, [.emacs, .vim], steps(0, undo, 25_000), ada(.home), steps(0, undo, 25_000),
             grace(.open, .type, .saveAnyway), ada(.home, after: 3_000),
             grace(.revert, .saveAnyway), grace(.type, .saveAnyway))
-        let offers = result.rivals.joined().map(\.base)
-        #expect(!offers.isEmpty)
+        #expect(!result.rivals.joined().isEmpty)
         #expect(DocumentRun(Scenario(conflictSeed: 771_267)).violation?.text == nil)
     }
 

@@ -104,9 +104,8 @@ package struct ConflictView: Sendable {
         -> Bool
     {
         let between = text.ancestors.firstIndex(of: base).map { text.ancestors[..<$0] } ?? []
-        let changes = between + [text.key]
-        if changes.contains(where: conflict.undoneTexts.contains) { return true }
-        return saves.contains { changes.contains($0.revision) && TextAuthor($0.by) == other.author }
+        if (between + [text.key]).contains(where: conflict.undoneTexts.contains) { return true }
+        return saves.contains { between.contains($0.revision) && TextAuthor($0.by) == other.author }
     }
 
     /// Returns a rival's position in the list, such as "1 of 2"; nil if it is the only rival.

@@ -211,7 +211,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             bare.lineage = text.lineage.map { Array($0.prefix(1)) }
             return bare
         }
-        guard !own.isEmpty || undone != nil else { return nil }
+        let hasCut = isOpen && undone != nil
+        guard !own.isEmpty || hasCut else { return nil }
         return AncestryReport(article: article, texts: own, ancestry: ancestry, undone: undone)
     }
 

@@ -1,0 +1,148 @@
+"""Ada and Grace edit a free article in GNOME Text Editor, which leaves no marker.
+
+The scenarios look only at the article's metadata. A read would count as that of an editor's program.
+"""
+
+import contextlib
+import functools
+import hashlib
+import shutil
+import subprocess
+import time
+
+import office_folders
+from harness import STORY, main, start, steadily
+from notifications import Notifications
+from office_desktop import on_host, wait
+from screen import Screen
+
+DRAFT = "First draft."
+# Longer than a watcher needs to find a colleague's text, or to judge a save.
+SETTLING_SECONDS = 6
+
+
+def revision(line):
+    return hashlib.sha256(f"{line}\n".encode()).hexdigest()[:16]
+
+
+class Desk:
+    """An editor's screen, with her daemon's notifications."""
+
+    def __init__(self, machine, screen):
+        self.machine, self.screen, self.program = machine, screen, None
+        self.notifications = Notifications(screen)
+        machine.environment = screen.environment
+        machine.start_daemon(screen.environment)
+
+    def xdotool(self, *arguments):
+        return self.screen.run("xdotool", *arguments).stdout
+
+    def title(self):
+        return self.xdotool("getwindowfocus", "getwindowname")
+
+    def open(self):
+        command = on_host(self.machine, "gnome-text-editor", self.machine.story)
+        self.program = start(command, stderr=subprocess.DEVNULL)
+        wait("the article's window has the focus", lambda: self.machine.story.name in self.title())
+        # The title appears before the text is loaded.
+        time.sleep(SETTLING_SECONDS)
+
+    def append(self, words):
+        self.xdotool("key", "ctrl+End", "type", words)
+
+    def save(self):
+        before = self.stamp()
+        self.xdotool("key", "ctrl+s")
+        wait("the article is saved", lambda: self.stamp() not in (None, before))
+
+    def close(self):
+        self.xdotool("key", "ctrl+w", "sleep", "1", "key", "ctrl+q")
+        wait("the program ends", lambda: self.program.poll() is not None)
+
+    def stamp(self):
+        """The article's size and time, or None while Syncthing replaces it."""
+        command = on_host(self.machine, "stat", "--format=%s %.9Y", self.machine.story)
+        return subprocess.run(command, capture_output=True, timeout=60).stdout or None
+
+    def receives_text_of(self, colleague):
+        wait("the colleague's text arrives", lambda: self.stamp() == colleague.stamp())
+        time.sleep(SETTLING_SECONDS)
+
+    def versions(self):
+        return [(one["revision"], one["reason"]) for one in self.machine.byline("versions", STORY)]
+
+    def is_undisturbed(self):
+        assert not self.notifications.shown, self.notifications.shown
+        return not self.machine.byline("locks")
+
+
+def share(*machines):
+    """Each host has its own FUSE mount, which like NFS reports no change of another machine."""
+    server = shutil.copytree(machines[0].folder, machines[0].scratch / "server")
+    for machine in machines:
+        start(on_host(machine, "bindfs", "-f", "-o", "nonempty", server, machine.folder))
+        mounts = functools.partial(office_folders.run, machine, "cat", "/proc/mounts")
+        wait("it is mounted", lambda mounts=mounts: str(server) in mounts())
+        office_folders.watch(machine, "--share")
+
+
+def overwrite(ada, grace):
+    ada.open()
+    grace.open()
+    ada.append(" Ada's sentence.")
+    ada.save()
+    grace.receives_text_of(ada)
+    assert ada.is_undisturbed() and grace.is_undisturbed()
+    grace.append(" Grace's reply.")
+    grace.save()
+    lost = revision(f"{DRAFT} Ada's sentence.")
+    grace.notifications.sees("Grace is told", lambda one: "may have replaced a newer text" in one.text)
+    told = ada.notifications.sees("Ada is told", lambda one: "over your version" in one.text)
+    assert "Grace" in told.text and lost[:8] in told.text, told
+    assert (lost, "replaced") in ada.versions(), ada.versions()
+    ada.receives_text_of(grace)
+    assert [len(desk.notifications.shown) for desk in (ada, grace)] == [1, 1]
+    assert not ada.machine.byline("history", STORY)["tenures"]
+
+
+def turns(ada, grace):
+    ada.open()
+    ada.append(" One.")
+    ada.save()
+    grace.receives_text_of(ada)
+    grace.open()
+    ada.save()
+    grace.receives_text_of(ada)
+    ada.close()
+    grace.append(" Two.")
+    grace.save()
+    ada.receives_text_of(grace)
+    grace.close()
+    ada.open()
+    ada.append(" Three.")
+    ada.save()
+    grace.receives_text_of(ada)
+    steadily("nobody is disturbed", lambda: ada.is_undisturbed() and grace.is_undisturbed(), SETTLING_SECONDS)
+    assert not ada.machine.byline("history", STORY)["tenures"]
+    text = office_folders.run(grace.machine, "cat", grace.machine.story)
+    assert text == f"{DRAFT} One. Two. Three.", text
+
+
+def play(scenario, join_folders, *machines):
+    with contextlib.ExitStack() as screens:
+        desks = []
+        for machine in machines:
+            machine.stop_daemon()
+            desks.append(Desk(machine, screens.enter_context(Screen(machine.scratch, machine.environment))))
+        for machine in machines:
+            wait("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
+        join_folders(*machines)
+        scenario(*desks)
+
+
+if __name__ == "__main__":
+    main({
+        f"{scenario.__name__}_{place}": functools.partial(play, scenario, join_folders)
+        for scenario in (overwrite, turns)
+        for place, join_folders in (("on_share", share), ("with_syncthing", office_folders.sync))
+    })

@@ -78,7 +78,8 @@ struct DocumentsCommand: ParsableCommand {
     private func findPlantedBugs() throws {
         for bug in DocumentInvariant.allCases {
             let found = (bug.plantedSeed..<bug.plantedSeed + Self.plantedSeeds).first {
-                let scenario = bug == .trueBase ? Scenario(conflictSeed: $0) : Scenario(variedSeed: $0)
+                let scenario =
+                    bug == .trueBase ? Scenario(conflictSeed: $0) : Scenario(variedSeed: $0)
                 return DocumentRun(scenario, bug: bug).violation?.invariant == bug
             }
             Output.lines([

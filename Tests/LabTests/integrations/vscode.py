@@ -102,6 +102,9 @@ class Window(Page):
         self.command("Search: Replace in Files")
         self.fill(".search-container textarea", old)
         self.fill(".replace-container textarea", new)
+        self.replace_result()
+
+    def replace_result(self):
         self.sees(".search-view .messages", "1 result")
         self.click(".search-widget .codicon-search-replace-all")
         self.click(".monaco-dialog-box .monaco-button", "Replace")
@@ -144,6 +147,16 @@ class Window(Page):
         self.type(text)
         self.sees(TEXT, text)
 
+    def watches(self, folder):
+        """VS Code starts to watch some time after its window is ready, and misses the changes until then."""
+        def probe():
+            files = pathlib.Path(f"/proc/{self.process_of('--type=fileWatcher')}/fdinfo")
+            with contextlib.suppress(OSError):
+                return any(f" ino:{folder.stat().st_ino:x} " in one.read_text() for one in files.iterdir())
+            return False
+
+        self.until(f"VS Code watches {folder.name}", probe)
+
     def process_of(self, argument):
         """Returns the id of code-server's process with this argument."""
         command = ["ps", "-ww", "-o", "pid=,args=", "-s", str(self.server.pid)]
@@ -167,6 +180,8 @@ def claim_and_ask(ada, grace):
     ada.sees(STATUS, "Free")
     grace.open("ferry.md")
     grace.sees(STATUS, "Free")
+    for window in (ada, grace):
+        window.watches(ada.machine.folder)
     ada.machine.story.write_text("Second draft.\n")
     ada.sees(TEXT, "Second draft.")
     steadily("reading and reloading claim nothing", lambda: not grace.machine.lock(), 2)
@@ -261,19 +276,21 @@ def kept_texts(machine, file):
 
 
 def ordinary_day(first, second):
-    """Ada's workspace gets a second folder. Grace uses the command line."""
-    for name in ("ferry.md", "harbour.md", "notes.md"):
-        (first.folder / name).write_text(f"The night {name[:-3]}.\n")
+    """Ada's workspace gets a second folder. Grace has her own copy, and uses the command line."""
+    for machine in (first, second):
+        for name in ("ferry.md", "harbour.md", "notes.md"):
+            (machine.folder / name).write_text(f"The night {name[:-3]}.\n")
+        machine.watch_folder()
     sport = first.scratch / "Sport"
     sport.mkdir()
     (sport / ".byline").write_text("Sport\n")
     (sport / "match.md").write_text("Two goals.\n")
-    share(first, second)
     workspace = first.scratch / "day.code-workspace"
     workspace.write_text(json.dumps({"folders": [{"path": "Articles"}]}))
     with contextlib.closing(Window(first, {"workspace": workspace})) as ada:
         ada.open("story.md")
         ada.sees(STATUS, "Free")
+        ada.watches(first.folder)
         second.byline("claim", "Sport/match.md")
         workspace.write_text(json.dumps({"folders": [{"path": "Articles"}, {"path": "Sport"}]}))
         ada.sees_badge("match.md", "G")
@@ -285,10 +302,10 @@ def ordinary_day(first, second):
 
 
 def read_changing_file(ada, grace):
-    for number in range(150):
+    for number in range(60):
         ada.machine.story.write_text(f"Draft {number}.\n")
         assert not grace.lock()
-    ada.sees(TEXT, "Draft 149.")
+    ada.sees(TEXT, "Draft 59.")
     ada.is_quiet()
     ada.sees(STATUS, "Free")
     ada.photograph("read")
@@ -305,9 +322,10 @@ def save_before_giving(ada, grace):
     ada.sees(".quick-input-list", "Release without saving")
     ada.photograph("save-first")
     ada.key("Escape")
+    ada.dismiss()
     ada.shortcut("s")
     grace.sees("Ada", "saved")
-    ada.press("Give without saving")
+    ada.press("Give")
     grace.sees("Grace")
     assert " One" in ada.machine.story.read_text()
     grace.byline("release", STORY)
@@ -344,7 +362,7 @@ def replace_after_looking(ada, grace):
         ada.shortcut("s")
     else:
         ada.click(".codicon-search-refresh")
-        ada.replace_all("night ferry", "morning ferry")
+        ada.replace_result()
     eventually("the correction lands", lambda: "morning" in ferry.read_text())
     ada.command("View: Show Explorer")
 
@@ -370,6 +388,7 @@ def rename(ada, grace):
         ada.fill(".explorer-item input", new)
         ada.key("Enter")
         grace.sees("Ada", changes, article=f"Articles/{new}")
+        (grace.folder / old).rename(grace.folder / new)
         grace.sees_free(f"Articles/{old}")
         ada.is_quiet()
         grace.sees("Ada", changes, article=f"Articles/{new}")

@@ -9,7 +9,7 @@ const { hasDirtyTab, shownURIs } = require("./tabs.js");
 
 /**
  * After Ada renames her article, its old name stays open this long. Her folder watcher must find the lock
- * there, or Grace's would report a rename that ignored it.
+ * there, to announce the rename and to move her kept versions.
  */
 const RENAME_MS = 5000;
 

@@ -18,6 +18,8 @@ CODE_SERVER = ROOT / ".build/code-server/bin"
 ADDRESS = "127.0.0.1:8080"
 SETTINGS = {
     "files.autoSave": "off",
+    # The markers that Byline creates in a copy contain their article's name.
+    "files.exclude": {"**/.*.md*": True},
     "files.simpleDialog.enable": True,
     "workbench.startupEditor": "none",
     "workbench.secondarySideBar.defaultVisibility": "hidden",

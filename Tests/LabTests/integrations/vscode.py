@@ -426,7 +426,7 @@ def outages(ada, grace):
         window.photograph("no-daemon")
         ada.start_daemon({"LC_ALL": "de_DE.UTF-8"})
         window.sees_padlock(True)
-        window.sees(TOAST, "Übernehmen")
+        window.sees(TOAST, "Grace hat dieses Dokument", "Kopie speichern")
         window.photograph("german")
 
         # Once Grace has released it, only a new extension host can lift the dead one's read-only.

@@ -38,7 +38,7 @@ function identity(uri, { since }, { code, message, actions }) {
 }
 
 /**
- * One notification tells of a loss and of the new holder.
+ * One notification reports both the lost lock and its new holder.
  * @type {(state: State, bar: Bar) => Bar | undefined}
  */
 function announcement({ bars }, bar) {

@@ -204,7 +204,7 @@ public struct FileAlert: Codable, Hashable, Sendable {
     /// With ``writer``: when the holder's text was last written to the file. An overwrite after
     /// another such write gets an alert of its own.
     package var holdersWrite: Timestamp?
-    /// Whether a warning ends when she has read it, because no event will tell of its end.
+    /// Whether the alert ends once it is read, because no later event ends it.
     package var endsWhenRead: Bool?
     /// For a guest, whose language only the gateway knows: ``editorText`` by language.
     package var translations: [String: String]?

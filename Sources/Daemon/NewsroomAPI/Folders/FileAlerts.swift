@@ -88,7 +88,7 @@ final class FileAlerts: Sendable {
         }
     }
 
-    /// - Parameter endsWhenRead: whether no event will tell of the end of its cause.
+    /// - Parameter endsWhenRead: whether the alert ends once it is read.
     func add(_ event: Event, overwrite: Overwrite? = nil, endsWhenRead: Bool = false) {
         contents.withLock { contents in
             contents.endAlerts { Cause(of: $0.event)?.isEnded(by: event) == true }

@@ -131,6 +131,21 @@ extension LabSuite {
         {
             try await Lab.play(scenario, of: "text_editor")
         }
+
+        @Test func `the first save of a claimed new file on a share is the holder's`() async throws
+        {
+            try await Lab.play("new_file_on_share", of: "text_editor")
+        }
+    }
+
+    @Suite(.enabled(if: Lab.hasKate && Lab.hasMounts, "needs the desktop, Kate, bindfs and FUSE"))
+    struct DeletedMarkers {
+        @Test(arguments: ["nano", "vim", "kate"])
+        func `a holder keeps her lock after a colleague's program deletes her marker`(
+            program: String
+        ) async throws {
+            try await Lab.play(program, of: "deleted_markers")
+        }
     }
 }
 
@@ -154,4 +169,7 @@ extension Lab {
 
     fileprivate static let hasTextEditor =
         hasDesktop && FileManager.default.isExecutableFile(atPath: "/usr/bin/gnome-text-editor")
+
+    fileprivate static let hasKate =
+        hasDesktop && FileManager.default.isExecutableFile(atPath: "/usr/bin/kate")
 }

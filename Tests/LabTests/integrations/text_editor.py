@@ -40,8 +40,8 @@ class Desk:
     def title(self):
         return self.xdotool("getwindowfocus", "getwindowname")
 
-    def open(self):
-        command = on_host(self.machine, "gnome-text-editor", self.machine.story)
+    def open(self, program=("gnome-text-editor",)):
+        command = on_host(self.machine, *program, self.machine.story)
         self.program = start(command, stderr=subprocess.DEVNULL)
         wait("the article's window has the focus", lambda: self.machine.story.name in self.title())
         # The title appears before the text is loaded.
@@ -128,6 +128,19 @@ def turns(ada, grace):
     assert text == f"{DRAFT} One. Two. Three.", text
 
 
+def new_file(ada, grace):
+    article = "Articles/new.md"
+    ada.machine.story = ada.machine.folder / "new.md"
+    office_folders.run(ada.machine, "byline", "claim", ada.machine.story)
+    ada.open()
+    ada.append("One.")
+    ada.save()
+    saved = wait("her save is recorded", lambda: grace.machine.lock(article).get("lastRevision"))
+    assert (saved["revision"], saved["by"]["editor"]) == (revision("One."), "Ada"), saved
+    time.sleep(SETTLING_SECONDS)
+    assert not ada.notifications.shown + grace.notifications.shown
+
+
 def play(scenario, join_folders, *machines):
     with contextlib.ExitStack() as screens:
         desks = []
@@ -145,4 +158,4 @@ if __name__ == "__main__":
         f"{scenario.__name__}_{place}": functools.partial(play, scenario, join_folders)
         for scenario in (overwrite, turns)
         for place, join_folders in (("on_share", share), ("with_syncthing", office_folders.sync))
-    })
+    } | {"new_file_on_share": functools.partial(play, new_file, share)})

@@ -56,4 +56,13 @@ import Testing
         expectFalseAlarm(
             .smb, [.neovim, .emacs], steps, timing: 91_730_953, saying: "had changed since")
     }
+
+    /// Grace has overwritten the file, but her notice names the text of Ada's script.
+    @Test func `on a share, a write 200 ms after a colleague's save is not taken for hers`() {
+        let steps = [
+            Step(0, .agentClaims), Step(1, .open), Step(1, .type), Step(1, .saveAnyway, after: 400),
+            Step(0, .sed, after: 200),
+        ]
+        expectFalseAlarm(.nfs, [.vim, .vim], steps, timing: 1, saying: "was overwritten")
+    }
 }

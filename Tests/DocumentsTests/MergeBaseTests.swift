@@ -118,6 +118,20 @@ import Testing
         #expect(DocumentRun(Scenario(conflictSeed: 771_267)).violation?.text == nil)
     }
 
+    /// Ada's watcher never reads Grace's text, so it records the first text as the script's base.
+    @Test func `no merge puts back an overwrite that Ada's script has replaced at once`() {
+        var scenario = Scenario(
+            .nfs, [.emacs, .emacs],
+            [
+                Step(0, .agentClaims), Step(1, .open), Step(1, .type), Step(1, .save, after: 400),
+                Step(0, .sed, after: 500),
+            ])
+        scenario.timing = 6_100_267
+        let run = DocumentRun(scenario)
+        #expect(run.violation?.text == nil)
+        #expect(merges(run.result) == [[[1, nil]], [[1, nil]]])
+    }
+
     // MARK: Records without stamps
 
     private func graph(_ lines: [String]..., merges: [Merge] = []) -> SaveGraph {

@@ -25,8 +25,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     package var endedTexts: [String] { ended ?? resolved }
     package var merges: [Merge] { storedMerges ?? [] }
 
-    /// The texts whose changes an editor has cut again, by a save that the daemon does not record
-    /// because it equals the last revision.
+    /// The texts whose changes an editor may have cut again. The daemon's records do not show that
+    /// if her save equals the last revision, or if her watcher has missed the text.
     var undoneTexts: [String] { undone ?? [] }
 
     private var ancestry: Ancestry {

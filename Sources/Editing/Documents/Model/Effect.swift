@@ -27,7 +27,7 @@ package enum Effect: Hashable, Sendable {
     case endLease
     /// Adds texts to the article's open conflict.
     case storeConflict([ConflictText])
-    /// Records that this editor has cut the changes of a text, by saving the last revision again.
+    /// Records that this editor may have cut the changes of a text, which no record shows.
     case storeUndoneText(revision: String)
     case transfer(Transfer)
     /// Writes a colleague's name into a program's marker, so that the program refuses to save.

@@ -32,6 +32,12 @@ struct Notices: Sendable {
 
     func has(_ topic: Topic) -> Bool { topics.contains(topic) }
 
+    /// The revisions that were reported as overwrites since the holder's last save, sorted.
+    var reportedRevisions: [String] {
+        topics.compactMap { if case .change(let outcome) = $0 { outcome } else { nil } }
+            .filter(\.isFileRevision).sorted()
+    }
+
     /// Marks a topic as reported, and returns whether this is the first time.
     @discardableResult
     mutating func markReported(_ topic: Topic) -> Bool { topics.insert(topic).inserted }

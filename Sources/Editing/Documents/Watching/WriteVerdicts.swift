@@ -104,7 +104,19 @@ extension Watcher {
         let isKept = file.keep(file.content, because: .saved)
         let mayBeWindowsText = facts.isSaveByOwnProgram && !own.wasReportedOn
         if !mayBeWindowsText, base == old?.revision { base = unseenOwnSave(after: old) ?? base }
+        if !mayBeWindowsText { recordMissedOverwrites(besides: base) }
         queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
+    }
+
+    /// Notes the texts from which a save may have been made, instead of from its assumed base.
+    ///
+    /// For example, Grace adds a sentence on a share in spite of Ada's lock. Ada's script cuts it
+    /// before her watcher has read the file. A merge from the text before both would put it back.
+    private mutating func recordMissedOverwrites(besides base: String?) {
+        guard !file.setup.isCopy else { return }
+        for revision in notices.reportedRevisions where revision != base {
+            file.emit(.storeUndoneText(revision: revision))
+        }
     }
 
     /// Returns a save that the editor's program has recorded, and that was replaced before the

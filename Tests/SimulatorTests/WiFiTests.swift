@@ -123,7 +123,8 @@ import Testing
         cluster[0].ask(.releaseAll(articles, note: nil))
         cluster.run(.seconds(1))
         #expect(articles.allSatisfy { cluster[1].lock($0) == nil })
-        #expect(cluster.log.linkCopies["entries"] == NewsroomLimits.urgentReleases)
+        #expect(cluster.log.entryCopies == NewsroomLimits.urgentReleases)
+        #expect(cluster.log.messages["entries"] == 2, "one multicast, and one frame")
     }
 
     @Test func `links are idle again 20 s after multicast has returned`() {

@@ -63,6 +63,15 @@ import Testing
         }
     }
 
+    @Test func `release --all reports each article of several batches`() async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let articles = (10...42).map { "story-\($0)" }
+        for article in articles { try await ada.claim(article) }
+        let done = try await ada.command("release", "--all")
+        #expect(done.status == 0)
+        #expect(done.output == articles.map { "You released \($0); it is free.\n" }.joined())
+    }
+
     @Test(
         arguments: [
             ("=1+1", "'=1+1"), ("+1", "'+1"), ("-1", "'-1"), ("@SUM(A1)", "'@SUM(A1)"),

@@ -18,6 +18,8 @@ final class ClusterLog: Checker {
     private(set) var messages: [String: Int] = [:]
     /// The messages on links by kind, counted once for each link.
     private(set) var linkCopies: [String: Int] = [:]
+    /// The entries in those messages.
+    private(set) var entryCopies = 0
     private(set) var dials = 0
     private(set) var surveys = 0
 
@@ -41,6 +43,7 @@ final class ClusterLog: Checker {
     func forgetTraffic() {
         messages = [:]
         linkCopies = [:]
+        entryCopies = 0
         dials = 0
     }
 
@@ -58,6 +61,7 @@ final class ClusterLog: Checker {
             let kind = ClusterLog.kind(of: message)
             messages[kind, default: 0] += 1
             linkCopies[kind, default: 0] += links.count
+            if case .entries(let entries) = message { entryCopies += entries.count * links.count }
         case .dial: dials += 1
         case .surveyNetwork: surveys += 1
         case .write, .gather, .close, .rotateKey, .journal, .identifyNetwork, .probePath,

@@ -1,11 +1,13 @@
 internal import ArgumentParser
 internal import BylineClient
 
-/// Implements `--all`: one request for each article that this member holds or has claimed.
+/// Implements `--all`: a request applies to each article that this member holds or has claimed.
 enum AllHeldArticles {
     static let help: ArgumentHelp = "Apply to every article that you hold on this machine."
+    /// The most articles of one `BatchRequest`.
+    private static let batchSize = 16
 
-    /// Sends the request for each article in turn, and prints each result.
+    /// Performs the request, and prints the result for each article.
     ///
     /// - Throws: ``Failure`` with status 3 if any request is refused. The others still take effect.
     static func perform(
@@ -13,11 +15,11 @@ enum AllHeldArticles {
         through daemon: DaemonOptions
     ) async throws {
         let answers = try await daemon.home.ask { client in
+            let articles = try await client.locks().filter(\.holder.isSelf).map(\.article)
             var answers: [LockAnswer] = []
-            for article in try await client.locks().filter(\.holder.isSelf).map(\.article) {
-                var answer = try await client.perform(verb, article, request)
-                answer.article = article
-                answers.append(answer)
+            for start in stride(from: 0, to: articles.count, by: batchSize) {
+                let batch = Array(articles[start...].prefix(batchSize))
+                answers += try await send(verb, request, for: batch, to: client)
             }
             return answers
         }
@@ -28,5 +30,25 @@ enum AllHeldArticles {
         }
         for answer in answers { try answer.report(isSilent: daemon.json) }
         guard answers.allSatisfy(\.outcome.isSuccess) else { throw Failure(.notHeld, nil) }
+    }
+
+    /// The releases of a batch share their datagrams. One lost article refuses the whole batch, so
+    /// the articles then go one at a time.
+    private static func send(
+        _ verb: LockRequest.Verb, _ request: LockRequest, for articles: [String],
+        to client: DaemonClient
+    ) async throws(ClientError) -> [LockAnswer] {
+        if verb == .release {
+            let batch = try await client.releaseAll(
+                BatchRequest(articles) { $0.note = request.note })
+            if batch.outcome.isSuccess { return batch.answers }
+        }
+        var answers: [LockAnswer] = []
+        for article in articles {
+            var answer = try await client.perform(verb, article, request)
+            answer.article = article
+            answers.append(answer)
+        }
+        return answers
     }
 }

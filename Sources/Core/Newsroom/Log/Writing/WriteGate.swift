@@ -141,7 +141,7 @@ extension LogLayer {
         }
         for (request, command) in out.deferred { gate.hold(command, request) }
         if let write { effects.append(write) }
-        return Self.sendingFirst(effects)
+        return Self.sendingFirst(effects.batchingEntries())
     }
 
     /// Moves the answers behind the last message with entries. Wording an answer takes longer than
@@ -189,7 +189,7 @@ extension Message {
 }
 
 extension Effect {
-    fileprivate var sendsEntries: Bool {
+    var sendsEntries: Bool {
         switch self {
         case .multicast(.entries), .send(.entries, _): true
         default: false

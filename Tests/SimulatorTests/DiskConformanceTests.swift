@@ -118,4 +118,26 @@ import Wire
     @Test func `the simulated disk and the database retain seen notices equally long`() {
         #expect(Disk.seenNotices == StorageLimits.seenNoticeRetention)
     }
+
+    @Test func `a power cut loses only the peers' entries that came after the last sync`() {
+        let draw = RecordDraw(seed: 1)
+        var disk = Disk(facts: draw.founded.facts(1), newsroomKey: nil)
+        let entry = draw.entry()
+        func outcomes() -> Set<[NewsroomEntry]> {
+            var random = SplitMix64(seed: 1)
+            return Set(
+                (0..<32).map { _ in
+                    var copy = disk
+                    copy.losePower(using: &random)
+                    return copy.boot(member: entry.member, newsroom: draw.founded.newsroom)
+                        .memory.peerEntries
+                })
+        }
+        disk.apply([.memory(.peerEntries([entry]))])
+        #expect(outcomes() == [[], [entry]])
+        disk.apply([.ceiling(.zero)])
+        #expect(outcomes() == [[], [entry]], "a transaction without a change does not sync")
+        disk.apply([.ceiling(LamportStamp(clamping: 7))])
+        #expect(outcomes() == [[entry]])
+    }
 }

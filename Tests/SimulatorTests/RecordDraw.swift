@@ -90,7 +90,7 @@ final class RecordDraw {
         }
     }
 
-    private func entry() -> NewsroomEntry {
+    func entry() -> NewsroomEntry {
         let place = 1 + number(2)
         let claim = claim(by: place)
         versions += 1

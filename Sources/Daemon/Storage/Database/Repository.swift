@@ -4,12 +4,13 @@ public import Replication
 
 /// The only interface to `byline.sqlite`. Every write is one transaction, and is durable when it
 /// completes. The database uses a write-ahead log with `synchronous=FULL`, because a promise must
-/// never be lost.
+/// never be lost. The exception is a write of only the cache of peers' entries, which a power cut
+/// can undo until the next durable write.
 ///
 /// Synchronous and asynchronous writes run on one serial queue, in call order.
 public final class Repository: Sendable {
     private let path: String
-    private let queue: DatabaseQueue
+    let queue: DatabaseQueue
     /// The backup directory, if the database was upgraded when it was opened.
     public let backup: String?
 
@@ -43,9 +44,12 @@ public final class Repository: Sendable {
     func initialize(
         newsroom: NewsroomID, member: MemberID, records: [NewsroomValues.Record]
     ) throws(StorageError) {
-        try write {
-            try $0.initialize(newsroom: newsroom, member: member)
-            try $0.write(records)
+        try StorageError.naming(path) {
+            try queue.write { db in
+                let writer = RecordWriter(db: db, path: path)
+                try writer.initialize(newsroom: newsroom, member: member)
+                try writer.write(records)
+            }
         }
     }
 
@@ -69,12 +73,8 @@ public final class Repository: Sendable {
     /// - Throws: `StorageError.full` if there is no space (a later write may succeed), or another
     ///   case if the database fails.
     public func write(_ records: [NewsroomValues.Record]) throws(StorageError) {
-        try write { try $0.write(records) }
-    }
-
-    private func write(_ body: (RecordWriter) throws -> Void) throws(StorageError) {
         try StorageError.naming(path) {
-            try queue.write { db in try body(RecordWriter(db: db, path: path)) }
+            try queue.writeWithoutTransaction { db in try commit(records, to: db) }
         }
     }
 
@@ -85,10 +85,20 @@ public final class Repository: Sendable {
         _ records: [NewsroomValues.Record],
         completion: @escaping @Sendable (Result<Void, StorageError>) -> Void
     ) {
-        queue.asyncWrite { [path] db in
-            try RecordWriter(db: db, path: path).write(records)
-        } completion: { [path] _, result in
+        queue.asyncWriteWithoutTransaction { [self] db in
+            let result = Result { try commit(records, to: db) }
             completion(result.mapError { StorageError($0, path: path) })
+        }
+    }
+
+    private func commit(_ records: [NewsroomValues.Record], to db: Database) throws {
+        let needsSync = records.contains(where: \.needsDiskSync)
+        // Set it for every transaction, so that a failure to restore it cannot cost a promise.
+        try db.setSynchronous(needsSync ? .full : .normal)
+        defer { if !needsSync { try? db.setSynchronous(.full) } }
+        try db.inTransaction {
+            try RecordWriter(db: db, path: path).write(records)
+            return .commit
         }
     }
 

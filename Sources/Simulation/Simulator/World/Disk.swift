@@ -29,6 +29,8 @@ package struct Disk: Equatable {
     private var peers: [Endpoint: Contact] = [:]
     private var ownActions: [LamportStamp: ApplicationAction] = [:]
     private var memory = StoredMemory()
+    /// The memory before each transaction that has not been synced, oldest first.
+    private var unsynced: [StoredMemory] = []
     private var lastPlace: UInt64 = 0
 
     /// How long a seen notice is retained.
@@ -44,9 +46,22 @@ package struct Disk: Equatable {
     @discardableResult
     package mutating func apply(_ records: [Record]) -> Bool {
         guard let promises = promises(after: records) else { return false }
+        let isSynced = records.contains(where: \.needsDiskSync)
+        if !isSynced { unsynced.append(memory) }
+        let before = isSynced && !unsynced.isEmpty ? self : nil
         stored.promises = promises
         for record in records { apply(record) }
+        // A sync covers the whole log, but SQLite skips it for a transaction that changes nothing.
+        if let before, before != self { unsynced = [] }
         return true
+    }
+
+    /// Loses any number of the newest transactions that have not been synced.
+    mutating func losePower(using random: inout SplitMix64) {
+        guard !unsynced.isEmpty else { return }
+        let kept = Int.random(in: 0...unsynced.count, using: &random)
+        if kept < unsynced.count { memory = unsynced[kept] }
+        unsynced = []
     }
 
     private mutating func apply(_ record: Record) {

@@ -25,6 +25,7 @@ extension Simulation {
         if happens(isAimedAt && rates.writeCrashes > 0 ? 1_000 : rates.writeCrashes) {
             // The power fails during this write, which reaches the disk either whole or not at all.
             if Bool.random(using: &random) { host.disk.apply(records) }
+            host.disk.losePower(using: &random)
             trace.record(now, host.index, "crashes during a write")
             return crash(host)
         }

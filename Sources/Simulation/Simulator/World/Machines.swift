@@ -63,6 +63,7 @@ extension Simulation {
 
     /// Cuts a machine's power. Its peers are not notified.
     func cutPower(_ host: Host) {
+        host.disk.losePower(using: &random)
         guard let process = host.process else { return }
         trace.record(now, host.index, "loses power")
         host.isOn = false

@@ -68,3 +68,14 @@ public enum MemoryRecord: Hashable, Sendable, Codable {
     /// The saves in the journal have been read.
     case savesImported
 }
+
+extension Record {
+    /// Whether the record must survive a power cut. Only the cache of peers' entries need not: no
+    /// effect depends on it, and a sync with any peer restores it.
+    package var needsDiskSync: Bool {
+        switch self {
+        case .memory(.peerEntries), .memory(.forgetPeerEntries): false
+        default: true
+        }
+    }
+}

@@ -55,6 +55,23 @@ import Wire
         }
     }
 
+    @Test(arguments: [false, true])
+    func `a failed dial backs off, unless its member has returned meanwhile`(hasReturned: Bool) {
+        var book = AddressBook()
+        book.learn(endpoint(1), member: member(1), at: start)
+        book.dialling(endpoint(1))
+        if hasReturned { book.hasten(member(1), at: start + .seconds(2)) }
+        let timeout = start + .seconds(3)
+        var random = SplitMix64(seed: 1)
+        book.failed(endpoint(1), at: timeout)
+        let due = book.due(at: timeout, using: &random) { _ in true }
+        #expect(due == (hasReturned ? [endpoint(1)] : []))
+        book.dialling(endpoint(1))
+        book.failed(endpoint(1), at: timeout)
+        let dueAgain = book.due(at: timeout, using: &random) { _ in true }
+        #expect(dueAgain.isEmpty)
+    }
+
     @Test("A restarted member's newer link replaces its last run's")
     func aNewRunReplacesTheLast() {
         var table = LinkTable()

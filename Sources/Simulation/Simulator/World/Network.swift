@@ -100,22 +100,35 @@ extension Simulation {
         later(delay) { [weak self] in self?.dialArrives(endpoint, from: host, run) }
     }
 
-    private func dialArrives(_ endpoint: Endpoint, from host: Host, _ run: Int) {
+    /// Delivers a dial's SYN, `elapsed` after its first one.
+    private func dialArrives(
+        _ endpoint: Endpoint, from host: Host, _ run: Int, elapsed: Delay = .seconds(0)
+    ) {
         let target = hostsByEndpoint[endpoint]
         guard host.hasNetwork else { return dialFails(endpoint, of: host, run, isRefused: false) }
         if connectivity.firewalls[host.index] != nil {
             return dialFails(endpoint, of: host, run, isRefused: true)
         }
         guard let target, connectivity.carriesStreams(host, target) else {
-            return later(SimulatorLimits.dial) { [weak self] in
-                self?.dialFails(endpoint, of: host, run, isRefused: false)
-            }
+            return repeatSYN(to: endpoint, from: host, run, elapsed: elapsed)
         }
         guard target.process != nil else {
             return dialFails(endpoint, of: host, run, isRefused: true)
         }
         guard host.isRunning, host.process?.run == run else { return }
         connect(host, to: target, at: endpoint)
+    }
+
+    private func repeatSYN(to endpoint: Endpoint, from host: Host, _ run: Int, elapsed: Delay) {
+        let limit = SimulatorLimits.dial.microseconds
+        let next = min(2 * elapsed.microseconds + SimulatorLimits.synTimeout.microseconds, limit)
+        later(.microseconds(next - elapsed.microseconds)) { [weak self] in
+            if next < limit {
+                self?.dialArrives(endpoint, from: host, run, elapsed: .microseconds(next))
+            } else {
+                self?.dialFails(endpoint, of: host, run, isRefused: false)
+            }
+        }
     }
 
     private func dialFails(_ endpoint: Endpoint, of host: Host, _ run: Int, isRefused: Bool) {

@@ -9,10 +9,15 @@ public struct Address: Hashable, Sendable {
     public internal(set) var isKept: Bool
     /// The number of consecutive failed dials.
     public internal(set) var failures = 0
-    /// The earliest time for the next dial.
+    /// The earliest time for the next dial. During a dial it is `never`, unless the address has
+    /// become due again.
     public internal(set) var nextDial: Moment
     /// Whether a dial is in progress.
     public internal(set) var isDialling = false
+
+    /// Whether the dial in progress is repeated at once if it fails. For example, Ada dials Grace
+    /// during a cut, and then hears her again. That dial's timeout says nothing about the next.
+    var isDueAgain: Bool { isDialling && nextDial != .never }
 }
 
 /// The addresses that this node knows from `--peer`, mDNS, beacons and earlier runs. They are only
@@ -146,6 +151,7 @@ public struct AddressBook: Hashable, Sendable {
     mutating func dialling(_ endpoint: Endpoint) {
         nextDue = .distantPast
         addresses[endpoint]?.isDialling = true
+        addresses[endpoint]?.nextDial = .never
     }
 
     /// Records that a dial reached this key. Its membership has not been checked yet.
@@ -174,13 +180,13 @@ public struct AddressBook: Hashable, Sendable {
     ) {
         guard var address = addresses[endpoint] else { return }
         nextDue = .distantPast
-        address.isDialling = false
         address.failures += 1
         if address.failures >= AddressBook.hintFailures && !address.isKept {
             return forget(endpoint)
         }
         let doubled = NewsroomLimits.dialPause * (1 << Int64(min(address.failures - 1, 10)))
-        address.nextDial = now + min(doubled, most)
+        if !address.isDueAgain { address.nextDial = now + min(doubled, most) }
+        address.isDialling = false
         addresses[endpoint] = address
     }
 

@@ -65,15 +65,16 @@ extension PeerLayer {
     package mutating func dialFailed(_ endpoint: Endpoint, isRefused: Bool, _ out: inout Outbox) {
         let address = linkTable.addresses.addresses[endpoint]
         linkTable.addresses.failed(endpoint, at: moment, most: longestDialPause(address))
-        guard let other = address?.member else { return }
+        guard let address, let other = address.member else { return }
         pathTable.recordFailedDial(to: endpoint, of: other, at: moment)
         if isRefused, mayHaveCrashed(other, at: endpoint) { out.add(.probePath(endpoint)) }
         guard let peer = detector.peers[other], peer.isSuspect, peer.status == .quiet else {
+            if address.isDueAgain { dialSoon(&out) }
             return
         }
         // A dying process may still accept the first dial and then reset it, so repeat that dial.
         // The member's other addresses are tried at once too.
-        if !isRefused && address?.failures == 0 { linkTable.addresses.hasten(other, at: moment) }
+        if !isRefused && address.failures == 0 { linkTable.addresses.hasten(other, at: moment) }
         dialSoon(&out)
     }
 

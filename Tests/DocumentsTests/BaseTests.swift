@@ -104,4 +104,18 @@ import Testing
         scenario.timing = 771_422
         #expect(DocumentRun(scenario).result.alerts[1].map(\.event) == [.fileHeld])
     }
+
+    @Test func `on SMB, a colleague's save from before Ada's claim at home is not Ada's`() {
+        var scenario = Scenario(
+            .smb, [.nano, .emacs],
+            [
+                Step(1, .open), Step(1, .agentWaits), Step(1, .lid, after: 1_000), Step(0, .open),
+                Step(0, .home, after: 100), Step(1, .lid), Step(1, .type, after: 100),
+                Step(1, .save, after: 400), Step(0, .home, after: 25_000),
+            ])
+        scenario.timing = 7_700_517
+        let run = DocumentRun(scenario)
+        #expect(run.violation?.text == nil)
+        #expect(run.result.alerts[0].contains(.outdated(nil)))
+    }
 }

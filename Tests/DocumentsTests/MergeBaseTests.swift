@@ -132,6 +132,22 @@ import Testing
         #expect(merges(run.result) == [[[1, nil]], [[1, nil]]])
     }
 
+    /// Grace's save is the last revision, but Syncthing has moved it into a conflict file.
+    @Test func `a save that a restarted watcher finds has the base of Ada's program`() {
+        var scenario = Scenario(
+            .syncthing, [.libreOffice, .vim],
+            [
+                Step(0, .open, after: 8_000), Step(1, .open, after: 13_000), Step(1, .type),
+                Step(0, .type, after: 12_000), Step(1, .save), Step(0, .save, after: 100),
+                Step(0, .close, after: 400), Step(0, .take), Step(0, .open, after: 100),
+                Step(0, .sed, after: 400), Step(0, .restartWatcher),
+            ])
+        scenario.timing = 7_700_227
+        let run = DocumentRun(scenario)
+        #expect(run.violation?.text == nil)
+        #expect(merges(run.result)[0] == [[1, nil]])
+    }
+
     // MARK: Records without stamps
 
     private func graph(_ lines: [String]..., merges: [Merge] = []) -> SaveGraph {

@@ -68,6 +68,7 @@ extension Watcher {
             holderRecordsSaves: false)
         guard isLocal else {
             facts.isReported = notices.has(.change(notice.outcome))
+            facts.isLateArrival = wasMissedBeforeClaim(change)
             return facts
         }
         if !own.programs.isEmpty, !file.isHeldByAgent, facts.holder != .colleague {
@@ -79,6 +80,17 @@ extension Watcher {
             facts.isLastRevision = mayBeReportersSave(change)
         }
         return facts
+    }
+
+    /// Whether a write that the watcher could not see is older than this editor's lock.
+    ///
+    /// For example, Ada's laptop cannot reach the share while Grace saves, and then claims the
+    /// article. The change that it finds on its return is not Ada's save.
+    private func wasMissedBeforeClaim(_ change: PendingChange) -> Bool {
+        guard writes.activity.hasGap, !wasWrittenHere, let lock, let stamp = change.stamp else {
+            return false
+        }
+        return stamp.modified < lock.since.since1970 - DocumentLimits.fileClockLag
     }
 
     /// Whether to attribute a local write to the program that reports its saves. The answer is yes,

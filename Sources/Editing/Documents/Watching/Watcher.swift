@@ -203,13 +203,21 @@ struct Watcher: DocumentRole {
     }
 
     /// Records what the editor has saved while the watcher was restarting.
+    ///
+    /// The save's base is that of her program, which may not be the last revision. For example,
+    /// Grace's last save has never reached Ada's copy.
     private mutating func recoverMissedSave() {
         guard let lock, lock.isEditorsOwn, !own.programs.isEmpty,
             let opened = lock.openedRevision,
             let revision, ![opened, lock.lastRevision?.revision].contains(revision)
         else { return }
         let isKept = file.keep(file.content, because: .saved)
+        let base = own.programs.compactMap(\.signs.storedBase).first { $0 != revision }
+        // She may also have reloaded the last revision unseen, so that text must not be merged.
+        if let base, let last = lock.lastRevision?.revision, last != base {
+            file.emit(.storeUndoneText(revision: last))
+        }
         own.updatePrograms { $0.setBase(to: revision) }
-        file.queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept)
+        file.queueSave(of: revision, from: base, under: lock.claim, isKept: isKept)
     }
 }

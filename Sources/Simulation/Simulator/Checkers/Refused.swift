@@ -9,6 +9,7 @@ final class Refused: Checker {
         var version: Version
         var time: Time
         var claims: [Claim]
+        var waits: [ArticleID: Wait]
     }
 
     private var progress: [Int: Progress] = [:]
@@ -47,7 +48,8 @@ final class Refused: Checker {
         let unchanged = last?.instance == instance && last?.version == version ? last?.claims : nil
         return Progress(
             instance: instance, version: version, time: state.node.now,
-            claims: unchanged ?? state.locking.claims.ownClaims)
+            claims: unchanged ?? state.locking.claims.ownClaims,
+            waits: state.locking.waitQueue.waits)
     }
 
     /// Returns whether the action began with a step of the wall clock, which rewrote the node's
@@ -61,6 +63,12 @@ final class Refused: Checker {
         else { return false }
         return old.id == new.id && old.isHeld == new.isHeld
             && old.changes?.state == new.changes?.state && old.revision?.name == new.revision?.name
+    }
+
+    /// Any action rewrites a wait whose deadline has passed, even one that defers its command.
+    private func hasExpired(_ wait: Wait?, at now: WallTime) -> Bool {
+        guard let wait else { return false }
+        return [wait.deadline, wait.askDeadline].compactMap(\.self).contains { now >= $0 }
     }
 
     /// Returns whether the command's action wrote one of the node's own entries about the command's
@@ -77,8 +85,10 @@ final class Refused: Checker {
             case .claim(let article):
                 command.requirements.article == article
                     && !hasOnlyCorrectedTimes(of: article, since: before, state)
-            case .wish(let article), .answer(let article, _):
+            case .wish(let article):
                 command.requirements.article == article
+                    && !hasExpired(before.waits[article], at: state.node.now.wall)
+            case .answer(let article, _): command.requirements.article == article
             case .devices: if case .vouch = command { true } else { false }
             case .status:
                 switch command {

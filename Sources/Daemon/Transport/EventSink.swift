@@ -10,6 +10,11 @@ final class EventSink: Sendable {
     private struct Owner {
         var handler: ((TransportEvent) -> Void)?
         var callDepth = 0
+        /// The time spent on the links' events since their last pause.
+        var linkWork = TimeAmount.zero
+        /// The `taken` of each link that waits for the end of the pause.
+        var pausedLinks: [() -> Void] = []
+        var endOfPause: Scheduled<Void>?
     }
 
     private let eventLoop: any EventLoop
@@ -40,12 +45,29 @@ final class EventSink: Sendable {
 
     /// Queues `event` behind the events queued earlier, and calls `taken` on the owner's loop after
     /// the owner has handled it.
+    ///
+    /// A loop reads its sockets only when it has no task, and two busy links always leave it one.
+    /// So all links pause together after some work, or requests and beacons would wait for them.
     func enqueue(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
-        eventLoop.execute {
-            self.deliver(event)
+        eventLoop.execute { [self] in
+            let start = eventLoop.now
+            deliver(event)
             // After a stop, the loop that `taken` continues on may have shut down.
-            if self.owner.value.handler != nil { taken() }
+            guard owner.value.handler != nil else { return }
+            owner.value.linkWork += eventLoop.now - start
+            guard owner.value.linkWork >= TransportLimits.linkWorkAtOnce else { return taken() }
+            owner.value.pausedLinks.append(taken)
+            // The pause counts from the last event that was already queued.
+            owner.value.endOfPause?.cancel()
+            owner.value.endOfPause = eventLoop.scheduleTask(in: TransportLimits.linkPause) {
+                self.resumeLinks()
+            }
         }
+    }
+
+    private func resumeLinks() {
+        owner.value.linkWork = .zero
+        for taken in exchange(&owner.value.pausedLinks, with: []) { taken() }
     }
 
     func drop(_ drop: TransportDrop) {
@@ -60,6 +82,7 @@ final class EventSink: Sendable {
     /// Stops delivering events permanently.
     func stopDelivering() {
         owner.value.handler = nil
+        owner.value.pausedLinks = []
     }
 
     private func deliver(_ event: TransportEvent) {

@@ -40,6 +40,11 @@ public enum TransportLimits {
     /// maximum size keeps the owner supplied with work.
     static let pendingBytesPerLink = NewsroomLimits.frameBytes
 
+    /// The owner's work on the events of all links, after which they pause: about 30 claims.
+    static let linkWorkAtOnce: TimeAmount = .milliseconds(10)
+    /// The pause in which the owner's loop ends its other tasks, and reads its sockets.
+    static let linkPause: TimeAmount = .milliseconds(2)
+
     /// The maximum number of connections that the kernel queues before they are accepted.
     static let acceptBacklog: Int32 = 128
 

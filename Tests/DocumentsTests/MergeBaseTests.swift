@@ -148,6 +148,25 @@ import Testing
         #expect(merges(run.result)[0] == [[1, nil]])
     }
 
+    /// Ada's stored save has a recorded revision, so her watcher drops it.
+    @Test func `no merge puts back Grace's sentence that Ada has cut at home without the lock`() {
+        let result = play(
+            .syncthing, [.vim, .vim], saves(1, on: 0), grace(.open, .type, .save), ada(.home),
+            grace(.type, .save, .close), ada(.open, .revert, .saveAnyway), ada(.home),
+            grace(.open, .type, .saveAnyway, .type, .saveAnyway), grace(.revert, .saveAnyway))
+        #expect(merges(result).allSatisfy { $0.contains([3, nil]) })
+        #expect(DocumentRun(Scenario(conflictSeed: 7_400_272)).violation?.text == nil)
+    }
+
+    /// Grace's own text is the last revision, so the daemon takes her cut for a late report.
+    @Test func `no merge puts back Ada's sentence that Grace has cut during a conflict`() {
+        let result = play(
+            .syncthing, [.vim, .vim], ada(.open), ada(.home), grace(.open, .type, .saveAnyway),
+            ada(.type, .save, .type, .save, .close), ada(.home),
+            grace(.reload, .revert, .saveAnyway), ada(.open, .type, .saveAnyway))
+        #expect(merges(result)[0].contains([3, nil]))
+    }
+
     // MARK: Records without stamps
 
     private func graph(_ lines: [String]..., merges: [Merge] = []) -> SaveGraph {

@@ -87,8 +87,22 @@ extension TrackedFile {
         // If the editor has undone the last save, her revision is already in the history, but it is
         // still a new save.
         let undoesLastSave = lastSave?.revision == save.base && save.base != save.revision
-        if isRecorded, !undoesLastSave { return forgetSave() }
-        return .done
+        guard isRecorded, !undoesLastSave else { return .done }
+        recordCuts(byUnrecorded: save)
+        return forgetSave()
+    }
+
+    /// Notes the texts that a save has undone, if the daemon has no record of that step.
+    ///
+    /// For example, Ada cuts Grace's sentence at home, which gives an earlier revision again. Grace
+    /// has saved since, so Ada's save looks like a late report of that revision, and is dropped.
+    private mutating func recordCuts(byUnrecorded save: Save) {
+        guard let revision = save.revision, let base = save.base, base != revision,
+            !recordedSaves.contains(where: { $0.revision == revision && $0.base == base })
+        else { return }
+        let earlier = SaveGraph(Ancestry(recordedSaves)).lineage(of: base)
+        let between = earlier.prefix(earlier.firstIndex(of: revision) ?? 0)
+        for text in [base] + between { emit(.storeUndoneText(revision: text)) }
     }
 
     private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> SavePlacement {
@@ -147,6 +161,9 @@ extension TrackedFile {
             claim.save?.claim = nil
             if !save.isByProgram { forgetSave() }
             return
+        }
+        if let last = answer.lock?.lastRevision, last.revision != save.revision {
+            recordCuts(byUnrecorded: save)
         }
         if save.claim == nil { claim.reported = remaining ?? .unchanged }
         if isLatest { forgetSave() } else { claim.save?.base = save.revision }

@@ -26,7 +26,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     package var merges: [Merge] { storedMerges ?? [] }
 
     /// The texts whose changes an editor may have cut again. The daemon's records do not show that
-    /// if her save equals the last revision, or if her watcher has missed the text.
+    /// if it has dropped her save of a known revision, or if her watcher has missed the text.
     var undoneTexts: [String] { undone ?? [] }
 
     private var ancestry: Ancestry {

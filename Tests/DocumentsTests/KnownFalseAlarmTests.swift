@@ -65,4 +65,12 @@ import Testing
         ]
         expectFalseAlarm(.nfs, [.vim, .vim], steps, timing: 1, saying: "was overwritten")
     }
+
+    @Test func `a save 100 ms before her agent's claim is no save under that agent's lock`() {
+        let steps = [
+            Step(1, .open), Step(1, .type, after: 1_000), Step(1, .release, after: 400),
+            Step(1, .save, after: 100), Step(1, .agentWaits, after: 100),
+        ]
+        expectFalseAlarm(.git, [.window, .vim], steps, timing: 7_900_071, saying: "you saved")
+    }
 }

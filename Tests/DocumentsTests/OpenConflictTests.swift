@@ -38,6 +38,17 @@ import Testing
             [beside(text("a1", at: 3, from: "b")), text("h1", at: 2, from: "b", in: "two")])
     }
 
+    @Test func `discarding a conflict file leaves an overwritten text in the conflict`() {
+        var conflict = conflict(
+            [
+                beside(text("a1", at: 3, from: "b")), text("g1", at: 1, from: "b", in: "one"),
+                text("h1", at: 2, from: "b"),
+            ])
+        let view = ConflictView(conflict, revision: "a1", saves: [])
+        conflict.apply(view.resolution(of: view.rivals[0], at: now), by: .thisEditor)
+        #expect(ConflictView(conflict, revision: "a1", saves: []).rivals.map(\.key) == ["h1"])
+    }
+
     @Test(arguments: [false, true])
     func `competing saves and their conflict file are one conflict, until it is deleted`(
         isForkFirst: Bool

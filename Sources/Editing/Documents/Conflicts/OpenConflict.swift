@@ -301,10 +301,12 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     /// - Parameter file: the article's text, which counts even if it is not listed yet. For
     ///   example, Ada discards the first of two rivals. The other one still competes with her file.
     private mutating func closeUnlessDisputed(with file: ConflictText? = nil) {
-        if let file, file.revision != nil, texts.count == 1, texts[0].key != file.key,
-            !texts[0].isOnlyTheFile, !texts[0].ancestors.contains(file.key)
-        {
-            texts.append(file)
+        if let file, hasLastRival(of: file) {
+            if let index = texts.firstIndex(where: { $0.key == file.key }) {
+                texts[index].isBesideFile = nil
+            } else {
+                texts.append(file)
+            }
         }
         let lines = texts.filter { text in
             !text.isOnlyTheFile && !texts.contains { hasLed(text, to: $0) }
@@ -312,6 +314,17 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         let hasDisplacedRival = texts.count >= 2 && texts.contains { $0.file != nil }
         let isDisputed = lines.count >= 2 || hasDisplacedRival
         if !isDisputed { close() }
+    }
+
+    /// Whether one text is left that competes with the file's, and would otherwise go unseen. A
+    /// listed file and a conflict file keep the conflict open by themselves.
+    private func hasLastRival(of file: ConflictText) -> Bool {
+        let others = texts.filter { $0.key != file.key }
+        guard file.revision != nil, others.count == 1, let rival = others.first else {
+            return false
+        }
+        if rival.file != nil, texts.count > 1 { return false }
+        return !rival.isOnlyTheFile && !rival.ancestors.contains(file.key)
     }
 
     package mutating func close() { forget(exchange(&texts, with: []).map(\.key)) }

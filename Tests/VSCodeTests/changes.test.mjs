@@ -152,6 +152,16 @@ test("a rename claims the new name of her own file, and closes the old one later
   assert.deepEqual(summary(), ["didClose desk/ferry.md"]);
 });
 
+test("a rename before the server has confirmed her first key closes the old name later too", async (context) => {
+  const { window, story } = await withStory(context);
+  const closings = () => window.server.take().filter(({ method }) => method === "textDocument/didClose").length;
+  window.setDirty(story, true);
+  window.rename(STORY, "Articles/boats.md");
+  assert.equal(closings(), 0);
+  await window.advance(5000);
+  assert.equal(closings(), 1);
+});
+
 test("a rename that is undone at once leaves the file open", async (context) => {
   const { window, story } = await withStory(context);
   await sendState(window, story, own(story));

@@ -68,8 +68,10 @@ class Documents {
   #shown = new Set();
   /** @type {Map<TextDocument, Change>} the changes that may be edits or reloads */
   #undecided = new Map();
-  /** @type {Map<string, string>} during a rename, the new URIs of the editor's own files */
-  #newNames = new Map();
+  /** @type {string[]} during a rename, the new URIs of the editor's own files */
+  #newNames = [];
+  /** @type {Set<string>} the old URIs of the renamed files that she may hold, until they close */
+  #oldNames = new Set();
   /** @type {Map<string, ReturnType<typeof setTimeout>>} the old names that are still open on the server */
   #closing = new Map();
 
@@ -149,7 +151,7 @@ class Documents {
     this.#sendChange(document);
     const uri = document.uri.toString();
     if (!this.open.delete(uri)) return;
-    if (this.#newNames.has(uri)) this.#closing.set(uri, setTimeout(() => this.#sendClose(uri), RENAME_MS));
+    if (this.#oldNames.delete(uri)) this.#closing.set(uri, setTimeout(() => this.#sendClose(uri), RENAME_MS));
     else this.#sendClose(uri);
     this.client.openedOrClosed();
   }
@@ -159,16 +161,19 @@ class Documents {
    * @param {{files: {oldUri: Uri, newUri: Uri}[]}} event of files or directories
    */
   willRename({ files }) {
-    this.#newNames.clear();
-    for (const uri of [...this.open.keys()].filter((one) => this.client.isOwn(one))) {
+    this.#newNames = [];
+    for (const [uri, document] of this.open) {
       const file = files.find(({ oldUri }) => `${uri}/`.startsWith(`${oldUri}/`));
-      if (file) this.#newNames.set(uri, file.newUri + uri.slice(`${file.oldUri}`.length));
+      if (!file) continue;
+      const isOwn = this.client.isOwn(uri);
+      if (isOwn) this.#newNames.push(file.newUri + uri.slice(`${file.oldUri}`.length));
+      // Her first key has claimed the file, even if the server has not said so yet.
+      if (isOwn || isDirty(document)) this.#oldNames.add(uri);
     }
   }
 
   didRename() {
-    for (const uri of this.#newNames.values()) if (this.open.has(uri)) this.client.claim(uri);
-    this.#newNames.clear();
+    for (const uri of this.#newNames.splice(0)) if (this.open.has(uri)) this.client.claim(uri);
   }
 
   /**

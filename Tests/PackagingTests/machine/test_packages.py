@@ -134,6 +134,18 @@ class Installed(unittest.TestCase):
         install = "dpkg --install .build/packages/byline_*.deb"
         self.live_through(root, install, install, "dpkg --purge byline")
 
+    def test_the_watcher_sees_reads_under_its_unit(self):
+        root("/opt/download/install")
+        ada("byline init Gazette --name Ada; mkdir -p Articles/.stfolder; echo draft >Articles/story.md")
+        ada("byline daemon start; byline folder add Articles --copy --write-ignores")
+        eventually("it watches", lambda: json.loads(ada("byline folder list --json"))["folders"][0]["files"])
+        # Ada opens the story, Syncthing brings Grace's text, and Ada saves her old window.
+        ada("""cd Articles; cat story.md; sleep 4
+            echo grace >.syncthing.story.md.tmp; mv .syncthing.story.md.tmp story.md; sleep 4
+            echo ada >story.md""")
+        log = "journalctl --quiet _SYSTEMD_USER_UNIT=byline-folders.service"
+        eventually("Ada is warned", lambda: "may have replaced a newer text" in root(log))
+
     def test_another_prefix_leaves_the_running_daemon_alone(self):
         root("/opt/download/install")
         ada("byline init Gazette --name Ada; byline daemon start")

@@ -2,6 +2,7 @@
 
 import argparse
 import importlib
+import itertools
 import os
 import subprocess
 import tempfile
@@ -14,6 +15,14 @@ newsroom: Any = importlib.import_module("newsroom")
 
 FILES_PER_DIRECTORY = 25
 IDLE_SECONDS = 20
+# The most documents that a watcher follows.
+READ_FILES = 200
+# The watcher follows reads only where it can tell local writes, as in a copy that Syncthing carries.
+MODES = {
+    "inotify": ["--share", "--no-poll"],
+    "fanotify": ["--copy", "--no-poll", "--write-ignores"],
+    "polling": ["--share", "--poll"],
+}
 
 
 def fill(root: Path, count: int) -> None:
@@ -22,6 +31,13 @@ def fill(root: Path, count: int) -> None:
         directory = root / f"desk-{group // 50}" / f"week-{group}"
         directory.mkdir(parents=True, exist_ok=True)
         (directory / f"story-{number}.md").write_text(f"Story {number}\n")
+
+
+def read_documents(root: Path) -> None:
+    """Reads slowly, because the watcher ignores a burst of reads."""
+    for file in itertools.islice(root.rglob("*.md"), READ_FILES):
+        file.read_bytes()
+        time.sleep(0.25)
 
 
 def processor_seconds(pid: int) -> float:
@@ -50,7 +66,10 @@ def open_and_close(colleague: Any, file: Path) -> float:
 
 
 def measure(daemons: list[Any], root: Path, count: int, mode: str, claims: int) -> str:
-    newsroom.on(1, "byline", "folder", "add", str(root), "--share", mode)
+    follows_reads = mode == "fanotify"
+    if follows_reads:
+        (root / ".stfolder").mkdir()
+    newsroom.on(1, "byline", "folder", "add", str(root), *MODES[mode])
     start = time.monotonic()
     watcher = newsroom.begin(1, "byline", "folder", "watch")
     try:
@@ -61,6 +80,8 @@ def measure(daemons: list[Any], root: Path, count: int, mode: str, claims: int) 
             pause=0.01,
         )
         ready = time.monotonic() - start
+        if follows_reads:
+            read_documents(root)
         time.sleep(5)
         before = processor_seconds(watcher.pid)
         time.sleep(IDLE_SECONDS)
@@ -83,12 +104,12 @@ def bench(chosen: argparse.Namespace) -> None:
     try:
         newsroom.lab("up", "2")
         daemons = newsroom.found(2)
-        for name, mode in (("inotify", "--no-poll"), ("polling", "--poll")):
+        for mode in MODES:
             for count in (5_000, 50_000):
                 with tempfile.TemporaryDirectory(prefix="byline-bench-", dir="/var/tmp") as scratch:
                     root = Path(os.path.realpath(scratch)) / "Articles"
                     fill(root, count)
-                    print(f"{count:<8}{name:9}{measure(daemons, root, count, mode, claims)}", flush=True)
+                    print(f"{count:<8}{mode:9}{measure(daemons, root, count, mode, claims)}", flush=True)
     finally:
         for daemon in daemons:
             daemon.process.terminate()

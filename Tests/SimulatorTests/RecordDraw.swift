@@ -64,7 +64,7 @@ final class RecordDraw {
     }
 
     private func memoryRecord() -> MemoryRecord {
-        switch number(13) {
+        switch number(14) {
         case 0...2: .peerEntries((0..<number(3)).map { _ in entry() })
         case 3: .forgetPeerEntries(member())
         case 4: .lastSeen(LastSeen(member: member(), at: time(), hasLeft: number(2) == 0))
@@ -86,6 +86,7 @@ final class RecordDraw {
                         network: NetworkID(subnet: name(), gateway: name()),
                         connected: .seconds(Int64(number(9_000))))
                 })
+        case 12: .fork(RevisionFork(own: save(), other: save()))
         default: .savesImported
         }
     }

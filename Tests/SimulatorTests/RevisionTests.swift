@@ -14,7 +14,7 @@ import Testing
     private func forks(of node: Node) -> [String] {
         node.state.locking.claims.unseen.compactMap { announcement in
             guard case .revisionForked(let fork) = announcement else { return nil }
-            return "\(fork.own.revision.name) \(fork.other.revision.name)"
+            return "\(fork.own.name) \(fork.other.name)"
         }
     }
 
@@ -166,7 +166,7 @@ import Testing
         guard case .revisionForked(let fork)? = cluster[0].state.locking.claims.unseen.first else {
             return
         }
-        cluster[0].ask(.see([fork.own.id]))
+        cluster[0].ask(.see([fork.id]))
         cluster.goHome(0, 1)
         cluster.arrive(0, 1)
         #expect(cluster.nodes.map(forks) == [[], ["right left"], []])

@@ -275,8 +275,8 @@ paths:
         Repeating a report has no effect. With `claim`, the save is recorded even if that claim has just
         ended, so that the next holder learns of it.
 
-        Two saves from one revision are a fork, unless the first was reverted. A save starts from the `revision`
-        of its claim or check, or else from the last known one.
+        Two editors who go on from one revision make a fork, unless the first change was reverted. A save starts
+        from the `revision` of its claim or check, or else from the last known one.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }

@@ -139,7 +139,7 @@ public enum Run {
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
             EffectOrder(), Revivals(), Winners(), MissedWrites(), ClaimState(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),
-            SameActions(), ColleaguesWork(),
+            SameActions(), ColleaguesWork(), Forks(),
         ]
     }
 }

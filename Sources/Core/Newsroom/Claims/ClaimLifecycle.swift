@@ -16,6 +16,7 @@ extension ClaimLayer {
         verification = ClaimVerification(boot.memory.departure)
         revisions = RevisionState(boot.memory.saves)
         inbox = Inbox(boot)
+        storeDerivedForks(&out)
         passOverOldRecoveries(isStarting: true, &out)
         guard needsMajority else { return }
         for promised in promises.byArticle.values.flatMap(\.values) {  // order-free: a maximum

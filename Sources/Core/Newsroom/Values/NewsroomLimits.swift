@@ -154,8 +154,8 @@ public enum NewsroomLimits {
     public static let reminders = 64
     /// Stored notices of one kind. The oldest are dropped first.
     public static let notices = 1_024
-    /// The same for losses and answers together.
-    package static let unseenNotices = 2 * notices
+    /// The same for losses, answers and forks together.
+    package static let unseenNotices = 3 * notices
 
     /// Marks that identify journal changes in one message: about 7 KiB.
     public static let historyMarks = 512
@@ -371,6 +371,8 @@ public enum NewsroomLimits {
     package static let sleepDelay = Span.seconds(35)
     /// Saves remembered per article, used to recognise a stale copy.
     package static let savesPerArticle = 32
+    /// The hexadecimal digits in the revision of a folder's file.
+    package static let fileRevisionDigits = 16
     /// Saves remembered per reporting member: 90 a day for the whole retention period.
     package static let savesPerMember = 8_192
     /// How long an article's revisions are kept after its last save, as its history is by default.

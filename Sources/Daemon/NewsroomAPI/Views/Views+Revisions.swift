@@ -61,9 +61,9 @@ extension Views {
     }
 
     func notice(of fork: RevisionFork) -> Event {
-        let article = fork.own.article
-        let own = fork.own.revision
-        let other = fork.other.revision
+        let article = fork.article
+        let own = fork.own
+        let other = fork.other
         let colleague = holder(other.member)
         let base = own.base.map { "revision \($0.name)" } ?? "the same revision"
         let saves = [own, other].map { revision($0, of: article) }
@@ -81,7 +81,7 @@ extension Views {
             $0.saves = saves
             $0.conflict = isFile ? true : nil
             $0.lock = lock(of: article)
-            $0.notice = "\(fork.own.id)"
+            $0.notice = "\(fork.id)"
             $0.at = timestamp(fork.at)
         }
     }

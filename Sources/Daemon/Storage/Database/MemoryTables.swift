@@ -41,7 +41,9 @@ extension RecordWriter {
             }
         case .save(let save, let evidence): try store(save, evidence)
         case .forgetSave(let article, let id): try run("DELETE FROM saves", onSave: id, of: article)
+        case .fork(let fork): try store(fork)
         case .forkSeen(let article, let id):
+            try run("DELETE FROM forks WHERE lamport = ?", [Int64(id.lamport.value)])
             try run("UPDATE saves SET fork_seen = 1", onSave: id, of: article)
         case .savesImported: try run("UPDATE meta SET saves_imported = 1", [])
         }
@@ -67,6 +69,17 @@ extension RecordWriter {
                 save.learned.millisecondsSinceEpoch, save.isForkSeen, Data(evidence.content),
                 Data(evidence.signature),
             ])
+    }
+
+    private func store(_ fork: RevisionFork) throws {
+        try run(
+            "INSERT OR REPLACE INTO forks VALUES (?, ?, ?, ?, ?)",
+            [
+                Int64(fork.id.lamport.value), fork.article.data,
+                Data(RevisionCodec.encode(fork.own)), Data(RevisionCodec.encode(fork.other)),
+                fork.at.millisecondsSinceEpoch,
+            ])
+        try db.keepNewest(NewsroomLimits.notices, of: "forks", by: "lamport")
     }
 
     private func run(_ sql: String, onSave id: StampID, of article: ArticleID) throws {
@@ -104,6 +117,7 @@ extension BootReader {
             unverified: Set(try rows("unverified_claims").map { try $0.article("article") }))
         let saves = try rows("saves", "ORDER BY article, lamport, member")
         memory.saves = saves.compactMap { try? save($0) }
+        memory.forks = try rows("forks", "ORDER BY lamport").compactMap { try? fork($0) }
         // If a save was damaged, import the saves again from the journal, which has the same
         // entries.
         memory.hasImportedSaves =
@@ -126,6 +140,13 @@ extension BootReader {
             throw cells.damage("checksum")
         }
         return try StoredEntry.read(statement, certifiedClaim: claim, in: newsroom)
+    }
+
+    private func fork(_ cells: CheckedRow) throws -> RevisionFork {
+        try RevisionFork(
+            article: cells.article("article"), own: RevisionCodec.decode(cells.bytes("own")),
+            other: RevisionCodec.decode(cells.bytes("other")),
+            at: WallTime(millisecondsSinceEpoch: cells.number("at")))
     }
 
     private func save(_ cells: CheckedRow) throws -> Save {

@@ -21,6 +21,7 @@ enum Schema {
         Migration(name: "memory", sql: memory),
         Migration(name: "away note", sql: awayNote),
         Migration(name: "candidate networks", sql: candidateNetworks),
+        Migration(name: "forks", sql: forks),
     ]
 
     // Article ids are UTF-8 blobs, because they are compared byte by byte. The key of `peers`
@@ -216,6 +217,17 @@ enum Schema {
             subnet TEXT NOT NULL,
             gateway TEXT NOT NULL,
             connected_milliseconds INTEGER NOT NULL
+        ) STRICT;
+        """
+
+    // A row is deleted once its notice has been seen. `lamport` is the stamp of the own save.
+    private static let forks = """
+        CREATE TABLE forks (
+            lamport INTEGER PRIMARY KEY,
+            article BLOB NOT NULL,
+            own BLOB NOT NULL,
+            other BLOB NOT NULL,
+            at INTEGER NOT NULL
         ) STRICT;
         """
 

@@ -178,11 +178,11 @@ final class Machine {
             }
             for client in clients { client.hear(event) }
         case .revisionForked(let fork):
-            let texts = [fork.own, fork.other].map { Texts.text(of: "\($0.revision.name)") }
+            let texts = [fork.own, fork.other].map { Texts.text(of: "\($0.name)") }
             guard let own = texts[0], let other = texts[1] else { break }
             forks.append((own, other))
             office.checkFork(own, other)
-            if "\(fork.own.article)" == Directory.article,
+            if "\(fork.article)" == Directory.article,
                 let saves = view.event(announcement)?.saves
             {
                 office.store(saves.map(ConflictText.init), on: self)

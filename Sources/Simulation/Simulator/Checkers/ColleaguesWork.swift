@@ -52,7 +52,7 @@ final class ColleaguesWork: Checker {
     private func follow(_ effect: Effect, on host: Host, at now: WallTime, _ simulation: Simulation)
     {
         if case .notify(.revisionForked(let fork)) = effect {
-            self[host, fork.own.article].told[fork.other.id.member] = now
+            self[host, fork.article].told[fork.other.member] = now
         }
         guard case .write(_, let records) = effect else { return }
         for case .ownClaim(let claim, _) in records {

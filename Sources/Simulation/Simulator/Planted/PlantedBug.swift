@@ -21,7 +21,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case removalKeepsNothing
     // Notifications.
     case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice, answerBeforeSending
-    case actionsAgeFromDelivery, colleaguesSaveUnreported
+    case actionsAgeFromDelivery, colleaguesSaveUnreported, forkOfRunsUnreported
     // Limits on a single member.
     case clockUnbounded
     // Failure detection.
@@ -163,6 +163,8 @@ extension PlantedBug {
             Row(
                 "only a release tells a holder of a colleague's save", .colleaguesWork,
                 faults: .network)
+        case .forkOfRunsUnreported:
+            Row("only two saves with one base are a fork", .forks, faults: .network)
         case .actionsAgeFromDelivery:
             Row("a start makes colleagues' actions young again", .sameActions, faults: .none)
         case .clockUnbounded: Row("a clock starts years ahead", .caps, faults: .byzantine)

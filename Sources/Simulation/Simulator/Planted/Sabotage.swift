@@ -19,6 +19,7 @@ extension Simulation {
         case .doneAnsweredAsRefused: [Simulation.transformingEffects { [$0.deniedIfHeld] }]
         case .revisionsNotStored: [Simulation.transformingEffects { [$0.withoutRevisions] }]
         case .colleaguesSaveUnreported: [Simulation.transformingEffects { [$0.withoutSaveNotices] }]
+        case .forkOfRunsUnreported: [Simulation.transformingEffects { $0.isForkOfRuns ? [] : [$0] }]
         case .noticeNotSent: [Simulation.transformingEffects { $0.isLoss ? [] : [$0] }]
         case .actionTwice: [Simulation.transformingEffects { $0.isAction ? [$0, $0] : [$0] }]
         case .answerBeforeSending: [Simulation.answeringFirst]
@@ -163,6 +164,11 @@ extension Effect {
 
     fileprivate var isAction: Bool {
         if case .notify(.action) = self { true } else { false }
+    }
+
+    fileprivate var isForkOfRuns: Bool {
+        guard case .notify(.revisionForked(let fork)) = self else { return false }
+        return fork.own.base?.name != fork.other.base?.name
     }
 
     /// A write without the records from which a restart learns of colleagues' saves.

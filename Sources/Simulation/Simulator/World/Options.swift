@@ -112,6 +112,8 @@ public enum Invariant: String, Sendable, CaseIterable {
     case missedWrites = "I18"
     /// Connected nodes give a new page the same application actions: those of the last day.
     case sameActions = "I19"
+    /// Each editor of a fork gets one notice, which stays until she has seen it.
+    case forks = "I20"
     /// A holder is told of a colleague's work on her article, and only of such work.
     case colleaguesWork = "colleague's work"
     /// Each part of the claim layer keeps the invariant that its type states.

@@ -22,7 +22,12 @@ struct StoredMemory: Equatable {
                 saves[save.article, default: [:]][save.id] = save
             }
         case .forgetSave(let article, let id): saves[article]?[id] = nil
-        case .forkSeen(let article, let id): saves[article]?[id]?.isForkSeen = true
+        case .fork(let fork):
+            let forks = memory.forks.filter { $0.id != fork.id } + [fork]
+            memory.forks = forks.sorted { $0.id < $1.id }.suffix(NewsroomLimits.notices)
+        case .forkSeen(let article, let id):
+            memory.forks.removeAll { $0.id == id }
+            saves[article]?[id]?.isForkSeen = true
         case .savesImported: memory.hasImportedSaves = true
         }
     }

@@ -99,10 +99,7 @@ extension ClaimLayer {
         }
         for save in news.saves where isOverlap(save, with: mine) {
             guard overlaps.told(about: mine.article)[save.id.member] == nil else { continue }
-            let forks = revisions.ledger.saves[mine.article]?.contains {
-                $0.id.member == member && $0.forks(save)
-            }
-            guard forks != true else {
+            guard !hasForkNotice(with: save.id.member, during: mine) else {
                 noteTold(of: save.id.member, mine.article)
                 continue
             }

@@ -11,7 +11,9 @@ public struct Inbox: Hashable, Sendable {
 
     init(_ boot: Boot) {
         seenFacts = Set(boot.seenFacts)
-        let stored = boot.notices.map(\.announcement) + boot.answers.map(Announcement.answered)
+        let stored =
+            boot.notices.map(\.announcement) + boot.answers.map(Announcement.answered)
+            + boot.memory.forks.map(Announcement.revisionForked)
         for notice in stored.compactMap(UnseenNotice.init) { notices[notice.id] = notice }
     }
 
@@ -52,14 +54,13 @@ extension Announcement {
 }
 
 extension ClaimLayer {
-    /// The stored notices, and those that follow from the facts, the peers and the saves.
+    /// The stored notices, and those that follow from the facts and the peers.
     private var notices: [UnseenNotice] {
         let changes = [facts.removal(of: member), facts.grant(to: member)].compactMap(\.self)
             .filter { $0.author != member && !inbox.seenFacts.contains($0.id) }
         var derived = changes.map { Announcement.membership(member, $0) }
         derived += unseenRecoveries.map { Announcement.membership($0.admin, $0.fact) }
         derived += peers.cloneWatch.unseen.map(Announcement.cloned)
-        derived += revisions.ledger.unseenForks(for: member).map(Announcement.revisionForked)
         // order-free: callers sort them, or look one up
         return Array(inbox.notices.values) + derived.compactMap(UnseenNotice.init)
     }

@@ -10,9 +10,7 @@ extension ClaimLayer {
     }
 
     private mutating func dispatch(_ action: RevisionState.Action, _ out: inout Outbox) {
-        let outcome = revisions.reduce(action)
-        out.write(outcome.records.map { .memory($0) })
-        for fork in outcome.forks { out.add(.notify(.revisionForked(fork)), barrier: .onAllWrites) }
+        out.write(revisions.reduce(action).map { .memory($0) })
     }
 
     // MARK: Reading
@@ -83,8 +81,11 @@ extension ClaimLayer {
         let evidence = entry.payload.statement
         let context = context(of: save.article)
         let wasKnown = revisions.ledger.contains(save.revision, of: save.article)
+        let known = revisions.ledger.saves[save.article] ?? []
         dispatch(.reported(save, evidence: evidence, isNewest: isNewest, context), &out)
-        if !wasKnown, revisions.ledger.contains(save.revision, of: save.article) { noteSave(save) }
+        guard !wasKnown, revisions.ledger.contains(save.revision, of: save.article) else { return }
+        reportForks(revealedBy: save, among: known, &out)
+        noteSave(save)
     }
 
     /// Records the saves that the journal found in a peer's journal, or in its own after an

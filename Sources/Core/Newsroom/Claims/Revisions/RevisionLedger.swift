@@ -49,28 +49,8 @@ struct RevisionLedger: Hashable, Sendable {
             .contains { $0.id == save.id }
     }
 
-    /// Returns the earlier save that `save` is based on. If its base has only a revision name and
-    /// no Lamport stamp, this is the first save with that name, because later saves with the same
-    /// name are reverts. Saves that the same member made after `save` are never its parent.
     private func parent(of save: Save) -> Save? {
-        guard let base = save.revision.base else { return nil }
-        return saves[save.article]?.first {
-            $0.revision.name == base.name && $0.id != save.id
-                && base.lamport ?? $0.id.lamport == $0.id.lamport
-                && ($0.id.member != save.id.member || $0.id.lamport < save.id.lamport)
-                && (base.lamport != nil || !isKnownDescendant($0, of: save))
-        }
-    }
-
-    /// Ada saves the first change of an article, and Grace undoes it. Grace's save has the name of
-    /// Ada's base, but its stamps show that it came later.
-    private func isKnownDescendant(_ later: Save, of save: Save) -> Bool {
-        let all = saves[save.article] ?? []
-        func find(_ base: Revision.Base?) -> Save? {
-            all.first { $0.revision.name == base?.name && $0.id.lamport == base?.lamport }
-        }
-        return sequence(first: later) { find($0.revision.base) ?? find($0.revision.run?.origin) }
-            .prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
+        SaveAncestry(saves: saves[save.article] ?? []).find(save.revision.base, of: save)
     }
 
     /// Returns whether a revision is that save or descends from it, also across the saves of a run
@@ -83,9 +63,7 @@ struct RevisionLedger: Hashable, Sendable {
         }
         let line = sequence(first: copy) { parent(of: $0) ?? origin(of: $0) }
         return line.prefix(NewsroomLimits.savesPerArticle).contains { later in
-            let run = save.revision.run?.id
-            let isLaterInRun = run != nil && later.revision.run?.id == run && save.id < later.id
-            return later.revision.name == save.revision.name || isLaterInRun
+            later.revision.name == save.revision.name || save.isEarlierInRun(than: later)
         }
     }
 
@@ -102,7 +80,9 @@ struct RevisionLedger: Hashable, Sendable {
     func highestTerm(of article: ArticleID) -> Term { saves[article]?.last?.position.term ?? .zero }
 
     /// Adds a save. Returns the saves that were evicted for it, or nil if nothing changed.
-    mutating func add(_ save: Save) -> [Save]? {
+    ///
+    /// - Parameter member: this node's member.
+    mutating func add(_ save: Save, on member: MemberID) -> [Save]? {
         let known = saves[save.article] ?? []
         guard
             !known.contains(where: { $0.id == save.id || $0.revision.isSameSave(as: save.revision) }
@@ -113,9 +93,11 @@ struct RevisionLedger: Hashable, Sendable {
         if known.count >= NewsroomLimits.savesPerArticle {
             let last = last(of: save.article)?.id
             let others = (saves[save.article] ?? []).filter { $0.id != last }
-            // A member's latest save may be one side of a conflict, so it is spared if possible.
+            // One side of a fork may be a member's latest save, or the first save of this member's
+            // latest run. Those are spared if possible.
+            let runStart = startOfLatestRun(of: save.article, by: member)
             let superseded = others.prefix(others.count / 2).first {
-                $0.id != latest(of: save.article, by: $0.id.member)?.id
+                $0.id != runStart && $0.id != latest(of: save.article, by: $0.id.member)?.id
             }
             dropped = [superseded ?? others[0]]
         } else if countByReporter[save.reporter] ?? 0 > NewsroomLimits.savesPerMember {
@@ -123,6 +105,11 @@ struct RevisionLedger: Hashable, Sendable {
         }
         for old in dropped { remove(old) }
         return dropped == [save] ? nil : dropped
+    }
+
+    private func startOfLatestRun(of article: ArticleID, by member: MemberID) -> StampID? {
+        guard let latest = latest(of: article, by: member) else { return nil }
+        return saves[article]?.filter { $0.isEarlierInRun(than: latest) }.map(\.id).min()
     }
 
     /// Takes the time of a known save from its author, whose clock has been set since. Returns the
@@ -164,26 +151,11 @@ struct RevisionLedger: Hashable, Sendable {
         return expired
     }
 
-    // MARK: Forks
-
-    /// Returns the forks of an article in which `member` has a save, and which its editor has not
-    /// seen.
-    func unseenForks(of article: ArticleID, for member: MemberID) -> [RevisionFork] {
-        let all = saves[article] ?? []
-        return all.filter { $0.revision.member == member && !$0.isForkSeen }.compactMap { own in
-            // After a revert, the later save has the same base as the one that was withdrawn.
-            all.last { own.forks($0) && !leads(own, to: $0) && !leads($0, to: own) }.map {
-                RevisionFork(own: own, other: $0)
-            }
-        }
-    }
-
     mutating func markSeen(_ fork: RevisionFork) {
-        let article = fork.own.article
-        guard let index = saves[article]?.firstIndex(where: { $0.id == fork.own.id }) else {
+        guard let index = saves[fork.article]?.firstIndex(where: { $0.id == fork.id }) else {
             return
         }
-        saves[article]?[index].isForkSeen = true
+        saves[fork.article]?[index].isForkSeen = true
     }
 
     private mutating func insert(_ save: Save) {
@@ -196,10 +168,5 @@ struct RevisionLedger: Hashable, Sendable {
         saves[save.article]?.removeAll { $0.id == save.id }
         if saves[save.article]?.isEmpty == true { saves[save.article] = nil }
         countByReporter[save.reporter, default: 0] -= 1
-    }
-
-    /// Returns the forks that a member's editor has not seen, by article.
-    func unseenForks(for member: MemberID) -> [RevisionFork] {
-        saves.keys.sorted().flatMap { unseenForks(of: $0, for: member) }
     }
 }

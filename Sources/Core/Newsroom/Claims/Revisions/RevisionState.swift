@@ -40,23 +40,15 @@ struct RevisionState: Hashable, Sendable {
         case expiryDue(Time, isInUse: (ArticleID) -> Bool)
     }
 
-    struct Outcome {
-        var records: [MemoryRecord] = []
-        /// The forks of which the editor has not been told yet.
-        var forks: [RevisionFork] = []
-    }
-
     init(_ stored: [Save] = []) { ledger = RevisionLedger(stored) }
 
+    /// Applies an action, and returns the records to write.
     @discardableResult
-    mutating func reduce(_ action: Action) -> Outcome {
+    mutating func reduce(_ action: Action) -> [MemoryRecord] {
         switch action {
         case .reported(let save, let evidence, let isNewest, let context):
             if isNewest, let corrected = ledger.correctTime(from: save) {
-                let seen: [MemoryRecord] =
-                    corrected.isForkSeen ? [.forkSeen(save.article, save.id)] : []
-                return Outcome(
-                    records: forgetting([save]) + [.save(corrected, evidence: evidence)] + seen)
+                return forgetting([save]) + [.save(corrected, evidence: evidence)]
             }
             return learn(save, evidence, in: context)
         case .opened(let copy, let context): open(copy, in: context)
@@ -65,25 +57,20 @@ struct RevisionState: Hashable, Sendable {
         case .tenureChanged(let article): workingCopies[article] = nil
         case .forkSeen(let fork): ledger.markSeen(fork)
         case .expiryDue(let now, let isInUse):
-            return Outcome(records: forgetting(ledger.expire(at: now, isInUse: isInUse)))
+            return forgetting(ledger.expire(at: now, isInUse: isInUse))
         }
-        return Outcome()
+        return []
     }
 
     private mutating func learn(_ save: Save, _ evidence: SignedStatement, in context: Context)
-        -> Outcome
+        -> [MemoryRecord]
     {
         // Entries from a peer's journal have not been checked against the clock advance limit.
         guard save.position.term.number <= context.clock.value,
             save.position.lamport <= context.clock,
-            !ledger.contains(save.revision, of: save.article)
-        else { return Outcome() }
-        let known = ledger.unseenForks(of: save.article, for: context.member).map(\.own.id)
-        guard let dropped = ledger.add(save) else { return Outcome() }
-        let forks = ledger.unseenForks(of: save.article, for: context.member)
-        return Outcome(
-            records: [.save(save, evidence: evidence)] + forgetting(dropped),
-            forks: forks.filter { !known.contains($0.own.id) })
+            let dropped = ledger.add(save, on: context.member)
+        else { return [] }
+        return [.save(save, evidence: evidence)] + forgetting(dropped)
     }
 
     /// An outdated copy is ignored, and an unknown one never replaces an accepted one.

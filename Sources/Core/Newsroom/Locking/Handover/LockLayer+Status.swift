@@ -48,12 +48,3 @@ extension LockLayer {
         return MemberStatus(away: ownAway, yieldRequests: requests, folders: ownFolders)
     }
 }
-
-extension NewsroomReplica {
-    func status(of other: MemberID) -> MemberStatus {
-        guard case .status(let status) = entry(other, .status)?.payload.body else {
-            return .empty
-        }
-        return status
-    }
-}

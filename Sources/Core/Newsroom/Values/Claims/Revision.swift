@@ -34,6 +34,13 @@ public struct Revision: Hashable, Sendable, Codable {
             self.name = name
             self.lamport = lamport
         }
+
+        /// Returns whether both may name one save. A name recurs when a text is reverted, so the
+        /// stamps must agree if both are known.
+        package func mayEqual(_ other: Base?) -> Bool {
+            guard let other, name == other.name else { return false }
+            return lamport == nil || other.lamport == nil || lamport == other.lamport
+        }
     }
 
     /// One member's consecutive saves of an article, each made from the one before. A claim carries

@@ -10,7 +10,7 @@ public struct Save: Hashable, Sendable, Codable {
     public let reporter: MemberID
     /// When this node learned of it.
     public let learned: WallTime
-    /// Whether this node's editor has seen that another save was made from the same base.
+    /// Whether this node's editor has seen the notice that this save is part of a fork.
     public var isForkSeen = false
 
     /// Creates a save.
@@ -44,29 +44,47 @@ public struct Save: Hashable, Sendable, Codable {
         (position, revision.member) < (other.position, other.revision.member)
     }
 
-    /// Returns whether two members made different texts from one revision. A name can recur when a
-    /// text is reverted, so the stamps of the bases must agree if both are known.
-    package func forks(_ other: Save) -> Bool {
-        guard revision.member != other.revision.member, let base = revision.base,
-            let otherBase = other.revision.base, base.name == otherBase.name,
-            Set([base.name, revision.name, other.revision.name]).count == 3
-        else { return false }
-        return base.lamport == nil || otherBase.lamport == nil || base.lamport == otherBase.lamport
+    /// The link by which a later save names this one.
+    package var asBase: Revision.Base {
+        Revision.Base(name: revision.name, lamport: position.lamport)
+    }
+
+    /// Returns whether both belong to one run. An older daemon's save is a run of its own.
+    package func sharesRun(with other: Save) -> Bool {
+        guard let run = revision.run?.id else { return id == other.id }
+        return revision.member == other.revision.member && run == other.revision.run?.id
+    }
+
+    package func isEarlierInRun(than other: Save) -> Bool {
+        sharesRun(with: other) && id < other.id
     }
 }
 
-/// Two saves from one base revision, one of them this member's.
-public struct RevisionFork: Hashable, Sendable {
-    /// This member's save. Its id is also the notice's id.
-    public let own: Save
-    /// The colleague's save.
-    public let other: Save
+/// Two saves that have left the same revision, one of them this member's.
+public struct RevisionFork: Hashable, Sendable, Codable {
+    /// The article.
+    public let article: ArticleID
+    /// This member's save, whose base is that revision.
+    public let own: Revision
+    /// The colleague's save, which descends from that revision.
+    public let other: Revision
+    /// The time at which this node knew of both saves.
+    public let at: WallTime
 
-    package init(own: Save, other: Save) {
+    /// Creates a fork.
+    public init(article: ArticleID, own: Revision, other: Revision, at: WallTime) {
+        self.article = article
         self.own = own
         self.other = other
+        self.at = at
     }
 
-    /// The time at which this node knew of both saves.
-    public var at: WallTime { max(own.learned, other.learned) }
+    package init(own: Save, other: Save) {
+        self.init(
+            article: own.article, own: own.revision, other: other.revision,
+            at: max(own.learned, other.learned))
+    }
+
+    /// The id of this member's save, which is also the notice's id.
+    public var id: StampID { StampID(lamport: own.position?.lamport ?? .zero, member: own.member) }
 }

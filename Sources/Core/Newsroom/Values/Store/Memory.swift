@@ -15,6 +15,8 @@ public struct Memory: Hashable, Sendable, Codable {
     public var departure = Absence()
     /// The known saves, by article and then by id.
     public var saves: [Save] = []
+    /// Optional, because recordings of earlier versions lack it.
+    private var unseenForks: [RevisionFork]?
     /// Whether the saves in the journal of an earlier version have been read.
     public var hasImportedSaves = false
 
@@ -22,6 +24,12 @@ public struct Memory: Hashable, Sendable, Codable {
     public var candidateNetworks: [CandidateNetwork] {
         get { candidates ?? [] }
         set { candidates = newValue.isEmpty ? nil : newValue }
+    }
+
+    /// The forks whose notices the editor has not seen, by id.
+    public var forks: [RevisionFork] {
+        get { unseenForks ?? [] }
+        set { unseenForks = newValue.isEmpty ? nil : newValue }
     }
 
     /// Creates the memory of a new home.
@@ -63,7 +71,9 @@ public enum MemoryRecord: Hashable, Sendable, Codable {
     case save(Save, evidence: SignedStatement)
     /// Deletes a save.
     case forgetSave(ArticleID, StampID)
-    /// The editor has seen that this save is part of a fork.
+    /// Stores the notice of a fork. Only the newest `NewsroomLimits.notices` are kept.
+    case fork(RevisionFork)
+    /// Deletes the notice of this save's fork, and marks the save, because the editor has seen it.
     case forkSeen(ArticleID, StampID)
     /// The saves in the journal have been read.
     case savesImported

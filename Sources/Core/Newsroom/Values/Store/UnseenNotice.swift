@@ -38,10 +38,10 @@ public struct UnseenNotice: Hashable, Sendable {
             record = .answerHeard(heard)
             seenRecord = .answerSeen(heard.answer.ask)
         case .revisionForked(let fork):
-            id = fork.own.id
+            id = fork.id
             at = fork.at
-            record = nil
-            seenRecord = .memory(.forkSeen(fork.own.article, fork.own.id))
+            record = .memory(.fork(fork))
+            seenRecord = .memory(.forkSeen(fork.article, fork.id))
         case .membership(_, let fact):
             id = fact.notice
             at = nil

@@ -3,8 +3,8 @@ package import Replication
 /// Tracks which of the peers' entries and last-heard times are persisted.
 ///
 /// Whole namespaces are stored, so that they load into the replica as in a sync, and locks remain a
-/// function of the replica alone. Changes are written about once a second, and no outgoing message
-/// waits for them.
+/// function of the replica alone. Changes are written about once a second, and with every write
+/// that is synced anyway. No outgoing message waits for them alone.
 struct PeerCache: Hashable, Sendable {
     /// The keys that changed since the last write.
     private(set) var changed: [MemberID: Set<EntryKey>] = [:]
@@ -47,8 +47,10 @@ struct PeerCache: Hashable, Sendable {
 
     mutating func recordPresenceChange() { hasPresenceChanged = true }
 
+    var hasChanges: Bool { hasPresenceChanged || !changed.isEmpty }
+
     func isDue(every period: Span, at now: Moment) -> Bool {
-        (hasPresenceChanged || !changed.isEmpty) && now >= lastWrite + period
+        hasChanges && now >= lastWrite + period
     }
 
     /// Returns the records that bring the disk up to date with the replica.

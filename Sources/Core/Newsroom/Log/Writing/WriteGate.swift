@@ -132,6 +132,10 @@ extension LogLayer {
         precondition(
             node.clock.now <= node.clock.reserving ?? node.clock.reserved,
             "the clock must not exceed the reserved stamp ceiling")
+        // A notice or a promise must not outlast the colleague's entry that caused it.
+        if peerCache.hasChanges, out.records.contains(where: \.needsDiskSync) {
+            savePeerCache(refreshing: false, &out)
+        }
         let write = gate.issue(out.records)
         var effects = out.released
         for (effect, barrier) in out.effects {

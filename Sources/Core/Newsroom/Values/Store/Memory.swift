@@ -80,8 +80,8 @@ public enum MemoryRecord: Hashable, Sendable, Codable {
 }
 
 extension Record {
-    /// Whether the record must survive a power cut. Only the cache of peers' entries need not: no
-    /// effect depends on it, and a sync with any peer restores it.
+    /// Whether the record must survive a power cut. Only the cache of peers' entries need not: a
+    /// sync with any peer restores it, and every other write takes its pending changes along.
     package var needsDiskSync: Bool {
         switch self {
         case .memory(.peerEntries), .memory(.forgetPeerEntries): false

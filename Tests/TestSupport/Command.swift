@@ -59,9 +59,10 @@ public final class Command: Sendable {
     }
 
     /// Sends SIGINT, as Ctrl-C does.
-    public func interrupt() {
-        child.withLock { $0 }?.send(SIGINT)
-    }
+    public func interrupt() { send(SIGINT) }
+
+    /// Sends a signal to the running program.
+    public func send(_ signal: Int32) { child.withLock { $0 }?.send(signal) }
 
     private func start() throws -> Run {
         let said = try Self.scratchFile()

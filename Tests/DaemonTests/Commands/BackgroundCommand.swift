@@ -39,6 +39,8 @@ final class BackgroundCommand {
         await world.settle()
     }
 
+    func send(_ signal: Int32) { command.send(signal) }
+
     func result(interrupting: Bool = false) async throws -> Command.Outcome {
         if interrupting { command.interrupt() }
         let status = try await withTaskCancellationHandler {

@@ -94,4 +94,23 @@ import Testing
         #expect(result.status == 8, "\(result)")
         #expect(result.errors.contains("you lost budget") == isLost)
     }
+
+    @Test func `a suspended waiter that has lost its turn does not start its command`()
+        async throws
+    {
+        let office = try await TestOffice("Ada", "Grace")
+        try await office.grace.hold("budget")
+        let edit = office.ada.spawn("edit", "budget", "--", "echo", "running")
+        try await edit.prints("number 1 in line")
+        edit.send(SIGSTOP)
+        try await office.grace.release("budget")
+        await office.advance(by: .seconds(1))
+        try #require(try await office.ada.lock(of: "budget")?.holder.isSelf == true)
+        try await office.grace.takeNow("budget")
+        await office.advance(by: .seconds(1))
+        edit.send(SIGCONT)
+        let result = try await edit.result()
+        #expect(result.status == 3 && result.output.isEmpty, "\(result)")
+        #expect(result.errors.contains("lost it again, so echo was not started"), "\(result)")
+    }
 }

@@ -15,8 +15,9 @@ extension EditCommand {
             let wasHeld = (try? await client.lock(of: article))?.holder.isSelf == true
             let answer = try await obtain(article, in: session, through: client, wasHeld: wasHeld)
             guard answer.outcome == .held, let lock = answer.lock else {
-                return notObtained(answer)
+                return notObtained(Hints.text(answer), isPending: answer.outcome == .pending)
             }
+            if let loss = await loss(of: lock, through: client) { return notObtained(loss) }
             hearing.yield(.held)
             if let warning = answer.warning { Output.error("byline: warning: \(warning)") }
             setenv("BYLINE_ARTICLE", article, 1)
@@ -80,9 +81,23 @@ extension EditCommand {
             .run(within: noWait ? DurationArgument.acks.duration : wait?.duration)
     }
 
-    private func notObtained(_ answer: LockAnswer) -> Int32 {
-        Output.error("byline: \(Hints.text(answer))")
-        let status = answer.outcome == .pending ? ExitStatus.pending : .notHeld
+    /// Describes the loss of a lock that this command has just been given; nil if it still holds
+    /// it. A command that was suspended while it waited reads the daemon's answer late.
+    private func loss(of lock: Lock, through client: DaemonClient) async -> String? {
+        let current: Lock?
+        // The running command's monitor reports a daemon that is away.
+        do { current = try await client.lock(of: lock.article) } catch { return nil }
+        if let current, current.holder.isSelf {
+            if current.claim == lock.claim || current.since == lock.since { return nil }
+        }
+        let holder = current.map { "; " + Phrases.heldBy($0, now: Clock.now()) } ?? ""
+        return "you got \(lock.article) and lost it again, so \(target.command[0]) was not "
+            + "started\(holder)"
+    }
+
+    private func notObtained(_ reason: String, isPending: Bool = false) -> Int32 {
+        Output.error("byline: \(reason)")
+        let status = isPending ? ExitStatus.pending : .notHeld
         return conflictCode.map { Int32($0) } ?? status.rawValue
     }
 }

@@ -2,6 +2,8 @@
 public enum Limits {
     /// The longest lease of a claim, in seconds. A forgotten lease must not last for a working day.
     public static let leaseSeconds = 3_600
+    /// For how many days a file's versions are kept by default, and so unread alerts about them.
+    package static let versionDays = 14
     /// Maximum UTF-8 bytes in an article id, so that a claim fits in one multicast packet.
     /// See Architecture.md, Transport.
     public static let articleBytes = 256

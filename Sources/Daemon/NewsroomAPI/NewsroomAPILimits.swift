@@ -21,6 +21,8 @@ enum NewsroomAPILimits {
     static let devToolsLocks = 500
     /// The number of file alerts that `byline folder list` and the board show.
     static let fileAlerts = 20
+    /// The unread alerts that a text may be lost, which are kept in addition to those.
+    static let unreadLosses = 100
     /// An overwrite within this time of the same writer's last one updates its alert, so that an
     /// editor's autosave is one alarm.
     static let repeatedOverwrite = Span.seconds(120)

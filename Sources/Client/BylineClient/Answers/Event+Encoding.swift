@@ -50,6 +50,8 @@ extension Event {
         try write(changes, .changes)
         try write(savedBy, .savedBy)
         try write(takenBack, .takenBack)
+        try write(alert, .alert)
+        try write(keptVersion, .keptVersion)
     }
 
     /// The keys that released versions wrote even without a value. Scripts index them directly.

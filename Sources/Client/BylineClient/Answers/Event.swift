@@ -89,6 +89,10 @@ public struct Event: Codable, Hashable, Sendable {
     public var savedBy: Holder?
     /// For `lost`: true if its previous holder has taken the article back.
     public var takenBack: Bool?
+    /// In a ``FolderList``: the alert's number, for ``SeenRequest/alerts``. Nil before 0.18.0.
+    public var alert: Int?
+    /// For `fileChanged`: true if the editor's overwritten text is among her kept versions.
+    public var keptVersion: Bool?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"
@@ -96,7 +100,7 @@ public struct Event: Codable, Hashable, Sendable {
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,
             presence
         case locks, daemon, action, actions, gap, undoUntil, saves, conflict, textTime, editorText
-        case ifUnanswered, changes, savedBy, takenBack
+        case ifUnanswered, changes, savedBy, takenBack, alert, keptVersion
     }
 
     /// Creates an event. Its text may quote other members, so control characters are replaced.

@@ -206,6 +206,10 @@ public struct FileAlert: Codable, Hashable, Sendable {
     package var holdersWrite: Timestamp?
     /// Whether the alert ends once it is read, because no later event ends it.
     package var endsWhenRead: Bool?
+    /// Whether a restarted watcher raises the alert again, so that the daemon need not store it.
+    package var recurs: Bool?
+    /// The event's ``Event/keptVersion``.
+    package var keptVersion: Bool?
     /// For a guest, whose language only the gateway knows: ``editorText`` by language.
     package var translations: [String: String]?
 

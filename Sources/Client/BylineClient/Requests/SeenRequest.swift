@@ -4,6 +4,8 @@ public struct SeenRequest: Codable, Hashable, Sendable {
     public let notices: [String]
     /// Also marks the alerts about files as seen, up to this ``FolderList/lastAlert``.
     public var alertsThrough: Int?
+    /// Also marks the alerts with these ``Event/alert`` numbers as seen.
+    public var alerts: [Int]?
 
     /// Creates a request.
     public init(notices: [String]) { self.notices = notices }

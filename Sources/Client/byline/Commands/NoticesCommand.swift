@@ -11,8 +11,10 @@ struct NoticesCommand: AsyncParsableCommand {
             across restarts, until you mark it as seen: run this command, press Enter in `byline \
             watch`, or press Seen on the board. Scripts should pass --keep.
 
-            Alerts about your files, such as an overwritten save, are listed until you have seen \
-            them too. One that still applies, such as an open conflict, then stays in `byline`.
+            Alerts about your files are listed too. Up to 100 alerts that a text may be lost, such \
+            as an overwritten save, stay across restarts until you have seen them, or until their \
+            versions expire. One that still applies, such as an open conflict, then stays in \
+            `byline`.
 
             EXAMPLES
               byline notices

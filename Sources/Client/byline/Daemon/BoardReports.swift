@@ -31,9 +31,13 @@ extension DaemonClient {
 }
 
 extension [Event] {
-    /// The latest alert of each kind for each file.
+    /// The latest alert of each kind for each file. No alert about a change hides a different one,
+    /// because each may be about another lost text.
     var latestOfEach: [Event] {
         var seen: Set<[String?]> = []
-        return reversed().filter { seen.insert([$0.article, $0.name.rawValue]).inserted }.reversed()
+        return reversed().filter { alert in
+            let change = alert.name == .fileChanged ? alert.text : nil
+            return seen.insert([alert.article, alert.name.rawValue, change]).inserted
+        }.reversed()
     }
 }

@@ -4,6 +4,8 @@ internal import Replication
 internal import Synchronization
 
 /// The latest alerts about the editor's files, and whether each still applies.
+///
+/// An unread alert that a text may be lost outlasts later alerts, and ``AlertFile`` stores it.
 final class FileAlerts: Sendable {
     /// Who has overwritten a file, and when she last did.
     struct Overwrite {
@@ -15,12 +17,28 @@ final class FileAlerts: Sendable {
 
     private struct Alert {
         var event: Event
-        let number: Int
         var overwrite: Overwrite?
         /// Whether it warns of a condition whose end the daemon will learn of.
         let outlastsReading: Bool
+        /// The ``FileAlert/recurs``.
+        let recurs: Bool
         var isEnded = false
         var isSeen = false
+
+        init(_ event: Event, endsWhenRead: Bool = false, recurs: Bool = false) {
+            self.event = event
+            self.recurs = recurs
+            outlastsReading =
+                switch Cause(of: event) {
+                case .conflict?, .lock?, .staleCopy?: !endsWhenRead
+                default: false
+                }
+        }
+
+        var number: Int { event.alert ?? 0 }
+        var isUnread: Bool { !isEnded && !isSeen }
+        /// Whether it says that a text may be lost, and the editor would not learn that again.
+        var isUnreadLoss: Bool { isUnread && event.name == .fileChanged && !recurs }
 
         /// Whether an overwrite only repeats this one. On a share, the same writer is sometimes
         /// named and sometimes not. It is news once the editor has read this alert, or the holder
@@ -57,6 +75,20 @@ final class FileAlerts: Sendable {
     private struct Contents {
         var alerts: [Alert] = []
         var version = 0
+        var lastNumber = 0
+
+        /// Drops the alerts beyond the limits. Unread losses have a limit of their own.
+        mutating func trim() {
+            let losses = alerts.filter(\.isUnreadLoss)
+            let others = alerts.filter { !$0.isUnreadLoss }
+            let firstToGo =
+                others.filter(\.isEnded) + others.filter { $0.isSeen && !$0.isEnded }
+                + others.filter(\.isUnread)
+            let kept =
+                losses.suffix(NewsroomAPILimits.unreadLosses)
+                + firstToGo.suffix(NewsroomAPILimits.fileAlerts)
+            alerts = kept.sorted { $0.number < $1.number }
+        }
 
         mutating func endAlerts(where hasEnded: (Alert) -> Bool) {
             for (index, alert) in alerts.enumerated() where !alert.isEnded && hasEnded(alert) {
@@ -75,12 +107,12 @@ final class FileAlerts: Sendable {
             let index = contents.alerts.lastIndex { $0.isRepeated(by: event, new) }
             guard let index, var overwrite = contents.alerts[index].overwrite else { return false }
             overwrite.at = new.at
-            // The board knows an alert by its time. A text that names the writer is the better one.
+            // A text that names the writer is the better one.
             if new.writer != FileAlert.unknownWriter || overwrite.writer == new.writer {
                 overwrite.writer = new.writer
-                let first = contents.alerts[index].event.at
-                contents.alerts[index].event = event
-                contents.alerts[index].event.at = first
+                let first = exchange(&contents.alerts[index].event, with: event)
+                contents.alerts[index].event.at = first.at
+                contents.alerts[index].event.alert = first.alert
             }
             contents.alerts[index].overwrite = overwrite
             contents.version += 1
@@ -88,8 +120,8 @@ final class FileAlerts: Sendable {
         }
     }
 
-    /// - Parameter endsWhenRead: whether the alert ends once it is read.
-    func add(_ event: Event, overwrite: Overwrite? = nil, endsWhenRead: Bool = false) {
+    /// - Parameter request: the watcher's request, if it has raised the alert.
+    func add(_ event: Event, overwrite: Overwrite? = nil, from request: FileAlert? = nil) {
         contents.withLock { contents in
             contents.endAlerts { Cause(of: $0.event)?.isEnded(by: event) == true }
             if event.name == .fileResolved {
@@ -99,15 +131,16 @@ final class FileAlerts: Sendable {
                 }
             }
             guard event.isPersonal else { return }
-            let outlastsReading =
-                switch Cause(of: event) {
-                case .conflict?, .lock?, .staleCopy?: !endsWhenRead
-                default: false
-                }
-            let added = Alert(
-                event: event, number: (contents.alerts.last?.number ?? 0) + 1, overwrite: overwrite,
-                outlastsReading: outlastsReading)
-            contents.alerts = (contents.alerts + [added]).suffix(NewsroomAPILimits.fileAlerts)
+            var added = Alert(
+                event, endsWhenRead: request?.endsWhenRead ?? false,
+                recurs: request?.recurs ?? false)
+            added.overwrite = overwrite
+            // The time keeps the numbers rising across restarts, without a write for each alert.
+            contents.lastNumber = max(contents.lastNumber + 1, Int(event.at?.milliseconds ?? 0))
+            added.event.alert = contents.lastNumber
+            contents.alerts.removeAll { $0.recurs && $0.event.text == event.text }
+            contents.alerts.append(added)
+            contents.trim()
             contents.version += 1
         }
     }
@@ -127,9 +160,30 @@ final class FileAlerts: Sendable {
         add(note)
     }
 
-    func markSeen(through number: Int) {
+    /// The alerts that must outlast this run.
+    var stored: AlertFile.Contents {
+        contents.withLock {
+            AlertFile.Contents(
+                alerts: $0.alerts.filter(\.isUnreadLoss).map(\.event), lastNumber: $0.lastNumber)
+        }
+    }
+
+    func restore(_ stored: AlertFile.Contents) {
         contents.withLock { contents in
-            for (index, alert) in contents.alerts.enumerated() where alert.number <= number {
+            contents.alerts += stored.alerts.map { Alert($0) }
+            contents.trim()
+            contents.lastNumber = max(contents.lastNumber, stored.lastNumber)
+        }
+    }
+
+    /// Ends the unread losses that arose before a time, because their versions have expired.
+    func endLosses(before time: Timestamp) {
+        contents.withLock { $0.endAlerts { $0.isUnreadLoss && $0.event.at ?? time < time } }
+    }
+
+    func markSeen(where isSeen: (_ number: Int) -> Bool) {
+        contents.withLock { contents in
+            for (index, alert) in contents.alerts.enumerated() where isSeen(alert.number) {
                 contents.alerts[index].isSeen = true
                 if !alert.outlastsReading { contents.alerts[index].isEnded = true }
             }
@@ -140,9 +194,10 @@ final class FileAlerts: Sendable {
     /// Returns a list with these folders and the alerts.
     func list(with folders: [FolderReport], in state: NewsroomState) -> FolderList {
         let alerts = current(in: state).alerts
-        var list = FolderList(folders: folders, alerts: alerts.map(\.event))
+        let latest = alerts.suffix(NewsroomAPILimits.fileAlerts)
+        var list = FolderList(folders: folders, alerts: latest.map(\.event))
         list.openAlerts = alerts.filter { !$0.isEnded }.map(\.event)
-        list.unseenAlerts = alerts.filter { !$0.isEnded && !$0.isSeen }.map(\.event)
+        list.unseenAlerts = alerts.filter(\.isUnread).map(\.event)
         list.lastAlert = alerts.last?.number
         return list
     }

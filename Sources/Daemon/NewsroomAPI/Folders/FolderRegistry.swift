@@ -15,6 +15,7 @@ final class FolderRegistry: Sendable {
     private let home: HomeLocation
     private let contents = Mutex(Contents())
     private let declined: DeclinedFolders
+    private let alertFile: AlertFile
     let alerts: FileAlerts
     let reminders = Mutex(Reminders())
 
@@ -22,6 +23,16 @@ final class FolderRegistry: Sendable {
         self.alerts = alerts
         self.home = home
         declined = DeclinedFolders(of: home)
+        alertFile = AlertFile(of: home)
+        alerts.restore(alertFile.contents)
+    }
+
+    /// Ends the expired alerts, and stores the unread losses. On a full disk they stay in memory.
+    func storeAlerts(at now: Timestamp) async {
+        await runOffLoop { [alerts, alertFile] in
+            if !alerts.stored.alerts.isEmpty { alerts.endLosses(before: alertFile.expiry(at: now)) }
+            try? alertFile.store(alerts)
+        }
     }
 
     func set(_ name: String, isDeclined: Bool) throws(APIError) {

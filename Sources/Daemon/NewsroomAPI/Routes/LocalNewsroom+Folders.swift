@@ -9,7 +9,7 @@ extension LocalNewsroom {
     /// The routes about folders, most of which the watcher uses.
     var folderRoutes: [Route] {
         [
-            Route(.get, "/v1/folders") { _ in await node.read { folders.list(in: $0) } },
+            Route(.get, "/v1/folders") { _ in await listFolders() },
             Route(.post, "/v1/folders") { try await report($0.decode(FoldersRequest.self)) },
             Route(.post, "/v1/folders/declined") { try await choose($0.decode(FolderChoice.self)) },
             Route(.post, "/v1/folders/alerts") { try await show($0.decode(FileAlert.self)) },
@@ -48,6 +48,16 @@ extension LocalNewsroom {
         evidence.isConnectedOrAlone = true
         folders.reminders.withLock { $0.checkFolders(evidence.verdict, at: state.now.monotonic) }
             .map(publish)
+    }
+
+    func storeAlerts() async {
+        let now = await node.read { Views(state: $0).timestamp($0.now.wall) }
+        await folders.storeAlerts(at: now)
+    }
+
+    private func listFolders() async -> FolderList {
+        await storeAlerts()
+        return await node.read { folders.list(in: $0) }
     }
 
     private func publish(_ event: Event) {
@@ -100,12 +110,13 @@ extension LocalNewsroom {
             "editorText", alert.editorText, NewsroomAPILimits.fileAlertBytes)
         let article = try id(alert.article)
         let session = try sessionID(alert.session)
-        return await node.read { state in
+        let event = await node.read { state in
             let views = Views(state: state)
             let event = Event(alert.event, "\(text)", of: "\(article)") {
                 $0.lock = views.lock(of: article)
                 $0.session = session?.description
                 $0.conflict = alert.conflict
+                $0.keptVersion = alert.keptVersion
                 $0.at = views.timestamp(state.now.wall)
                 $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }
@@ -116,10 +127,11 @@ extension LocalNewsroom {
                     holdersWrite: alert.holdersWrite)
             }
             if let overwrite, folders.alerts.update(with: event, overwrite) { return event }
-            folders.alerts.add(
-                event, overwrite: overwrite, endsWhenRead: alert.endsWhenRead == true)
+            folders.alerts.add(event, overwrite: overwrite, from: alert)
             publish(event)
             return event
         }
+        await storeAlerts()
+        return event
     }
 }

@@ -54,7 +54,11 @@ extension LocalNewsroom {
 
     func markSeen(_ request: SeenRequest) async throws(APIError) -> SeenNotices {
         let ids = try request.notices.map(noticeID)
-        request.alertsThrough.map(folders.alerts.markSeen)
+        if request.alertsThrough != nil || request.alerts != nil {
+            let numbers = Set(request.alerts ?? [])
+            folders.alerts.markSeen { $0 <= request.alertsThrough ?? 0 || numbers.contains($0) }
+            await storeAlerts()
+        }
         let seen = try await ask(.see(ids)) { reply, _ -> [StampID] in
             guard case .seen(let ids) = reply else { return [] }
             return ids

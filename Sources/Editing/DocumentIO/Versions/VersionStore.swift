@@ -12,7 +12,7 @@ public struct VersionStore: Sendable {
     /// How much is kept.
     public struct Limits: Codable, Hashable, Sendable {
         /// Days until a version is deleted.
-        public var days = 14
+        public var days = BylineClient.Limits.versionDays
         /// The size of all versions together, in MiB. The oldest go first.
         public var totalMiB = 1_024
         /// The size of the largest file that is copied, in MiB.

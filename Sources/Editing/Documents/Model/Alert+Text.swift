@@ -19,6 +19,8 @@ extension FileAlert {
         editorText = alert.text(about: article, words)
         writer = alert.writer
         if alert.asksToReload { endsWhenRead = true }
+        if alert.recurs { recurs = true }
+        if case .replacedUnread = alert { keptVersion = true }
     }
 }
 

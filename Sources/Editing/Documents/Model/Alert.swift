@@ -68,6 +68,14 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
+    /// Whether it is about a change, and a restarted watcher finds its cause again.
+    package var recurs: Bool {
+        switch self {
+        case .conflict, .openedElsewhere: true
+        default: false
+        }
+    }
+
     /// The ``FileAlert/writer`` of an overwrite; nil for any other alert.
     package var writer: String? {
         switch self {

@@ -15,13 +15,14 @@ final class HolderAlerts {
 
     func add(
         for lock: Lock, in newsroom: NewsroomMirror.View, writer: String? = nil,
-        text: (Wording) -> String
+        recurs: Bool = false, text: (Wording) -> String
     ) {
         var alert = FileAlert(
             .fileChanged, article: lock.article,
             text: text(Wording(terminalAbout: lock.article, now: .now)).withoutControls)
         alert.editorText = text(newsroom.wording(about: lock.article))
         alert.writer = writer
+        if recurs { alert.recurs = true }
         if !lock.holder.isSelf {
             alert.translations = Language.all.reduce(into: [String: String]()) {
                 $0[$1.code] = text(newsroom.wording(about: lock.article, in: $1.code))

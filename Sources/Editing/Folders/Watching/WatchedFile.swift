@@ -113,7 +113,7 @@ final class WatchedFile {
             let alert = outside?.openings.alert(
                 about: folder.outsideMarkers(of: path), isGuest: !lock.holder.isSelf)
         else { return }
-        context.holderAlerts.add(for: lock, in: context.newsroom) {
+        context.holderAlerts.add(for: lock, in: context.newsroom, recurs: alert.recurs) {
             alert.text(about: lock.article, $0)
         }
     }

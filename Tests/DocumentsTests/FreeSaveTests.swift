@@ -18,7 +18,7 @@ import Testing
             storage, [adas, .unmarked], bothOpen, ada(.type, .save, .close),
             grace(.type, .saveAnyway))
         #expect(result.texts(of: 0).map { $0.contains("over your version") } == [true])
-        #expect(result.texts(of: 1).map { $0.contains("may have replaced") } == [true])
+        #expect(result.texts(of: 1).map { $0.contains("lacks the changes") } == [true])
         #expect(result.versions[0].contains(1) && result.holder == nil)
     }
 
@@ -39,13 +39,51 @@ import Testing
         #expect(result.texts(of: 1).map { $0.contains("saved") && $0.contains("reload") } == [true])
     }
 
-    @Test(arguments: storages, [Scenario.Act.reload, .backUp])
-    func `any read of the newer text prevents the alarm`(
-        storage: Scenario.Storage, read: Scenario.Act
-    ) {
+    @Test(arguments: storages)
+    func `a reload of the newer text prevents the alarm`(storage: Scenario.Storage) {
         let result = play(
-            storage, programs, bothOpen, ada(.type, .save), grace(read, .type, .saveAnyway))
+            storage, programs, bothOpen, ada(.type, .save), grace(.reload, .type, .saveAnyway))
         #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
+    }
+
+    /// Returns how many alerts each editor gets while both machines have a search indexer.
+    private func alerts(selfReloading: [Int] = [], _ parts: [Step]...) -> [Int] {
+        var scenario = Scenario(.syncthing, programs, parts.flatMap(\.self))
+        scenario.indexed = [0, 1]
+        scenario.selfReloading = selfReloading
+        let run = DocumentRun(scenario)
+        #expect(run.violation?.text == nil)
+        return run.result.alerts.map(\.count)
+    }
+
+    @Test(arguments: [Scenario.Act.type, .cut])
+    func `an indexer does not hide that an old window lacks an addition or a cut`(edit: Scenario.Act)
+    {
+        #expect(alerts(bothOpen, ada(edit, .save), grace(.type, .saveAnyway)) == [1, 1])
+    }
+
+    @Test(arguments: storages)
+    func `a backup's read does not hide the overwrite`(storage: Scenario.Storage) {
+        let result = play(
+            storage, programs, bothOpen, ada(.type, .save), grace(.backUp, .type, .saveAnyway))
+        #expect(result.alerts.map(\.count) == [1, 1])
+    }
+
+    @Test func `a third machine that fetches the text does not hide the overwrite`() {
+        let result = play(
+            .syncthing, programs + [.unmarked], bothOpen, steps(2, [.lid], 0), ada(.type, .save),
+            steps(2, [.lid], 25_000), grace(.type, .saveAnyway))
+        #expect(result.alerts.map(\.count) == [1, 1, 0])
+    }
+
+    @Test func `cutting the last of several new paragraphs alarms nobody`() {
+        let paragraphs = ada(.open, .type, .save) + ada(.type, .save) + ada(.type, .save)
+        #expect(alerts(paragraphs, grace(.open, .cut, .save)) == [0, 0])
+        #expect(alerts(selfReloading: [1], bothOpen, paragraphs, grace(.cut, .save)) == [0, 0])
+    }
+
+    @Test func `cutting all that a colleague has added to a possible base alarms both`() {
+        #expect(alerts(bothOpen, ada(.type, .save), grace(.reload, .cut, .save)) == [1, 1])
     }
 
     @Test(arguments: storages)

@@ -1008,7 +1008,7 @@ paths:
         - `base`: the revision that the new text was made from, if that is known.
         - `replaced`: after a save from a stale window, the revision that it has overwritten.
 
-        `byline-folder/replaced` says that the sender's editor has saved a free article over a text that no process on her machine had read. A watcher that has kept that text as its editor's save warns her. It is repeated for 30 days, and exists since 0.17.0. Its payload has:
+        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns her, once. It is repeated for 30 days, and exists since 0.17.0. Its payload has:
 
         - `article`: the article's id.
         - `revision`: the replaced text's revision.
@@ -1292,6 +1292,8 @@ components:
         mode: { type: string, examples: [share, copy] }
         state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
         unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` is missing or has no valid name. Since 0.16.0' }
+        limitation: { type: [string, 'null'], description: 'A sentence on why saves without a marker are not kept here, or their overwrites not reported; absent if both work. It is no warning. Since 0.18.0' }
+        editorLimitation: { type: [string, 'null'], description: 'The `limitation` in the editor''s language. Since 0.18.0' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }

@@ -19,11 +19,15 @@ package enum FolderLimits {
     /// How long a copied file is spared by pruning, so that its process can make it a version.
     static let captureGrace = Duration.seconds(60)
     /// A larger save without a marker is the first version to go when the room runs out.
-    static let largeFreeSave: Int64 = 1 << 20
+    package static let largeFreeSave: Int64 = 1 << 20
     /// The documents whose reads wait for the watcher. Beyond that, any text may have been read.
     package static let queuedReads = 4_096
     /// The batches of reads that are taken from the kernel at once: several times its queue.
     package static let readBatches = 256
+    /// The files that are remembered as being read right now.
+    package static let streamedFiles = 64
+    /// How long the kernel collects the reads of a file that is being streamed, such as a film.
+    package static let streamPause = Duration.milliseconds(500)
     /// How often the watcher tries to take reads and writes up to the same moment.
     package static let catchUpRounds = 8
     /// The newest files of a folder that the board lists.
@@ -34,6 +38,8 @@ package enum FolderLimits {
     static let resolutions = Duration.seconds(30 * 86_400)
     /// The replaced texts of one article that are announced again.
     static let replacedTexts = 8
+    /// The colleagues' messages about one article that are remembered: those of eight members.
+    static let othersReplacedTexts = 8 * replacedTexts
     package static let resolutionPause = Duration.seconds(3_600)
     /// Warnings of one folder that are shown.
     package static let warnings = 8

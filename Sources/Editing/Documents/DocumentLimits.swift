@@ -15,11 +15,26 @@ package enum DocumentLimits {
     static let followedFiles = 200
     /// More documents than this, written together, are a script's work and not an editor's saves.
     static let bulkChange = 3
+    /// The same for exports and photos, of which one command often writes several.
+    static let bulkExport = 10
+    /// The words of a larger file are not compared.
+    package static let comparedBytes = 1 << 20
+    /// The memory for the phrases of one folder's followed documents.
+    static let phraseBytes = 16 << 20
+    /// The possible bases that a followed document keeps in addition to its first.
+    static let latestBases = 3
+    /// A change that adds this many phrases more than it removes has extended the text. Replacing a
+    /// word or two adds fewer.
+    static let addedPhrases = 5
     /// More documents than this, read together, are a backup or a search and not opened by her.
     static let burstOfReads = 10
 
     /// A write without a marker is judged once the file has been unchanged for this long.
     static let quietSave = Duration.seconds(2)
+    /// A read this soon after a text has arrived is taken for a search indexer's.
+    static let indexing = Duration.seconds(3)
+    /// A read this shortly before a download is taken for the sync tool's.
+    static let readBeforeDownload = Duration.seconds(2)
     /// Of the saves without a marker in this time, only the first and the last stay as versions.
     static let autosaves = Duration.seconds(60)
     /// A file must be unchanged for this long before it is read: a save takes several steps.

@@ -51,6 +51,8 @@ package struct Scenario: Hashable, Sendable {
         case revert
         /// Accepts the merge that Byline offers.
         case merge
+        /// Deletes the last paragraph.
+        case cut
     }
 
     package struct Step: Hashable, Sendable {
@@ -75,6 +77,10 @@ package struct Scenario: Hashable, Sendable {
     package var timing: UInt64 = 1
     /// How long a window takes to report a save that it has written.
     package var windowReportDelay: Duration?
+    /// The machines on which a search indexer reads each text within a second of its arrival.
+    package var indexed: [Int] = []
+    /// The machines whose program reloads an unchanged window by itself, as ReText does.
+    package var selfReloading: [Int] = []
 
     package init(_ storage: Storage, _ programs: [Program], _ steps: [Step]) {
         self.storage = storage
@@ -83,7 +89,7 @@ package struct Scenario: Hashable, Sendable {
     }
 
     private static let undrawnActs: [Act] = [
-        .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge,
+        .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge, .cut,
     ]
 
     /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.
@@ -147,7 +153,8 @@ extension Scenario {
         let others: [Act] = [
             .reload, .backUp, .sed, .take, .release, .pull, .lid, .restartWatcher, .restartDaemon,
         ]
-        let choices = work + work + others.filter { _ in pick([true, false]) }.map { [$0] }
+        let rare = others.map { [$0] } + [[.cut, .saveAnyway]]
+        let choices = work + work + rare.filter { _ in pick([true, false]) }
         let programs =
             [.unmarked]
             + (0..<pick([1, 1, 2])).map { _ in pick([Program.unmarked, .unmarked, .vim]) }
@@ -158,6 +165,8 @@ extension Scenario {
             }
         }
         self.init(pick([.syncthing, .syncthing, .nfs, .nfs, .git, .smb]), programs, steps)
+        indexed = programs.indices.filter { _ in pick([true, false]) }
+        selfReloading = programs.indices.filter { _ in pick([true, false, false, false]) }
         timing = seed
     }
 
@@ -212,6 +221,7 @@ extension Scenario: CustomStringConvertible {
         return
             ([head] + lines + [
                 "])", "scenario.isQuorum = \(isQuorum)", "scenario.timing = \(timing)",
+                "scenario.indexed = \(indexed)", "scenario.selfReloading = \(selfReloading)",
             ])
             .joined(separator: "\n")
     }

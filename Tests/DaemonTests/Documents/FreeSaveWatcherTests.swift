@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 /// Real watchers and the kernel's events, for programs that leave no marker.
@@ -33,9 +34,13 @@ import Testing
     private func deliverAdasSave() async throws {
         try await run("cat story.md", on: grace)
         try await run("echo Ada. > story.md", on: ada)
+        try await deliver("story.md", from: ada, to: grace)
+    }
+
+    private func deliver(_ file: String, from source: TestDesk, to target: TestDesk) async throws {
         // Syncthing reads the old file first.
-        try grace.sh("cat story.md")
-        try grace.download("story.md", from: ada)
+        try target.sh("cat \(file)")
+        try target.download(file, from: source)
         await office.watch(ada, grace)
     }
 
@@ -49,7 +54,7 @@ import Testing
         try await deliverAdasSave()
         try await run(save, on: grace)
         try await run("echo Again. > story.md", on: grace)
-        #expect(grace.alerts.map { $0.text.contains("may have replaced") } == [true])
+        #expect(grace.alerts.map { $0.text.contains("lacks the changes") } == [true])
         #expect(ada.alerts.map { $0.text.contains("Grace") } == [true])
         #expect(kept(on: ada) == ["saved Ada.", "replaced Ada."])
         #expect(try await office.ada.client.locks().isEmpty)
@@ -70,10 +75,12 @@ import Testing
     }
 
     @Test(arguments: [
-        "touch story.md", "rm story.md; echo Git. > story.md", "echo New. > new.md",
-        "mv story.md new.md", "for n in a b c story; do echo Bulk. > $n.md; done",
+        "touch story.md", "rm story.md; echo Git. > story.md", "touch new.md",
+        "printf 'a\\0' > new.md", "for n in a b c new; do echo New. > $n.md; done",
+        "mv story.md new.md", "for n in a.txt b.txt c.txt story.md; do echo Bulk. > $n; done",
     ])
     func `other changes are no saves`(script: String) async throws {
+        try await run("for n in a b c; do touch $n.txt; done", on: grace)
         try await deliverAdasSave()
         try await run(script, on: grace)
         #expect(kept(on: grace) + kept(on: grace, "Articles/new.md") == [])
@@ -95,5 +102,84 @@ import Testing
         try await run("grep -r 7 old", on: grace)
         try await run("echo Grace. > story.md", on: grace)
         #expect(grace.alerts.count == 1)
+    }
+
+    @Test(arguments: [
+        "for n in 1 2 3 4 5; do echo Photo. > $n.jpg; done",
+        "for n in 1 2 3 4 5; do echo Note. > .part; mv .part $n.txt; done",
+        "mkdir old; cd old; seq 4500 | xargs touch; cd ..; sleep 1",
+    ])
+    func `a save is kept beside new files, and before a search through them`(others: String)
+        async throws
+    {
+        try ada.sh("echo Ada. > story.md; \(others)")
+        await ada.look()
+        try await run("grep -r Ada .", on: ada)
+        #expect(kept(on: ada) == ["saved Ada."])
+    }
+
+    @Test(arguments: ["echo New. > new.md", "echo New. > .out; mv .out new.md"])
+    func `the first save of a new text is kept`(save: String) async throws {
+        try await run(save, on: ada)
+        #expect(kept(on: ada, "Articles/new.md") == ["saved New."])
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `an indexer's read does not hide the overwrite`() async throws {
+        try await run("cat story.md", on: grace)
+        try await run("echo Ada adds a whole new sentence. >> story.md", on: ada)
+        try grace.download("story.md", from: ada)
+        try await run("cat story.md", on: grace)
+        try await run("echo One. Grace replies. > story.md", on: grace)
+        #expect(grace.alerts.count == 1 && ada.alerts.map(\.keptVersion) == [true])
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `each overwrite alarms both, also within two minutes`() async throws {
+        try await deliverAdasSave()
+        try await run("echo Grace. > story.md", on: grace)
+        try await deliver("story.md", from: grace, to: ada)
+        try await run("cat story.md; echo Ada again. > story.md", on: ada)
+        try await deliver("story.md", from: ada, to: grace)
+        try await run("echo Grace again. > story.md", on: grace)
+        #expect(grace.alerts.count == 2 && ada.alerts.count == 2)
+    }
+
+    @Test func `a text that she saves after its overwrite was not hers`() async throws {
+        let revision = Array("Linus.\n".utf8).revision
+        let message = ReplacedText(article: story, revision: revision, at: .now)
+        _ = try await office.grace.client.emit(ReplacedText.actionType, message)
+        await office.watch(ada, grace)
+        try await run("echo Linus. > story.md", on: ada)
+        let restarted = try await TestDesk(office.ada, .copy)
+        await office.watch(restarted)
+        #expect(kept(on: ada) == ["saved Linus."] && restarted.alerts.isEmpty)
+    }
+
+    @Test func `an export over a colleague's is kept, and alarms nobody`() async throws {
+        for desk in [ada, grace] { try await run("echo %PDF 0 > a.pdf; cat a.pdf", on: desk) }
+        try await run("echo %PDF Ada > a.pdf", on: ada)
+        try await deliver("a.pdf", from: ada, to: grace)
+        try await run("echo %PDF Grace > a.pdf", on: grace)
+        #expect(kept(on: grace, "Articles/a.pdf") == ["saved %PDF Grace"])
+        #expect(ada.alerts.isEmpty && grace.alerts.isEmpty)
+    }
+
+    @Test func `autosaves of a large file stay within the limit of versions`() async throws {
+        try await run("head -c 2000000 /dev/zero > large.dat", on: ada)
+        for _ in 1...8 { try await run("echo line >> large.dat", on: ada) }
+        #expect(Files.names(in: ada.machine.home.state + "/versions/objects").count == 2)
+    }
+
+    @Test func `a folder says why its saves are not kept, and stays protected`() async throws {
+        let linus = try await office.join("Linus")
+        let share = try await TestDesk(linus, .share)
+        await office.watch(share)
+        let report = try #require(try await linus.client.folders().folders.first)
+        #expect(report.state == .watched && report.warnings.isEmpty)
+        let sentence = try #require(report.limitation)
+        #expect(sentence.hasPrefix("In Articles, saves without a marker are not kept"))
+        try await linus.byline("folder list", saying: sentence)
+        try await linus.byline("folder add \(share.root) --share", saying: sentence)
     }
 }

@@ -96,9 +96,9 @@ def overwrite(ada, grace):
     grace.append(" Grace's reply.")
     grace.save()
     lost = revision(f"{DRAFT} Ada's sentence.")
-    grace.notifications.sees("Grace is told", lambda one: "may have replaced a newer text" in one.text)
+    grace.notifications.sees("Grace is told", lambda one: "lacks the changes that arrived" in one.text)
     told = ada.notifications.sees("Ada is told", lambda one: "over your version" in one.text)
-    assert "Grace" in told.text and lost[:8] in told.text, told
+    assert "Grace" in told.text and "Earlier versions" in told.text, told
     assert (lost, "replaced") in ada.versions(), ada.versions()
     ada.receives_text_of(grace)
     assert [len(desk.notifications.shown) for desk in (ada, grace)] == [1, 1]

@@ -144,7 +144,7 @@ class Installed(unittest.TestCase):
             echo grace >.syncthing.story.md.tmp; mv .syncthing.story.md.tmp story.md; sleep 4
             echo ada >story.md""")
         log = "journalctl --quiet _SYSTEMD_USER_UNIT=byline-folders.service"
-        eventually("Ada is warned", lambda: "may have replaced a newer text" in root(log))
+        eventually("Ada is warned", lambda: "lacks the changes that arrived" in root(log))
 
     def test_another_prefix_leaves_the_running_daemon_alone(self):
         root("/opt/download/install")

@@ -123,6 +123,11 @@ public struct FolderReport: Codable, Hashable, Sendable {
     public var state: FolderState?
     /// True if it is unavailable because its `.byline` is missing or has no valid name.
     public var unnamed: Bool?
+    /// A sentence on why saves without a marker are not kept here, or their overwrites not
+    /// reported. It is information, and no warning. Nil if both work, and before 0.18.0.
+    public var limitation: String?
+    /// The ``limitation`` in the editor's language.
+    public var editorLimitation: String?
 
     /// Creates the report of an empty folder.
     public init(name: String, path: String, mode: FolderMode) {

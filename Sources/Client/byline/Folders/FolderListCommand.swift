@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import DocumentIO
+internal import Folders
 
 struct FolderListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -32,10 +33,7 @@ struct FolderListCommand: AsyncParsableCommand {
         let reports = isWatching ? list?.folders ?? [] : []
         let folders =
             settings.folders.map { entry in
-                reports.first { $0.path == entry.path }
-                    ?? FolderReport(
-                        name: entry.folder?.name ?? "", path: entry.path,
-                        mode: entry.mode)
+                reports.first { $0.path == entry.path } ?? report(of: entry, in: location)
             } + reports.filter { report in !settings.folders.contains { $0.path == report.path } }
         let alerts = list?.alerts ?? []
         if daemon.json {
@@ -56,13 +54,21 @@ struct FolderListCommand: AsyncParsableCommand {
             })
         let now = Clock.now()
         try Output.lines(
-            folders.flatMap(\.openOutside).map(\.sentence)
+            folders.compactMap(\.limitation) + folders.flatMap(\.openOutside).map(\.sentence)
                 + (list?.openAlerts ?? alerts).map {
                     "\($0.at?.minute(now: now) ?? "")  \($0.text)"
                 })
         for warning in folders.flatMap(\.warnings) + outages(isWatching, list != nil, location) {
             Output.error("byline: warning: \(warning)")
         }
+    }
+
+    /// Describes a folder that no watcher reports on.
+    private func report(of entry: FolderSettings.Entry, in home: HomeLocation) -> FolderReport {
+        var report = FolderReport(
+            name: entry.folder?.name ?? "", path: entry.path, mode: entry.mode)
+        report.limitation = FolderLimitation.sentence(about: entry, in: home)
+        return report
     }
 
     private func outages(_ hasWatcher: Bool, _ hasDaemon: Bool, _ home: HomeLocation) -> [String] {

@@ -122,8 +122,11 @@ extension Diagnosis {
 
     private var foldersOutcome: Outcome {
         let count = seen.folders.count
-        return count == 0
-            ? (.skipped, "none is added") : (.ok, "\(Self.counted(count, "folder")) available")
+        guard count > 0 else { return (.skipped, "none is added") }
+        let available = "\(Self.counted(count, "folder")) available"
+        let limitations = seen.view?.folders.compactMap(\.limitation) ?? []
+        guard !limitations.isEmpty else { return (.ok, available) }
+        return (.ok, "\(available). \(limitations.joined(separator: " "))")
     }
 
     private static func counted(_ count: Int, _ noun: String) -> String {

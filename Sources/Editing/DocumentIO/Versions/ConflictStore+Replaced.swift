@@ -2,7 +2,7 @@ package import BylineClient
 package import Documents
 internal import FoundationEssentials
 
-/// Tells colleagues of texts that were replaced unread. An action lasts only a day, so it is
+/// Tells colleagues of texts that were overwritten. An action lasts only a day, so it is
 /// repeated for the machines that have been off.
 extension ConflictStore {
     /// Stores a message for the next ``synchronizeReplaced(through:)``.
@@ -26,16 +26,27 @@ extension ConflictStore {
         return actions
     }
 
-    /// Records that the editor is told of a member's message, and returns whether it is new.
-    package func markTold(of text: ReplacedText, by member: String) -> Bool {
-        var isNew = true
+    /// Records a member's message, and returns whether to tell the editor of it.
+    ///
+    /// A message is judged only once, although it is repeated. For example, Grace overwrites
+    /// Linus's text, and Ada then saves that text back. Grace has not overwritten Ada's save.
+    ///
+    /// - Parameter isOwnSave: whether the editor has saved the replaced text.
+    package func record(_ text: ReplacedText, by member: String, isOwnSave: Bool) -> Bool {
+        var isNews = isOwnSave
         _ = try? edit([text.article]) {
+            let others = $0[0].othersReplaced ?? []
             var told = $0[0].toldOfReplaced ?? [:]
-            if let last = told[member], last >= text.at { return isNew = false }
-            told[member] = text.at
-            $0[0].toldOfReplaced = told
+            let wasTold = told[member].map { $0 >= text.at } ?? false
+            guard !wasTold, !others.contains(text) else { return isNews = false }
+            if isOwnSave {
+                told[member] = text.at
+                $0[0].toldOfReplaced = told
+            } else {
+                $0[0].othersReplaced = others.suffix(FolderLimits.othersReplacedTexts - 1) + [text]
+            }
         }
-        return isNew
+        return isNews
     }
 }
 

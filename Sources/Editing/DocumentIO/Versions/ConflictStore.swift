@@ -15,10 +15,12 @@ package struct ConflictStore: Sendable {
         var announced: [Resolution]?
         /// The time of the last resolution of each member that has been applied.
         var heard: [String: Timestamp]?
-        /// The texts that this editor has replaced unread, for the colleagues who are away.
+        /// The texts that this editor has overwritten, for the colleagues who are away.
         var replaced: [ReplacedText]?
         /// The time of each member's last ``ReplacedText`` of which this editor has been told.
         var toldOfReplaced: [String: Timestamp]?
+        /// The colleagues' messages about texts that this editor had not saved when they came.
+        var othersReplaced: [ReplacedText]?
 
         /// The conflict file of a text: beside the article, or else where the article was.
         package func conflictFile(of text: ConflictText) -> String? {

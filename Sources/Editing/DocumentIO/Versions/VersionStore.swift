@@ -75,8 +75,8 @@ public struct VersionStore: Sendable {
         var stem = name.dropLast(own.count)
         while stem.utf8.count + suffix.utf8.count > 220, !stem.isEmpty { stem = stem.dropLast() }
         let paths = (1...).lazy.map { number in
-            let label = "restored-\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
-            return Path.join(directory, "\(stem).\(label)\(suffix)")
+            let label = "\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
+            return Path.join(directory, "\(stem)\(FileName.restoredMark)\(label)\(suffix)")
         }
         let path = paths.first { FileStamp($0) == nil } ?? document
         let mode =
@@ -220,6 +220,9 @@ public struct VersionStore: Sendable {
             !conflicts.all.contains(where: { $0.conflict.neededRevisions.contains(revision) })
         else { return }
         unlink(version.path)
+        // Pruning would spare the new object for a minute, and autosaves could fill the disk. Other
+        // versions of that content have links of their own.
+        unlink(Path.join(objects, version.digest))
     }
 
     /// The version of a text that this editor has saved.

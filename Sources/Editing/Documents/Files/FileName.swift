@@ -9,6 +9,18 @@ package enum FileName {
         return name.between("", ".tmp") == nil && name != "4913"
     }
 
+    /// Whether a name or path is that of an export or a photo, which people replace unread.
+    static func isExport(_ name: String) -> Bool {
+        ["pdf", "png", "jpg", "jpeg", "gif", "webp"].contains(name.fileExtension)
+    }
+
+    /// What precedes the revision in the name of a copy that Byline has restored.
+    package static let restoredMark = ".restored-"
+
+    static func isRestoredCopy(_ path: String) -> Bool {
+        path.split(separator: "/").last?.contains(restoredMark) ?? false
+    }
+
     /// Whether this names a temporary file into which Syncthing or Nextcloud downloads.
     package static func isDownload(_ name: String) -> Bool {
         if name.hasPrefix(".syncthing.") || name.hasPrefix("~syncthing~") { return true }

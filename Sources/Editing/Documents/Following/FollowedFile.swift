@@ -1,14 +1,40 @@
 internal import BylineClient
 
-/// A text that has come from elsewhere, and that no process on this machine has read.
-struct UnreadText: Hashable, Sendable {
+/// A text that a followed document has had.
+struct FollowedText: Sendable {
     let revision: String
     let size: Int64
+    /// When it came from another machine; nil if it was written here, or was there from the start.
+    let arrived: Timestamp?
+    var phrases: Phrases?
+}
+
+/// A text from another machine, and what was known about it when a write began to replace it.
+struct ArrivedText: Sendable {
+    let text: FollowedText
     let arrived: Timestamp
+    /// Whether no process on this machine had read it.
+    let isUnread: Bool
+    /// The phrases of the texts that a window on this machine may have shown.
+    let bases: [Phrases]
+
+    /// Whether a save with these phrases lacks this text's changes from any possible base.
+    func isUndone(by save: Phrases?) -> Bool {
+        guard let save, let replaced = text.phrases else { return false }
+        return bases.contains { save.undoesChanges(from: $0, to: replaced) }
+    }
 }
 
 /// A document that a process on this machine has read or saved, and so may have open.
 struct FollowedFile: Sendable {
+    /// A write on this machine whose text the next look finds.
+    enum PendingWrite {
+        /// The editor's own save, after which no window shows an earlier text.
+        case save
+        /// Any other write, such as a script's. Her window may still show an earlier text.
+        case other
+    }
+
     /// The latest kept saves, with no other text between them.
     private struct Run {
         /// When the latest save that stays was kept.
@@ -19,59 +45,111 @@ struct FollowedFile: Sendable {
     }
 
     var lastUse: Duration
-    /// The file's stamp when it was last hashed.
-    private(set) var stamp: FileStamp?
-    private(set) var unread: UnreadText?
     /// The start of the last tenure for which a claim by hand was checked.
     var checkedTenure: Timestamp?
-    private var revision: String?
+    /// The file's stamp when it was last hashed.
+    private(set) var stamp: FileStamp?
+    private var current: FollowedText?
+    /// The texts that a window here may show: the first, and then the latest.
+    private var bases: [FollowedText] = []
     /// The last text that a process here has, or may have, read or written.
     private var knownRevision: String?
-    /// Whether a process may have the text that the next look finds.
-    private var mayBeKnown = true
+    /// Whether a process may have read the text that the next look finds.
+    private var mayBeRead = true
+    private var pendingWrite: PendingWrite?
+    private(set) var hasDroppedPhrases = false
     private var run: Run?
 
     init(at now: Duration) { lastUse = now }
 
-    /// Records that a process here may have the file's text, whichever text that is by now.
-    mutating func markKnown() {
-        unread = nil
-        knownRevision = revision
-        mayBeKnown = true
+    var hasBase: Bool { !bases.isEmpty }
+
+    /// The file's text, if it has come from another machine.
+    var arrival: ArrivedText? {
+        guard let current, let arrived = current.arrived else { return nil }
+        return ArrivedText(
+            text: current, arrived: arrived, isUnread: current.revision != knownRevision,
+            bases: bases.compactMap(\.phrases))
     }
 
-    /// Records that another text has just come, so that earlier reads were of the old one.
-    mutating func markArrival() { mayBeKnown = false }
+    /// The memory that the phrases of its texts take.
+    var phraseBytes: Int {
+        let earlier = bases.filter { $0.revision != current?.revision }
+        return (earlier + [current].compactMap(\.self)).reduce(0) { $0 + ($1.phrases?.byteCount ?? 0) }
+    }
 
-    mutating func markUnchanged() { mayBeKnown = false }
+    /// Records that a process here may have read the file's text, whichever text that is by now.
+    mutating func markRead() {
+        knownRevision = current?.revision
+        mayBeRead = true
+    }
 
-    mutating func see(_ new: FileContent, at now: ClockReading) {
-        defer { mayBeKnown = false }
-        stamp = new.stamp
-        guard exchange(&revision, with: new.revision) != new.revision else { return }
-        if run?.lastRevision != new.revision { run = nil }
-        guard !mayBeKnown, let knownRevision, knownRevision != new.revision, let stamp else {
-            return markKnown()
+    /// Records that the reads so far were not of a text that a later look finds.
+    mutating func closeReads() { mayBeRead = false }
+
+    /// Records that a look has found the file unchanged.
+    mutating func markUnchanged() {
+        mayBeRead = false
+        pendingWrite = nil
+    }
+
+    mutating func markWritten(by write: PendingWrite) { pendingWrite = write }
+
+    /// Records that a window here may show the file's text.
+    mutating func addBase() {
+        guard let current, bases.first?.revision != current.revision else { return }
+        let later = bases.dropFirst().filter { $0.revision != current.revision } + [current]
+        bases = bases.prefix(1) + later.suffix(DocumentLimits.latestBases)
+    }
+
+    mutating func dropPhrases() {
+        guard phraseBytes > 0 else { return }
+        current?.phrases = nil
+        for index in bases.indices { bases[index].phrases = nil }
+        hasDroppedPhrases = true
+    }
+
+    /// Has the next look read the file, even if it is unchanged.
+    mutating func forgetStamp() { stamp = nil }
+
+    mutating func see(_ new: FollowedFiles.Reading, at now: ClockReading) {
+        defer { markUnchanged() }
+        let revision = new.content.revision
+        stamp = new.content.stamp
+        hasDroppedPhrases = false
+        for index in bases.indices where bases[index].revision == revision {
+            bases[index].phrases = new.phrases
         }
-        unread = UnreadText(
-            revision: new.revision, size: stamp.size, arrived: Timestamp(since1970: now.wall))
+        if current?.revision == revision, pendingWrite != .save {
+            current?.phrases = new.phrases
+            return
+        }
+        if run?.lastRevision != revision { run = nil }
+        let isFromElsewhere = current != nil && pendingWrite == nil
+        current = FollowedText(
+            revision: revision, size: stamp?.size ?? 0,
+            arrived: isFromElsewhere ? Timestamp(since1970: now.wall) : nil, phrases: new.phrases)
+        if mayBeRead || !isFromElsewhere { knownRevision = revision }
+        if pendingWrite == .save { bases = [] }
+        if pendingWrite != nil { addBase() }
     }
 
     /// Records this editor's save, and returns the revision of an autosave that it makes obsolete.
-    mutating func save(_ new: FileContent, at now: ClockReading) -> String? {
+    mutating func save(_ new: FollowedFiles.Reading, at now: ClockReading) -> String? {
+        let revision = new.content.revision
         let earlier = run
-        markKnown()
+        markWritten(by: .save)
         see(new, at: now)
         lastUse = now.monotonic
         guard var earlier else {
-            run = Run(anchor: now.monotonic, lastRevision: new.revision, isLastThin: false)
+            run = Run(anchor: now.monotonic, lastRevision: revision, isLastThin: false)
             return nil
         }
-        guard earlier.lastRevision != new.revision else { return nil }
+        guard earlier.lastRevision != revision else { return nil }
         let isSoon = now.monotonic - earlier.anchor < DocumentLimits.autosaves
         let obsolete = isSoon && earlier.isLastThin ? earlier.lastRevision : nil
         if !isSoon { earlier.anchor = now.monotonic }
-        run = Run(anchor: earlier.anchor, lastRevision: new.revision, isLastThin: isSoon)
+        run = Run(anchor: earlier.anchor, lastRevision: revision, isLastThin: isSoon)
         return obsolete
     }
 }

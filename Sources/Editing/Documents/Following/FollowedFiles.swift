@@ -1,20 +1,29 @@
 package import BylineClient
 
-/// Keeps the saves of one folder's free documents, and reports those that replaced an unread text.
+/// Keeps the saves of one folder's free documents, and reports those that overwrite a colleague's.
 ///
-/// Most desktop programs leave no marker, so Byline cannot lock for them. But a program cannot have
-/// a text that nobody on this machine has read. For example, Grace opens an article, and Ada's save
-/// then arrives. If Grace saves before any process here has read that text, her window lacked it.
+/// Most desktop programs leave no marker, so Byline cannot lock for them. For example, Grace opens
+/// an article, Ada's save then arrives, and Grace saves her old window. Either of two tests shows
+/// that overwrite:
 ///
-/// Doubt is silent: a backup's read or a missed event can cost an alarm, but never causes one.
-/// Nothing here makes a claim or records a revision. All paths are relative to the folder.
+/// - No process on Grace's machine has read Ada's text. Any reader defeats this test, such as a
+///   search indexer, but it works for every format.
+/// - Grace's save lacks the words that Ada has changed since a *possible base*, which is a text
+///   that a window on Grace's machine may show.
+///
+/// If unsure, it raises no alert. It makes no claim, and records no revision. All paths are
+/// relative to the folder.
 package struct FollowedFiles: Sendable {
     package enum Observation: Sendable {
-        /// Another process has read a document.
-        case read(String)
+        /// Another process has read a document. The kernel's report was collected `age` ago.
+        case read(String, age: Duration)
         case event(FileEvent, String)
-        /// Reads or events may have been missed.
-        case gap
+        /// A directory was moved or deleted, which gives no events for its documents.
+        case directoryGone(String)
+        /// Reads may have been missed.
+        case lostReads
+        /// Writes and reads may have been missed.
+        case lostEvents
         /// The editor holds a document by hand.
         case claimed(String, Lock)
         /// The observations of one pass are complete.
@@ -22,9 +31,9 @@ package struct FollowedFiles: Sendable {
         /// The answer to ``Effect/look(_:)``.
         case found(String, Signs)
         /// The answer to ``Effect/hash(_:)``; nil if the file is too large or cannot be read.
-        case hashed(String, FileContent?)
-        /// The answer to ``Effect/capture(_:prefix:)``, with the revision of that prefix.
-        case captured(String, FileContent?, prefix: String?)
+        case hashed(String, Reading?)
+        /// The answer to ``Effect/capture(_:prefix:needsWords:)``, with that prefix's revision.
+        case captured(String, Reading?, prefix: String?)
     }
 
     package struct Signs: Sendable {
@@ -37,11 +46,23 @@ package struct FollowedFiles: Sendable {
         package init(_ stamp: FileStamp?) { self.stamp = stamp }
     }
 
+    /// A file's content, and its words if it has any.
+    package struct Reading: Sendable {
+        package var content: FileContent
+        package let phrases: Phrases?
+
+        package init(_ content: FileContent, phrases: Phrases?) {
+            self.content = content
+            self.phrases = phrases
+        }
+    }
+
     package enum Effect: Hashable, Sendable {
         case look(String)
         case hash(String)
-        /// Copies a file, and hashes this many of its first bytes too.
-        case capture(String, prefix: Int64?)
+        /// Copies a file, and hashes this many of its first bytes too. With `needsWords`, a file
+        /// without words is not copied, and the answer is nil.
+        case capture(String, prefix: Int64?, needsWords: Bool)
         /// Keeps a save as a version, and deletes the autosave with the revision `replacing`.
         case keep(String, FileContent, replacing: String?)
         case alert(String, Alert)
@@ -51,18 +72,20 @@ package struct FollowedFiles: Sendable {
 
     /// Whether other machines change the files without an event, as on a share.
     private let isPolled: Bool
-    /// Whether a file that is deleted and created has a colleague's text.
+    /// Whether a file that is created has a colleague's text.
     private let isCarriedByGit: Bool
-    private var files: [String: FollowedFile] = [:]
-    private var writes: [String: LocalWrite] = [:]
+    private var files = FollowedSet()
+    private var writes = LocalWrites()
     private var claims: [String: Lock] = [:]
     /// The followed files to look at in this pass.
     private var due: Set<String> = []
-    /// The files that recent reads have added, which a burst of reads takes back.
-    private var newlyRead: [String: Duration] = [:]
-    /// The last new file that was moved away or deleted at once.
-    private var temporaryFile: String?
-    private var burstEnd = Duration.zero
+    /// The followed files that have been read since the last pass.
+    private var reads: Set<String> = []
+    /// When a sync tool or git last wrote each document, for as long as an indexer may read it.
+    private var arrivals: [String: Duration] = [:]
+    /// When each file's text becomes a possible base, unless a download shows that the sync tool
+    /// was the reader.
+    private var provisionalBases: [String: Duration] = [:]
     private var nextPoll = Duration.zero
     private var now = ClockReading(monotonic: .zero, wall: .zero)
 
@@ -71,22 +94,31 @@ package struct FollowedFiles: Sendable {
         self.isCarriedByGit = isCarriedByGit
     }
 
-    /// Whether so many files are being read that no read needs a pass of its own.
-    package var isInBurst: Bool { now.monotonic < burstEnd }
+    /// Whether a bulk read, such as a backup, is in progress. Reads then do not trigger a pass.
+    package var isInBurst: Bool { files.isInBurst(at: now.monotonic) }
 
     /// How soon the next pass is needed.
     package var pause: Duration {
-        writes.isEmpty ? DocumentLimits.idlePause : DocumentLimits.pollPause
+        let usual = writes.isEmpty ? DocumentLimits.idlePause : DocumentLimits.pollPause
+        guard let next = provisionalBases.values.min() else { return usual }
+        return min(usual, max(next - now.monotonic, DocumentLimits.busyPause))
     }
 
     package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
         now = time
         switch observation {
-        case .read(let path): recordRead(of: path)
+        case .read(let path, let age): recordRead(of: path, at: time.monotonic - age)
         case .event(let event, let path): record(event, of: path)
-        case .gap:
-            writes = [:]
-            for path in files.keys.sorted() { markKnown(path) }
+        // On a share, polling finds the changes, and a stalled server can hide a directory.
+        case .directoryGone(let directory): if !isPolled { files.removeAll(in: directory) }
+        case .lostReads:
+            for path in files.paths { markRead(path) }
+        case .lostEvents:
+            writes.dropUnconfirmed()
+            for path in files.paths {
+                markRead(path)
+                markWritten(path, by: .other)
+            }
         case .claimed(let path, let lock):
             guard let file = files[path], file.checkedTenure != lock.since else { break }
             files[path]?.checkedTenure = lock.since
@@ -95,144 +127,159 @@ package struct FollowedFiles: Sendable {
         case .pass: return pass()
         case .found(let path, let signs):
             return writes[path] == nil ? compare(path, signs) : judgeWrite(of: path, signs)
-        case .hashed(let path, let content):
-            if let content { files[path]?.see(content, at: time) } else { files[path] = nil }
-            return warnOfUnreadText(at: path)
-        case .captured(let path, let content, let prefix): return save(content, at: path, prefix)
+        case .hashed(let path, let reading):
+            if let reading { files[path]?.see(reading, at: time) } else { files[path] = nil }
+            files.limitPhrases()
+            return finishLook(at: path)
+        case .captured(let path, let reading, let prefix): return save(reading, at: path, prefix)
         }
         return []
     }
 
     // MARK: Reads and events
 
-    private mutating func markKnown(_ path: String) {
+    private mutating func markRead(_ path: String) {
+        files[path]?.markRead()
+        reads.insert(path)
+    }
+
+    private mutating func markWritten(_ path: String, by write: FollowedFile.PendingWrite) {
         guard files[path] != nil else { return }
-        files[path]?.markKnown()
+        files[path]?.markWritten(by: write)
         due.insert(path)
     }
 
-    private mutating func recordRead(of path: String) {
-        let time = now.monotonic
-        if files[path] == nil {
-            guard !isInBurst else { return burstEnd = time + DocumentLimits.quietSave }
-            files[path] = FollowedFile(at: time)
-            newlyRead[path] = time
-        }
-        if !isInBurst { files[path]?.lastUse = time }
-        markKnown(path)
-        guard newlyRead.count > DocumentLimits.burstOfReads else { return }
-        for path in exchange(&newlyRead, with: [:]).keys.sorted() { files[path] = nil }
-        burstEnd = time + DocumentLimits.quietSave
+    private mutating func recordRead(of path: String, at time: Duration) {
+        guard let file = files.followRead(of: path, at: now.monotonic) else { return }
+        markRead(path)
+        if file.hasDroppedPhrases, !isInBurst { files[path]?.forgetStamp() }
+        let mayBeIndexer = arrivals[path].map { time - $0 < DocumentLimits.indexing } ?? false
+        guard !mayBeIndexer, provisionalBases[path] == nil else { return }
+        provisionalBases[path] = isPolled ? time : time + DocumentLimits.readBeforeDownload
     }
 
     private mutating func record(_ event: FileEvent, of path: String) {
-        // The program ghostwriter writes such a file at each save.
-        guard !path.hasSuffix(".backup") else { return }
-        switch event {
-        case .downloaded: return expectArrival(at: path)
-        case .closed where writes[path] == nil: return
-        case .deleted where writes[path]?.kind == .newFile,
-            .movedAway where writes[path]?.kind == .newFile:
-            // It was a program's temporary file.
-            temporaryFile = path
-            return writes[path] = nil
-        case .renamedOnto(let source?) where source != temporaryFile && files[path] == nil:
-            // A document has only got a new name.
+        guard event != .downloaded else {
+            writes[path] = nil
+            markArrival(at: path)
+            guard files[path] != nil else { return }
+            files[path]?.markUnchanged()
+            due.insert(path)
             return
-        default: break
         }
-        writes[path, default: LocalWrite(at: now.monotonic)]
-            .add(event, over: files[path]?.unread, at: now.monotonic)
+        writes.record(event, of: path, files[path], at: now.monotonic)
+        if let write = writes[path], isByGit(write) { markArrival(at: path) }
     }
 
-    private mutating func expectArrival(at path: String) {
-        writes[path] = nil
-        guard files[path] != nil else { return }
-        files[path]?.markArrival()
-        due.insert(path)
+    private mutating func markArrival(at path: String) {
+        arrivals[path] = now.monotonic
+        provisionalBases[path] = nil
+    }
+
+    private func isByGit(_ write: LocalWrite) -> Bool {
+        isCarriedByGit && [.recreation, .newFile].contains(write.kind)
     }
 
     // MARK: A pass
 
     private mutating func pass() -> [Effect] {
         let time = now.monotonic
-        newlyRead = newlyRead.filter { time - $0.value < DocumentLimits.quietSave }
-        evict()
-        if writes.count(where: { $0.value.kind != .none }) > DocumentLimits.bulkChange {
-            writes = writes.mapValues { write in
-                var write = write
-                write.isIgnored = true
-                return write
-            }
+        arrivals = arrivals.filter { time - $0.value < DocumentLimits.indexing }
+        closeReads()
+        for path in provisionalBases.keys.sorted() where !due.contains(path) {
+            confirmBase(of: path)
         }
-        for (path, write) in writes.sorted(by: { $0.key < $1.key }) {
+        files.evict(at: time)
+        writes.markBulkChanges(at: time)
+        for (path, write) in writes.sorted {
             if write.isIgnored {
-                if isOver(write) { ignore(write, of: path) }
-            } else if write.stamp == nil || isOver(write) {
+                if write.isOver(at: time) { ignore(write, of: path) }
+            } else if write.stamp == nil || write.isOver(at: time) {
                 due.insert(path)
             }
         }
         if isPolled, nextPoll <= time {
             nextPoll = time + DocumentLimits.idlePause
-            due.formUnion(files.keys)
+            due.formUnion(files.paths)
         }
         return exchange(&due, with: []).sorted().map(Effect.look)
     }
 
-    private mutating func evict() {
-        let excess = files.count - newlyRead.count - DocumentLimits.followedFiles
-        guard excess > 0 else { return }
-        let oldest = files.sorted { ($0.value.lastUse, $0.key) < ($1.value.lastUse, $1.key) }
-        for file in oldest.prefix(excess) { files[file.key] = nil }
+    /// Decides which text each read was of, or has a look decide that.
+    ///
+    /// Where every change comes as an event, a look could only mislead. For example, Syncthing
+    /// reads the old text, and its download is in place before the look.
+    private mutating func closeReads() {
+        for path in exchange(&reads, with: []).sorted() {
+            guard let file = files[path] else { continue }
+            if isPolled || file.stamp == nil { due.insert(path) }
+            if !due.contains(path), writes[path] == nil { files[path]?.closeReads() }
+        }
     }
 
-    private func isOver(_ write: LocalWrite) -> Bool {
-        let patience = write.isOpen ? DocumentLimits.slowSave : DocumentLimits.quietSave
-        return now.monotonic - write.last >= patience
+    private mutating func confirmBase(of path: String) {
+        guard let time = provisionalBases[path], time <= now.monotonic else { return }
+        provisionalBases[path] = nil
+        // A read during a write may be of either text, and the written one becomes a base anyway.
+        if writes[path] == nil { files[path]?.addBase() }
     }
+
+    // MARK: Writes on this machine
 
     /// Ends a write that is no save of a free document.
     private mutating func ignore(_ write: LocalWrite, of path: String) {
         writes[path] = nil
-        guard write.kind == .recreation, isCarriedByGit else { return markKnown(path) }
-        if files[path] != nil { due.insert(path) }
+        guard files[path] != nil else { return }
+        due.insert(path)
+        guard !isByGit(write) else { return }
+        markWritten(path, by: write.isExplained && write.kind == .save ? .save : .other)
     }
 
     private mutating func judgeWrite(of path: String, _ signs: Signs) -> [Effect] {
         guard var write = writes[path], !write.isIgnored else { return [] }
         if write.stamp == nil {
             write.stamp = signs.stamp
-            write.isIgnored = signs.isExplained
+            write.isExplained = signs.isExplained
             writes[path] = write
         }
-        guard isOver(write) else { return [] }
+        guard write.isOver(at: now.monotonic) else { return [] }
         // On a share, a colleague may have saved since.
-        guard write.kind == .save, !write.isIgnored, !write.isOpen, let stamp = signs.stamp,
-            stamp.hasSizeAndTime(of: write.stamp)
+        guard let stamp = signs.stamp, stamp.hasSizeAndTime(of: write.stamp),
+            maySave(write, to: path, size: stamp.size)
         else {
             ignore(write, of: path)
             return []
         }
-        return [.capture(path, prefix: signs.seesReads ? write.replaced?.size : nil)]
+        // People replace an export without opening it.
+        let isComparedByReads = write.replaced?.isUnread ?? false && !FileName.isExport(path)
+        let prefix = isComparedByReads ? write.replaced?.text.size : nil
+        if !signs.seesReads { writes[path]?.forgetReplacedText() }
+        return [.capture(path, prefix: prefix, needsWords: write.kind == .newFile)]
     }
 
-    private mutating func save(_ content: FileContent?, at path: String, _ prefix: String?)
-        -> [Effect]
+    private func maySave(_ write: LocalWrite, to path: String, size: Int64) -> Bool {
+        guard !write.isIgnored, !write.isOpen, !isByGit(write) else { return false }
+        guard write.kind == .newFile else { return write.kind == .save }
+        return (1...Int64(DocumentLimits.comparedBytes)).contains(size)
+            && !FileName.isExport(path) && !FileName.isRestoredCopy(path)
+    }
+
+    private mutating func save(_ reading: Reading?, at path: String, _ prefix: String?) -> [Effect]
     {
-        guard let write = writes.removeValue(forKey: path), let content else {
+        let write = exchange(&writes[path], with: nil)
+        guard let write, let reading else {
             files[path] = nil
             return []
         }
-        let obsolete = files[path, default: FollowedFile(at: now.monotonic)].save(content, at: now)
-        newlyRead[path] = nil
-        let keep = Effect.keep(path, content, replacing: obsolete)
+        let obsolete = files.followSave(reading, of: path, at: now)
+        let keep = Effect.keep(path, reading.content, replacing: obsolete)
+        guard let replaced = write.replaced else { return [keep] }
         // A text that begins with the unread one has lost nothing, as after `echo >>`.
-        guard let replaced = write.replaced, let prefix, prefix != replaced.revision else {
-            return [keep]
-        }
+        let lacksUnreadText = prefix != nil && prefix != replaced.text.revision
+        guard lacksUnreadText || replaced.isUndone(by: reading.phrases) else { return [keep] }
         return [
-            keep, .alert(path, .savedOverUnread(arrived: replaced.arrived)),
-            .announce(path, revision: replaced.revision),
+            keep, .alert(path, .savedOverChanges(arrived: replaced.arrived)),
+            .announce(path, revision: replaced.text.revision),
         ]
     }
 
@@ -241,20 +288,21 @@ package struct FollowedFiles: Sendable {
     private mutating func compare(_ path: String, _ signs: Signs) -> [Effect] {
         guard let file = files[path], let stamp = signs.stamp else {
             files[path] = nil
-            return warnOfUnreadText(at: path)
+            return finishLook(at: path)
         }
-        if !signs.seesReads { files[path]?.markKnown() }
+        if !signs.seesReads { files[path]?.markRead() }
         guard stamp == file.stamp else { return [.hash(path)] }
         files[path]?.markUnchanged()
-        return warnOfUnreadText(at: path)
+        return finishLook(at: path)
     }
 
-    /// Warns an editor who has just claimed the document by hand.
-    private mutating func warnOfUnreadText(at path: String) -> [Effect] {
-        guard let lock = claims.removeValue(forKey: path), let unread = files[path]?.unread else {
-            return []
-        }
-        let save = lock.lastRevision.flatMap { $0.revision == unread.revision ? $0 : nil }
+    /// Confirms a base, and warns an editor who has just claimed an unread document by hand.
+    private mutating func finishLook(at path: String) -> [Effect] {
+        confirmBase(of: path)
+        guard let lock = claims.removeValue(forKey: path), let arrival = files[path]?.arrival,
+            arrival.isUnread
+        else { return [] }
+        let save = lock.lastRevision.flatMap { $0.revision == arrival.text.revision ? $0 : nil }
         return [.alert(path, .unread(save))]
     }
 }

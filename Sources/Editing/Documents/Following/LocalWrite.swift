@@ -4,7 +4,8 @@ package enum FileEvent: Hashable, Sendable {
     /// A process has closed it after opening it for writing.
     case closed
     /// A file was renamed to its name. `from` is that file's path, if it was named like a document.
-    case renamedOnto(from: String?)
+    /// `wasListed` says whether the directory's last listing had the name.
+    case renamedOnto(from: String?, wasListed: Bool)
     /// A sync tool has moved its download into place.
     case downloaded
 }
@@ -22,23 +23,35 @@ struct LocalWrite: Sendable {
     }
 
     private(set) var kind = Kind.none
+    /// The times of the first change of the text, and of the last event.
+    private(set) var began: Duration
     private(set) var last: Duration
     /// Whether a process has modified the file, and not closed it yet.
     private(set) var isOpen = false
-    /// The text that nobody here had read when the first change came.
-    private(set) var replaced: UnreadText?
+    /// The text from another machine that the file had when the first change came.
+    private(set) var replaced: ArrivedText?
     /// The file's stamp after the last event; nil until it has been looked up.
     var stamp: FileStamp?
-    /// Whether it is part of a bulk change, or a lock or a marker explains it.
-    var isIgnored = false
+    var isInBulkChange = false
+    /// Whether a lock or a marker explains it, so that the document's watcher judges it.
+    var isExplained = false
     private var removal: FileEvent?
 
-    init(at now: Duration) { last = now }
+    init(at now: Duration) {
+        began = now
+        last = now
+    }
 
-    mutating func add(_ event: FileEvent, over unread: UnreadText?, at now: Duration) {
+    var isIgnored: Bool { isInBulkChange || isExplained }
+
+    /// - Parameter file: the document, if it is followed.
+    mutating func add(_ event: FileEvent, of file: FollowedFile?, at now: Duration) {
         last = now
         stamp = nil
-        if kind == .none { replaced = unread }
+        if kind == .none {
+            began = now
+            replaced = file?.arrival
+        }
         switch event {
         case .deleted, .movedAway: removal = event
         // Neovim moves the document aside, and writes a new one.
@@ -48,10 +61,18 @@ struct LocalWrite: Sendable {
             isOpen = true
             if kind == .none { kind = .save }
         case .closed: isOpen = false
-        case .renamedOnto:
+        case .renamedOnto(_, let wasListed):
             isOpen = false
-            kind = .save
+            let isKnown = wasListed || file != nil || removal != nil || kind == .save
+            kind = isKnown && kind != .newFile ? .save : .newFile
         case .downloaded: break
         }
+    }
+
+    mutating func forgetReplacedText() { replaced = nil }
+
+    /// Whether the document has been quiet for long enough to be judged.
+    func isOver(at now: Duration) -> Bool {
+        now - last >= (isOpen ? DocumentLimits.slowSave : DocumentLimits.quietSave)
     }
 }

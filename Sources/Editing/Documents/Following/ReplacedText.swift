@@ -1,7 +1,7 @@
 package import BylineClient
 
-/// One machine's message to the others that its editor has saved over a text which nobody there had
-/// read. It is broadcast as an application action.
+/// One machine's message to the others that its editor has saved over a text whose changes her save
+/// lacks. It is broadcast as an application action.
 package struct ReplacedText: Codable, Hashable, Sendable {
     package static let actionType = "byline-folder/replaced"
 

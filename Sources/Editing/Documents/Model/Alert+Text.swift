@@ -20,7 +20,7 @@ extension FileAlert {
         writer = alert.writer
         if alert.asksToReload { endsWhenRead = true }
         if alert.recurs { recurs = true }
-        if case .replacedUnread = alert { keptVersion = true }
+        if case .overwritten = alert { keptVersion = true }
     }
 }
 
@@ -52,8 +52,9 @@ extension Wording {
             return [t("The version of {article} that {name} saved has arrived.", who), reload]
         case .outdated(let save): return [outdating(by: save), reload]
         case .unread(let save): return unreadText(of: save)
-        case .savedOverUnread(let arrived): return staleSave(overTextFrom: arrived)
-        case .replacedUnread(let revision, let author): return replacement(of: revision, by: author)
+        case .savedOverChanges(let arrived): return staleSave(overTextFrom: arrived)
+        case .overwritten(let revision, let time, let author):
+            return overwrite(of: revision, keptAt: time, by: author)
         case .savedOverNewer(let save): return staleSave(over: save)
         case .replaced(_, let author):
             return [
@@ -129,21 +130,18 @@ extension Wording {
     private func staleSave(overTextFrom arrival: Timestamp) -> [String?] {
         [
             t(
-                "Your save of {article} may have replaced a newer text, which came at {time}.",
+                "Your save of {article} lacks the changes that arrived at {time}.",
                 ["time": time(arrival)]),
-            t("Ask who has worked on it. Her Byline may have kept that text."),
+            t("Ask who made them: their machine may have a copy."),
         ]
     }
 
-    private func replacement(of revision: String, by author: Holder) -> [String?] {
-        [
-            t(
-                "{name} saved {article} over your version, and that text may lack your changes.",
-                ["name": subject(author)]),
-            t(
-                "Byline has kept yours among the earlier versions, as {version}.",
-                ["version": String(revision.prefix(8))]),
-        ]
+    private func overwrite(of revision: String, keptAt: Timestamp, by author: Holder) -> [String?] {
+        let fact = t(
+            "{name} saved {article} over your version of {time}, without your changes.",
+            ["name": subject(author), "time": time(keptAt)])
+        guard isForTerminal else { return [fact, t("Your text is kept under Earlier versions.")] }
+        return [fact, "`byline versions` lists your text as \(revision.prefix(8))"]
     }
 
     private func staleSave(over save: Revision?) -> [String?] {

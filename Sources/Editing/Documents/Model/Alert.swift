@@ -36,10 +36,10 @@ package enum Alert: Hashable, Sendable {
     /// The editor has claimed a file by hand whose text no program here has read. The value is the
     /// save that made it, if that is recorded.
     case unread(Revision?)
-    /// A program without a marker has saved over a text that nobody on this machine had read.
-    case savedOverUnread(arrived: Timestamp)
-    /// A colleague has saved over this editor's text, which nobody on her machine had read.
-    case replacedUnread(revision: String, by: Holder)
+    /// A program without a marker has saved over a colleague's text, and lacks its changes.
+    case savedOverChanges(arrived: Timestamp)
+    /// A colleague's program without a marker has saved over this editor's version.
+    case overwritten(revision: String, keptAt: Timestamp, by: Holder)
     case saveBlocked
     case conflict(Conflict)
     // A buffer's unsaved text is kept as a version just before each of the next three alerts.
@@ -55,7 +55,7 @@ package enum Alert: Hashable, Sendable {
         case .stale, .outdated, .unread, .saveBlocked: .fileStale
         case .arrived: .fileArrived
         case .changed, .savedWithoutLock, .savedUnderOldName, .conflict, .savedOverNewer, .replaced,
-            .openedElsewhere, .savedOverUnread, .replacedUnread:
+            .openedElsewhere, .savedOverChanges, .overwritten:
             .fileChanged
         }
     }
@@ -76,11 +76,10 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
-    /// The ``FileAlert/writer`` of an overwrite; nil for any other alert.
+    /// The ``FileAlert/writer`` of a write that ignored a lock, which autosaves repeat.
     package var writer: String? {
         switch self {
-        case .savedWithoutLock, .savedOverUnread: FileAlert.localWriter
-        case .replacedUnread(_, let author): author.member
+        case .savedWithoutLock: FileAlert.localWriter
         case .changed(let notice, _, let source, _) where notice.kind == .written:
             switch source {
             case .colleague(let author), .copy(let author): author.member

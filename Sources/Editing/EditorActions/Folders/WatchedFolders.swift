@@ -75,6 +75,9 @@ package struct WatchedFolders {
         }
         if let replaced = plan.replaced { steps.append("\(replaced.path) is no longer watched.") }
         steps.append("Added \(candidate.root) as the folder \(name), a \(mode.rawValue).")
+        if let limitation = FolderLimitation.sentence(about: entry, in: home) {
+            steps.append(limitation)
+        }
         let warnings = [naming.nameWarning(about: name), modeWarning(about: mode, of: candidate)]
         return (steps, warnings.compactMap(\.self))
     }

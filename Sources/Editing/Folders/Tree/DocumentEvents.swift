@@ -5,75 +5,106 @@ internal import Glibc
 /// The reads and writes of a folder's documents, in the order that ``FollowedFiles`` needs.
 struct DocumentEvents {
     let reads: Fanotify?
+    private let clock: @Sendable () -> ContinuousClock.Instant
     private var paths: [Fanotify.Handle: String] = [:]
     private var handles: [String: Fanotify.Handle] = [:]
+    /// The directories whose reads the kernel refuses to report.
+    private var refused: Set<String> = []
+    /// By directory: the hashes of the documents' names in its last listing.
+    private var listings: [String: [Int]] = [:]
     private var report = Fanotify.Report()
+    private var hasLostEvents = false
     private var writes: [FollowedFiles.Observation] = []
 
-    init(wake: @escaping @Sendable () -> Void) { reads = Fanotify(wake: wake) }
+    init(
+        clock: @escaping @Sendable () -> ContinuousClock.Instant,
+        wake: @escaping @Sendable () -> Void
+    ) {
+        self.clock = clock
+        reads = Fanotify(clock: clock, wake: wake)
+    }
+
+    var seesAllReads: Bool { refused.isEmpty }
 
     func seesReads(in directory: String) -> Bool { handles[directory] != nil }
 
     mutating func watch(_ directory: String, in root: String) {
         forget(directory)
-        guard let handle = reads?.add(Path.join(root, directory)) else { return }
+        guard let handle = reads?.add(Path.join(root, directory)) else {
+            refused.insert(directory)
+            return
+        }
         handles[directory] = handle
         paths[handle] = directory
     }
 
     /// A directory that was moved keeps its handle, which may already serve its new path.
     mutating func forget(_ directory: String) {
+        refused.remove(directory)
         guard let handle = handles.removeValue(forKey: directory), paths[handle] == directory else {
             return
         }
         paths[handle] = nil
     }
 
+    mutating func list(_ documents: [String], in directory: String) {
+        listings[directory] = documents.map(\.hashValue)
+    }
+
+    mutating func remove(_ directory: String) {
+        forget(directory)
+        listings[directory] = nil
+        writes.append(.directoryGone(directory))
+    }
+
     /// Takes the waiting reads together with inotify's events, which it returns.
     ///
     /// A save must not be taken without the reads before it, nor a read without the download before
-    /// it. So both queues are read until inotify has nothing new.
+    /// it. So the reads are taken after the events, and only if no file has been replaced between.
     mutating func catchUp(with inotify: Inotify) -> [Inotify.Event] {
         var events = inotify.take()
         guard let reads else { return events }
         for _ in 0..<FolderLimits.catchUpRounds {
-            var late: [Inotify.Event] = []
-            let taken = reads.take {
-                late = inotify.take()
-                return late.isEmpty
+            if let taken = reads.take(if: { !inotify.hasWaitingEvent(IN_CREATE | IN_MOVED_TO) }) {
+                report = taken
+                return events
             }
-            events += late
-            guard let taken else { continue }
-            report = taken
-            return events
+            events += inotify.take()
         }
-        markGap()
+        report.hasGap = true
         return events
     }
 
     /// - Parameter source: the path from which a rename came, if that was named like a document.
     mutating func add(_ event: Inotify.Event, at path: String, source: String?, isDownload: Bool) {
+        if event.has(IN_MOVED_TO) {
+            let wasListed = listings[Path.split(path).directory]?.contains(event.name.hashValue)
+            let rename = FileEvent.renamedOnto(from: source, wasListed: wasListed ?? false)
+            return writes.append(.event(isDownload ? .downloaded : rename, path))
+        }
         let kinds: [(flag: Int32, event: FileEvent)] = [
             (IN_CREATE, .created), (IN_MODIFY, .modified), (IN_CLOSE_WRITE, .closed),
             (IN_DELETE, .deleted), (IN_MOVED_FROM, .movedAway),
-            (IN_MOVED_TO, isDownload ? .downloaded : .renamedOnto(from: source)),
         ]
         guard let kind = kinds.first(where: { event.has($0.flag) }) else { return }
         writes.append(.event(kind.event, path))
     }
 
-    mutating func markGap() { report.hasGap = true }
+    mutating func markLostEvents() { hasLostEvents = true }
 
     mutating func take() -> [FollowedFiles.Observation] {
         let report = exchange(&report, with: Fanotify.Report())
-        var before: [FollowedFiles.Observation] = []
-        var after: [FollowedFiles.Observation] = []
+        let now = clock()
+        // A missed read may have come before or after any of the writes.
+        var before: [FollowedFiles.Observation] = report.hasGap ? [.lostReads] : []
+        var after = before
         for (file, reads) in report.files {
             guard let directory = paths[file.directory] else { continue }
-            let read = FollowedFiles.Observation.read(Path.join(directory, file.name))
-            if reads.isBeforeRename { before.append(read) }
-            if reads.isAfterRename { after.append(read) }
+            let path = Path.join(directory, file.name)
+            if let time = reads.beforeRename { before.append(.read(path, age: now - time)) }
+            if let time = reads.afterRename { after.append(.read(path, age: now - time)) }
         }
-        return before + exchange(&writes, with: []) + after + (report.hasGap ? [.gap] : [])
+        if exchange(&hasLostEvents, with: false) { after.append(.lostEvents) }
+        return before + exchange(&writes, with: []) + after
     }
 }

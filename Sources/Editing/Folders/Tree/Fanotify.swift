@@ -18,19 +18,20 @@ final class Fanotify: Sendable {
         let name: String
     }
 
-    /// A sync tool reads the old file just before it renames its download, so the order matters.
+    /// When a file's last reads were collected. A sync tool reads the old file just before it
+    /// renames its download, so the order matters.
     struct Reads {
-        /// Whether it was read before the last rename onto its name, or without such a rename.
-        private(set) var isBeforeRename = false
-        private(set) var isAfterRename = false
+        /// A read before the last rename onto its name, or without such a rename.
+        private(set) var beforeRename: ContinuousClock.Instant?
+        private(set) var afterRename: ContinuousClock.Instant?
         private var wasRenamed = false
 
-        fileprivate mutating func addRead() {
-            if wasRenamed { isAfterRename = true } else { isBeforeRename = true }
+        fileprivate mutating func addRead(at time: ContinuousClock.Instant) {
+            if wasRenamed { afterRename = time } else { beforeRename = time }
         }
 
         fileprivate mutating func addRename() {
-            if exchange(&isAfterRename, with: false) { isBeforeRename = true }
+            beforeRename = afterRename.take() ?? beforeRename
             wasRenamed = true
         }
     }
@@ -41,8 +42,23 @@ final class Fanotify: Sendable {
         var hasGap = false
     }
 
+    /// What a batch of events means for the watcher, from least to most.
+    private enum Urgency: Comparable {
+        case none
+        /// A process goes on reading a file, as a player does with a film.
+        case streaming
+        /// A process has begun to read a document, or has closed it.
+        case news
+    }
+
+    private struct Collected {
+        var report = Report()
+        /// The files that a process has begun to read, and has not closed.
+        var streamed: Set<File> = []
+    }
+
     private final class Queue: Sendable {
-        let report = Mutex(Report())
+        let collected = Mutex(Collected())
         let isMuted = Atomic(false)
     }
 
@@ -53,17 +69,28 @@ final class Fanotify: Sendable {
     private let descriptor: Int32
     private let source: Mutex<any DispatchSourceRead>
     private let queue = Queue()
+    private let clock: @Sendable () -> ContinuousClock.Instant
 
     /// Nil if the kernel refuses. `wake` is called when reads wait.
-    init?(wake: @escaping @Sendable () -> Void) {
+    init?(
+        clock: @escaping @Sendable () -> ContinuousClock.Instant = { .now },
+        wake: @escaping @Sendable () -> Void
+    ) {
         let descriptor = open_read_events()
         guard descriptor >= 0 else { return nil }
         self.descriptor = descriptor
-        source = Mutex(DispatchSource.makeReadSource(fileDescriptor: descriptor))
+        self.clock = clock
+        source = Mutex(
+            DispatchSource.makeReadSource(
+                fileDescriptor: descriptor, queue: DispatchQueue(label: "byline.reads")))
         source.withLock { [queue] source in
             source.setEventHandler {
-                let hasReads = queue.report.withLock { Self.read(descriptor, into: &$0) }
-                if hasReads, !queue.isMuted.load(ordering: .relaxed) { wake() }
+                switch queue.collected.withLock({ Self.read(descriptor, into: &$0, at: clock()) }) {
+                case .news: if !queue.isMuted.load(ordering: .relaxed) { wake() }
+                // The kernel merges the reads that come meanwhile, and a pass can still take them.
+                case .streaming: usleep(UInt32(FolderLimits.streamPause / .microseconds(1)))
+                case .none: break
+                }
             }
             source.setCancelHandler { close(descriptor) }
             source.activate()
@@ -89,9 +116,9 @@ final class Fanotify: Sendable {
     /// The reads up to this moment that were not taken yet. They stay if `isReady` returns false,
     /// which is called once they are collected.
     func take(if isReady: () -> Bool) -> Report? {
-        queue.report.withLock { report in
-            _ = Self.read(descriptor, into: &report)
-            return isReady() ? exchange(&report, with: Report()) : nil
+        queue.collected.withLock { collected in
+            _ = Self.read(descriptor, into: &collected, at: clock())
+            return isReady() ? exchange(&collected.report, with: Report()) : nil
         }
     }
 
@@ -99,9 +126,10 @@ final class Fanotify: Sendable {
         Handle(bytes.prefix(handleHead + Int(bytes.loadUnaligned(as: UInt32.self))))
     }
 
-    /// Returns whether another process has read a document.
-    private static func read(_ descriptor: Int32, into report: inout Report) -> Bool {
-        var hasReads = false
+    private static func read(
+        _ descriptor: Int32, into collected: inout Collected, at now: ContinuousClock.Instant
+    ) -> Urgency {
+        var urgency = Urgency.none
         withUnsafeTemporaryAllocation(byteCount: 32_768, alignment: 8) { buffer in
             // A bounded number of rounds, because a flood may never leave the queue empty.
             for _ in 0..<FolderLimits.readBatches {
@@ -111,37 +139,44 @@ final class Fanotify: Sendable {
                 while rest.count >= MemoryLayout<fanotify_event_metadata>.size {
                     let length = Int(rest.loadUnaligned(as: UInt32.self))
                     let event = UnsafeRawBufferPointer(rebasing: rest.prefix(length))
-                    if parse(event, into: &report) { hasReads = true }
+                    urgency = max(urgency, parse(event, into: &collected, at: now))
                     rest = UnsafeRawBufferPointer(rebasing: rest.dropFirst(length))
                 }
             }
-            report.hasGap = true
+            collected.report.hasGap = true
         }
-        return hasReads
+        return urgency
     }
 
-    private static func parse(_ bytes: UnsafeRawBufferPointer, into report: inout Report) -> Bool {
+    private static func parse(
+        _ bytes: UnsafeRawBufferPointer, into collected: inout Collected,
+        at now: ContinuousClock.Instant
+    ) -> Urgency {
         let event = bytes.loadUnaligned(as: fanotify_event_metadata.self)
+        func has(_ flags: Int32) -> Bool { event.mask & UInt64(flags) != 0 }
         // After the event come the header of its only record, the file system's id and the handle.
         let start = Int(event.metadata_len) + MemoryLayout<fanotify_event_info_fid>.size
-        guard event.mask & UInt64(FAN_Q_OVERFLOW) == 0, bytes.count > start + handleHead,
-            report.files.count < FolderLimits.queuedReads
+        guard !has(FAN_Q_OVERFLOW), bytes.count > start + handleHead,
+            collected.report.files.count < FolderLimits.queuedReads
         else {
-            report.hasGap = true
-            return false
+            collected.report.hasGap = true
+            return .none
         }
         let directory = handle(at: UnsafeRawBufferPointer(rebasing: bytes[start...]))
         let name = String(
             decoding: bytes.dropFirst(start + directory.count).prefix { $0 != 0 }, as: UTF8.self)
-        guard FileName.isDocument(name) else { return false }
+        guard FileName.isDocument(name) else { return .none }
         let file = File(directory: directory, name: name)
-        let isRead =
-            event.mask & UInt64(FAN_ACCESS | FAN_CLOSE_NOWRITE) != 0 && event.pid != getpid()
+        let isRead = has(FAN_ACCESS | FAN_CLOSE_NOWRITE) && event.pid != getpid()
         // The kernel merges the events of one process, which reads before it renames.
-        if isRead { report.files[file, default: Reads()].addRead() }
-        if event.mask & UInt64(FAN_MOVED_TO) != 0 {
-            report.files[file, default: Reads()].addRename()
+        if isRead { collected.report.files[file, default: Reads()].addRead(at: now) }
+        if has(FAN_MOVED_TO) { collected.report.files[file, default: Reads()].addRename() }
+        guard isRead else { return .none }
+        if has(FAN_CLOSE_NOWRITE) {
+            collected.streamed.remove(file)
+            return .news
         }
-        return isRead
+        if collected.streamed.count >= FolderLimits.streamedFiles { collected.streamed = [] }
+        return collected.streamed.insert(file).inserted ? .news : .streaming
     }
 }

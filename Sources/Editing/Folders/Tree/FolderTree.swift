@@ -4,8 +4,8 @@ internal import Glibc
 
 /// The directories of a folder, kept current through inotify, by polling, or both.
 ///
-/// With inotify it lists no files, so its memory grows only with the directories. All paths are
-/// relative to the folder's root.
+/// With inotify it keeps no names of files, so its memory grows mainly with the directories. All
+/// paths are relative to the folder's root.
 ///
 /// A local disk needs only inotify. A network file system or FUSE is also polled, because the
 /// kernel does not report other machines' changes. So are the directories that cannot be watched
@@ -71,16 +71,16 @@ final class FolderTree {
 
     /// Reads the whole folder.
     ///
-    /// - Parameter followsSaves: whether to collect ``documentEvents``.
+    /// - Parameter documentEvents: collects the events of documents, if inotify is available.
     init(
-        root: String, pollsOnly: Bool, followsSaves: Bool = false,
+        root: String, pollsOnly: Bool, documentEvents: DocumentEvents? = nil,
         wake: @escaping @Sendable () -> Void
     ) {
         self.root = root
         listings = Listings(on: Mount(covering: root))
         inotify = pollsOnly ? nil : Inotify(wake: wake)
         if inotify == nil && !pollsOnly { inotifyProblem = "fs.inotify.max_user_instances" }
-        if followsSaves, inotify != nil { documentEvents = DocumentEvents(wake: wake) }
+        if inotify != nil { self.documentEvents = documentEvents }
         scan("")
         polledMoves = PolledMoves()
     }
@@ -134,7 +134,7 @@ final class FolderTree {
         let events = inotify.map { documentEvents?.catchUp(with: $0) ?? $0.take() }
         for event in events ?? [] {
             guard !event.has(IN_Q_OVERFLOW) else {
-                documentEvents?.markGap()
+                documentEvents?.markLostEvents()
                 lastOverflow = .now
                 restructured.formUnion(directories.keys)
                 continue
@@ -308,6 +308,7 @@ final class FolderTree {
             }
         }
         new.fileCount = documents.count
+        documentEvents?.list(documents, in: path)
         polledMoves.compare(old.inodes, with: new.inodes)
         new.conflictFiles = documents.filter { FileName.original(ofConflict: $0) != nil }.map {
             Path.join(path, $0)
@@ -379,7 +380,7 @@ final class FolderTree {
         listings.invalidate(Path.join(root, path))
         guard let directory = directories.removeValue(forKey: path) else { return }
         if let watch = directory.watch { unwatch(watch, of: path) }
-        documentEvents?.forget(path)
+        documentEvents?.remove(path)
         unwatched.remove(path)
         troubled.remove(path)
         inner.remove(path)

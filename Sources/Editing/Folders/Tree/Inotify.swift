@@ -26,12 +26,14 @@ final class Inotify: Sendable {
     private let descriptor: Int32
     private let source: Mutex<any DispatchSourceRead>
     private let queue = Queue()
+    private let wake: @Sendable () -> Void
 
     /// Nil with `errno` set if the kernel refuses. `wake` is called when events wait.
     init?(wake: @escaping @Sendable () -> Void) {
         let descriptor = inotify_init1(Int32(IN_NONBLOCK | IN_CLOEXEC))
         guard descriptor >= 0 else { return nil }
         self.descriptor = descriptor
+        self.wake = wake
         source = Mutex(DispatchSource.makeReadSource(fileDescriptor: descriptor))
         source.withLock { [queue] source in
             source.setEventHandler {
@@ -61,6 +63,15 @@ final class Inotify: Sendable {
     func take() -> [Event] {
         Self.read(descriptor, into: queue)
         return queue.events.withLock { exchange(&$0, with: []) }
+    }
+
+    /// Whether an event with one of these flags has come since the last ``take()``.
+    func hasWaitingEvent(_ flags: Int32) -> Bool {
+        Self.read(descriptor, into: queue)
+        let waiting = queue.events.withLock { $0 }
+        // The source does not fire for events that were read here.
+        if !waiting.isEmpty { wake() }
+        return waiting.contains { $0.has(flags) }
     }
 
     /// Reads under the queue's lock, so that two readers cannot reorder events.

@@ -314,7 +314,8 @@ public final class FolderWatcher {
     private func prune() {
         let contents = Set(files.flatMap(\.document.contentsInUse))
         let pause = Duration.seconds(context.hasCopied || contents != sparedContents ? 5 : 3_600)
-        guard lastPrune.map({ $0.duration(to: .now) > pause }) ?? true else { return }
+        let isDue = lastPrune.map { $0.duration(to: .now) > pause } ?? true
+        guard exchange(&context.hasCopiedMuch, with: false) || isDue else { return }
         lastPrune = .now
         context.hasCopied = false
         sparedContents = contents

@@ -13,6 +13,8 @@ final class WatchContext {
     var newsroom = NewsroomMirror.View()
     /// Whether a version was kept since the store was last pruned.
     var hasCopied = true
+    /// Whether such a version is so large that the store must be pruned at once.
+    var hasCopiedMuch = false
     /// Whether the messages about replaced texts must be compared with the daemon's.
     var needsExchange = false
     /// How soon the next pass is needed.
@@ -72,12 +74,13 @@ final class WatchContext {
     /// Tells the editor if an action says that a colleague has replaced one of her saves.
     func tellOfReplacedText(in action: EmittedAction) {
         let sender = action.emission.by
-        guard !sender.isSelf, let text = ReplacedText(action),
-            let save = versions.ownSave(text.revision, of: text.article),
-            services.conflicts.markTold(of: text, by: sender.member)
+        guard !sender.isSelf, let text = ReplacedText(action) else { return }
+        let save = versions.ownSave(text.revision, of: text.article)
+        guard services.conflicts.record(text, by: sender.member, isOwnSave: save != nil), let save
         else { return }
         versions.markReplaced(save, of: text.article)
-        tell(.replacedUnread(revision: text.revision, by: sender), about: text.article)
+        tell(
+            .overwritten(revision: text.revision, keptAt: save.at, by: sender), about: text.article)
     }
 
     /// A restarted watcher derives the same id, and so continues the session.

@@ -4,13 +4,6 @@ internal import Documents
 
 /// The shell of ``FollowedFiles``, which keeps and judges the saves of programs without a marker.
 extension WatchedFolder {
-    /// Whether this machine's writes can be told from all others, and documents may be read.
-    var canFollowSaves: Bool {
-        let mount = Mount(covering: folder.root)
-        guard mount.isSafeToRead, !context.isUnattended else { return false }
-        return entry.mode == .share ? mount.isOnNetwork : recognizesArrivals
-    }
-
     func followSaves(in tree: FolderTree) {
         guard let events = tree.documentEvents?.take() else { return }
         let claims = files.values.compactMap { file in
@@ -25,6 +18,13 @@ extension WatchedFolder {
         context.scanAgain(within: followed.pause)
     }
 
+    /// Why saves without a marker are not kept here, or their overwrites not reported.
+    var limitation: FolderLimitation? {
+        guard let tree, !context.isUnattended else { return nil }
+        guard let events = tree.documentEvents else { return unfollowedCause ?? .polled }
+        return events.seesAllReads ? nil : .readsUnseen
+    }
+
     private func perform(_ effect: FollowedFiles.Effect, in tree: FolderTree)
         -> FollowedFiles.Observation?
     {
@@ -36,14 +36,13 @@ extension WatchedFolder {
             }
             signs.seesReads = tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
             return .found(path, signs)
-        case .hash(let path):
-            return .hashed(path, read(path) { VersionStore.content(of: $0, isIdle: false) })
-        case .capture(let path, let count):
-            let content = read(path) { try? context.versions.capture($0, size: 0) }
+        case .hash(let path): return .hashed(path, read(path))
+        case .capture(let path, let count, let needsWords):
+            let reading = capture(path, needsWords: needsWords)
             let prefix = count.flatMap {
                 VersionStore.revision(ofFirst: $0, in: folder.absolute(path))
             }
-            return .captured(path, content, prefix: prefix)
+            return .captured(path, reading, prefix: prefix)
         case .keep(let path, let content, let obsolete):
             keep(content, of: folder.article(of: path), replacing: obsolete)
         case .alert(let path, let alert): context.tell(alert, about: folder.article(of: path))
@@ -65,11 +64,25 @@ extension WatchedFolder {
     }
 
     /// The stamp is from before the read, so that the next look finds a change during it.
-    private func read(_ path: String, with reader: (String) -> FileContent?) -> FileContent? {
-        guard let before = stamp(ofFollowed: path), var content = reader(folder.absolute(path))
+    private func read(_ path: String) -> FollowedFiles.Reading? {
+        guard let before = stamp(ofFollowed: path),
+            let (digest, bytes) = VersionStore.bytes(
+                of: folder.absolute(path), limit: DocumentLimits.comparedBytes)
+        else { return nil }
+        var content = FileContent(digest: digest)
+        content.stamp = before
+        return FollowedFiles.Reading(content, phrases: bytes.flatMap(Phrases.init))
+    }
+
+    private func capture(_ path: String, needsWords: Bool) -> FollowedFiles.Reading? {
+        guard let before = stamp(ofFollowed: path) else { return nil }
+        let words = before.size <= DocumentLimits.comparedBytes ? read(path) : nil
+        guard words?.phrases != nil || !needsWords,
+            var content = try? context.versions.capture(folder.absolute(path), size: 0)
         else { return nil }
         content.stamp = before
-        return content
+        let isSameText = words?.content.digest == content.digest
+        return FollowedFiles.Reading(content, phrases: isSameText ? words?.phrases : nil)
     }
 
     private func keep(_ content: FileContent, of article: String, replacing obsolete: String?) {
@@ -77,6 +90,7 @@ extension WatchedFolder {
             try context.versions.keep(content, of: article, because: .saved, isFree: true)
             if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
             context.hasCopied = true
+            if content.stamp?.size ?? 0 > FolderLimits.largeFreeSave { context.hasCopiedMuch = true }
         } catch {
             context.log("warning: no version of \(article) is kept: \(error)")
         }

@@ -10,6 +10,11 @@ extension WatchedFolder {
         guard let tree else { return report }
         report.fileCount = tree.fileCount
         report.state = tree.hasUnreadParts || isReadOnly ? .partial : .watched
+        report.limitation = limitation?.sentence(about: folder.name)
+        if let limitation {
+            let words = context.newsroom.wording(about: folder.name)
+            report.editorLimitation = limitation.sentence(about: folder.name, words)
+        }
         if listed?.version != tree.recent.version {
             let newest = tree.recent.newest.filter {
                 FileName.original(ofConflict: Path.split($0.path).name) == nil

@@ -12,7 +12,11 @@ final class WatchedFolder {
     private(set) var tree: FolderTree?
     var table: MarkerTable
     private(set) var conflicts = ConflictTable()
-    var followed = FollowedFiles(isPolled: false, isCarriedByGit: false)
+    /// It outlasts the tree, so that a stalled share forgets no open document.
+    lazy var followed = FollowedFiles(
+        isPolled: entry.mode == .share, isCarriedByGit: isCarriedByGit)
+    /// Why the tree does not follow saves without a marker.
+    private(set) var unfollowedCause: FolderLimitation?
     /// By article.
     private(set) var files: [String: WatchedFile] = [:]
     /// The newest files as last reported. Deriving their ids is most of the work of an idle pass.
@@ -50,9 +54,9 @@ final class WatchedFolder {
     var mode: FolderMode { isSafeToRead ? entry.mode : .share }
     var isAvailable: Bool { tree != nil }
     /// Whether the folder is a copy whose tools' writes can be told from this editor's.
-    var recognizesArrivals: Bool { !tools.isEmpty && !tools.contains(.dropbox) }
-    private var isCarriedByGit: Bool { tools == [.git] }
-    private lazy var tools = mode == .copy ? SyncTool.carrying(folder.root).map(\.kind) : []
+    var recognizesArrivals: Bool { tools.areRecognized }
+    private var isCarriedByGit: Bool { tools.map(\.kind) == [.git] }
+    private lazy var tools = mode == .copy ? SyncTool.carrying(folder.root) : []
     var probes: [ProgramProbe] { files.values.flatMap(\.probes) }
 
     /// One pass.
@@ -110,12 +114,7 @@ final class WatchedFolder {
         let isNewTree = exchange(&rootIdentity, with: identity) != identity
         let overflow = tree?.lastOverflow
         if isNewTree {
-            tree = identity.map { _ in
-                FolderTree(
-                    root: folder.root, pollsOnly: entry.poll == true, followsSaves: canFollowSaves,
-                    wake: context.services.wake)
-            }
-            followed = FollowedFiles(isPolled: entry.mode == .share, isCarriedByGit: isCarriedByGit)
+            tree = identity == nil ? nil : makeTree()
             listings = tree?.listings ?? listings
             table = MarkerTable(folder: folder, listings: listings, clock: context.services.clock)
             listed = nil
@@ -166,6 +165,17 @@ final class WatchedFolder {
                 file.wasOpened = file.wasOpened || new.wasOpened
             }
         }
+    }
+
+    private func makeTree() -> FolderTree {
+        unfollowedCause = FolderLimitation.ofSaves(in: entry)
+        let followsSaves = unfollowedCause == nil && !context.isUnattended
+        let services = context.services
+        var events = followsSaves ? DocumentEvents(clock: services.clock, wake: services.wake) : nil
+        events?.markLostEvents()
+        return FolderTree(
+            root: folder.root, pollsOnly: entry.poll == true, documentEvents: events,
+            wake: services.wake)
     }
 
     private func findPrograms(opened: Set<String>) {

@@ -37,7 +37,7 @@ extension Office {
                 machine.program.map { $0.loaded != machine.directory.text(of: name) } ?? true
                     || machine.acts.contains(.reload) && isByOther(save?.revision, than: machine)
             // D11 checks these.
-            case .unread, .savedOverUnread, .replacedUnread: true
+            case .unread, .savedOverChanges, .overwritten: true
             case .savedOverNewer(let save): hasReplaced(save?.revision, on: machine)
             case .replaced(let revision, let author):
                 self.machine(of: author).map { hasReplaced(revision, on: $0) } == true

@@ -4,8 +4,11 @@ internal import Documents
 /// D10 and D11, about the saves of a free article in a program without a marker.
 ///
 /// D10 exempts SMB, and a save within four seconds of another write, a lock, a sleep or a restart
-/// of the watcher. It expects an alarm only if the watcher has followed the article since three
-/// seconds before the replaced text came, and no process there has read it since.
+/// of the watcher. It expects an alert in two cases:
+///
+/// - The watcher has followed the article since three seconds before the replaced text came, and no
+///   process there has read it since.
+/// - The window's text was certainly a possible base, and the save lacks the changes since.
 extension Office {
     private static let margin = Duration.seconds(3)
     private static let judgement = Duration.seconds(4)
@@ -16,7 +19,9 @@ extension Office {
         guard let write = record.writes.last else { return }
         let machine = machines[write.machine]
         guard let follower = machine.watcher?.follower, isFree(for: machine) else { return }
-        let isStale = isUnread(write, on: machine, following: follower)
+        let isStale =
+            isUnread(write, on: machine, following: follower)
+            || lacksChanges(write, on: machine, following: follower)
         let count = record.writes.count
         machine.later(Self.judgement) { [self] in
             guard machine.watcher?.follower === follower, record.writes.count == count,
@@ -44,12 +49,50 @@ extension Office {
             let arrival = scenario.storage.isCopy ? machine.lastDownload : old.at,
             let firstRead = follower.firstRead, let lastRead = machine.lastRead
         else { return false }
+        // Such a save passes for appending.
+        if texts.paragraphs(of: write.text).starts(with: texts.paragraphs(of: old.text)) {
+            return false
+        }
         // A sync tool reads the old text as it downloads, but that read comes first.
         let readMargin = scenario.storage.isCopy ? .zero : Self.margin
         let ownWrite = earlier.last { $0.machine == write.machine }?.at ?? .zero
         let quietSince = max(firstRead, ownWrite + Self.margin, machine.lastDisturbance ?? .zero)
         return quietSince + Self.margin < arrival && lastRead + readMargin <= arrival
             && arrival + Self.margin < write.at
+    }
+
+    private func lacksChanges(
+        _ write: Record.Write, on machine: Machine, following follower: SimulatedFollower
+    ) -> Bool {
+        let earlier = record.writes.dropLast()
+        guard scenario.storage != .git, let program = machine.program,
+            let old = earlier.last(where: { $0.text == write.replaced }),
+            old.machine != write.machine, !texts.leads(old.text, to: write.text),
+            let loaded = timeOfBase(of: program, on: machine, before: earlier),
+            let firstRead = follower.firstRead, firstRead <= loaded,
+            machine.lastDisturbance ?? .zero < loaded - Self.judgement
+        else { return false }
+        let arrivals =
+            scenario.storage.isCopy
+            ? machine.downloads : earlier.filter { $0.machine != write.machine }.map(\.at)
+        let later = arrivals.filter { $0 > loaded - Self.judgement }
+        // Each of them may have been read, and a document keeps only three later bases.
+        guard let first = later.first, let last = later.last, later.count <= 2,
+            first > loaded + Self.judgement, last + Self.margin < write.at
+        else { return false }
+        return texts.lacksChanges(write.text, from: program.loaded, to: old.text)
+    }
+
+    /// When a window read or saved its text; nil if another write there may have hidden that.
+    private func timeOfBase(
+        of program: SimulatedProgram, on machine: Machine, before writes: ArraySlice<Record.Write>
+    ) -> Duration? {
+        guard let own = writes.last(where: { $0.machine == machine.index }),
+            own.at + Self.judgement > program.readAt
+        else { return program.readAt }
+        let isJudgedSave =
+            own.text == program.loaded && record.freeSaves.contains { $0.at == own.at }
+        return isJudgedSave && own.at > program.readAt ? own.at : nil
     }
 
     func checkFreeSavesAtRest() {
@@ -67,7 +110,7 @@ extension Office {
         }
         for write in record.staleFreeSaves {
             let isSaverTold = machines[write.machine].alerts.contains { alert, time in
-                if case .savedOverUnread = alert { time > write.at } else { false }
+                if case .savedOverChanges = alert { time > write.at } else { false }
             }
             if !isSaverTold || !isAuthorTold(ofTextReplacedBy: write) {
                 fail(.freeSaveIsKept, "the stale save \(write.text) has gone unnoticed")
@@ -81,7 +124,7 @@ extension Office {
             machines[old.machine].versions.contains(old.text)
         else { return true }
         return machines[old.machine].alerts.contains { alert, _ in
-            guard case .replacedUnread(let revision, _) = alert else { return false }
+            guard case .overwritten(let revision, _, _) = alert else { return false }
             return Texts.text(of: revision) == old.text
         }
     }
@@ -91,8 +134,8 @@ extension Office {
     func checkFreeSave(_ alert: Alert, on machine: Machine) {
         let hasCause =
             switch alert {
-            case .savedOverUnread: hasSaved(on: machine) { _ in true }
-            case .replacedUnread(let revision, let author):
+            case .savedOverChanges: hasSaved(on: machine) { _ in true }
+            case .overwritten(let revision, _, let author):
                 hasSaved(on: self.machine(of: author)) { $0 == Texts.text(of: revision) }
             case .unread:
                 machine.hasTaken
@@ -104,11 +147,27 @@ extension Office {
         fail(.freeSaveIsQuiet, "\(machine.index) is told: \(text)")
     }
 
-    /// Whether a machine has saved over such a text from a window that had not loaded it.
+    /// Whether a machine has saved over such a text from a window that had not loaded it, or has
+    /// undone its changes.
     private func hasSaved(on machine: Machine?, over isWanted: (Int) -> Bool) -> Bool {
-        record.writes.contains { write in
-            guard write.machine == machine?.index, let old = write.replaced else { return false }
-            return isWanted(old) && !texts.leads(old, to: write.text)
+        guard let machine else { return false }
+        return record.writes.contains { write in
+            guard write.machine == machine.index, let old = write.replaced, isWanted(old) else {
+                return false
+            }
+            return !texts.leads(old, to: write.text) || hasUndone(old, by: write, on: machine)
+        }
+    }
+
+    /// Whether a save has cut the paragraphs that a text had added to a possible base. Only an
+    /// undisturbed watcher of a synced copy can tell an indexer's read from a window's.
+    private func hasUndone(_ old: Int, by write: Record.Write, on machine: Machine) -> Bool {
+        let saved = Set(texts.paragraphs(of: write.text))
+        guard !saved.isSuperset(of: texts.paragraphs(of: old)) else { return false }
+        guard scenario.storage == .syncthing, machine.lastDisturbance == nil else { return true }
+        let written = record.writes.filter { $0.machine == machine.index && $0.at < write.at }
+        return machine.textsRead.union(written.map(\.text)).contains {
+            texts.lacksChanges(write.text, from: $0, to: old)
         }
     }
 

@@ -24,9 +24,12 @@ final class SimulatedFollower {
 
     func recordRead() {
         firstRead = firstRead ?? office.now
-        observations.append(.read(Directory.article))
+        observations.append(.read(Directory.article, age: .zero))
         machine.watcher?.wake()
     }
+
+    /// The folder is unavailable, so the kernel reports nothing.
+    func loseEvents() { observations = [.lostEvents] }
 
     func record(_ operation: FileOperation) {
         let events: [(FileEvent, String)] =
@@ -38,7 +41,11 @@ final class SimulatedFollower {
             case .rename(let old, let new):
                 [
                     (.movedAway, old),
-                    (.renamedOnto(from: FileName.isDocument(old) ? old : nil), new),
+                    (
+                        .renamedOnto(
+                            from: FileName.isDocument(old) ? old : nil,
+                            wasListed: new == Directory.article), new
+                    ),
                 ]
             }
         guard office.bug != .freeSaveIsKept else { return }
@@ -70,11 +77,12 @@ final class SimulatedFollower {
                 isConflictFile ? nil : machine.directory.files[name]?.stamp)
             signs.isExplained = document(name)?.explainsWrites == true
             return .found(name, signs)
-        case .hash(let name): return .hashed(name, content(of: name))
-        case .capture(let name, let count):
-            // No simulated text begins with another.
-            let content = content(of: name)
-            return .captured(name, content, prefix: count == nil ? nil : content?.revision)
+        case .hash(let name): return .hashed(name, read(name))
+        case .capture(let name, let count, _):
+            let prefix = count.flatMap { size in
+                machine.directory.text(of: name).map { office.texts.prefix(of: $0, size: size) }
+            }
+            return .captured(name, read(name), prefix: prefix.map(Texts.revision))
         case .keep(_, let content, let obsolete):
             guard let text = Texts.text(of: content.revision) else { break }
             if let old = Texts.text(of: obsolete), machine.freeSaves.remove(old) != nil {
@@ -90,11 +98,11 @@ final class SimulatedFollower {
         return nil
     }
 
-    private func content(of name: String) -> FileContent? {
+    private func read(_ name: String) -> FollowedFiles.Reading? {
         guard let file = machine.directory.files[name], let text = file.text else { return nil }
         var content = FileContent(digest: Texts.revision(of: text))
         content.stamp = file.stamp
-        return content
+        return FollowedFiles.Reading(content, phrases: Phrases(office.texts.bytes(of: text)))
     }
 
     private func exchangeReplacements() {
@@ -106,7 +114,8 @@ final class SimulatedFollower {
             else { continue }
             machine.freeSaves.remove(text)
             machine.show(
-                .replacedUnread(revision: replaced.revision, by: sender), about: replaced.article)
+                .overwritten(revision: replaced.revision, keptAt: replaced.at, by: sender),
+                about: replaced.article)
         }
         guard machine.isDaemonRunning, let type = SimulatedClient.text(ReplacedText.actionType)
         else {

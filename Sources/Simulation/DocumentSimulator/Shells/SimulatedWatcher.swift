@@ -82,7 +82,7 @@ final class SimulatedWatcher {
             file.observe(.scan(scan(at: file)))
             pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
         }
-        if !machine.hasFolder { follower = SimulatedFollower(on: machine) }
+        if !machine.hasFolder { follower?.loseEvents() }
         if machine.hasFolder { follower?.pass { files[$0]?.document } }
         pause = min(pause, follower?.pause ?? pause)
         activity = [:]

@@ -32,6 +32,7 @@ extension Machine {
         case .type, .typeOver: program?.type(keepsSize: act == .typeOver)
         case .save, .saveAnyway: program?.save(isForced: act == .saveAnyway)
         case .revert: program?.revert()
+        case .cut: program?.cut()
         case .merge: merge()
         case .reload: program?.reload()
         case .writeOther: program?.writeOther()
@@ -210,6 +211,7 @@ extension Machine {
         for operation in [FileOperation.delete(name), .create(name), .write(name)] {
             apply(operation, text: text)
         }
+        attractReaders()
     }
 
     /// Commits, pulls and pushes.

@@ -34,9 +34,11 @@ final class Machine {
     var unsentReplacements: [ReplacedText] = []
     var heardReplacements: [(text: ReplacedText, by: Holder)] = []
     private var seenReplacements: Set<Int> = []
-    /// When a process here last read the article, and when its text last came from a sync tool.
+    /// When a process here last read the article, and when its texts came from a sync tool.
     private(set) var lastRead: Duration?
-    private(set) var lastDownload: Duration?
+    private(set) var downloads: [Duration] = []
+    /// The texts that were read here at a time when the reader could be taken for a window.
+    private(set) var textsRead: Set<Int> = []
     var conflict = OpenConflict(of: Directory.article)
     var arrivals: [String: String] = [:]
     var storedSaves: [String: (save: Documents.Save, owner: SimulatedClient?)] = [:]
@@ -82,6 +84,7 @@ final class Machine {
 
     var storage: Scenario.Storage { office.scenario.storage }
     var hasUnmarkedProgram: Bool { office.scenario.programs[index] == .unmarked }
+    var lastDownload: Duration? { downloads.last }
     var isAwake: Bool { isOn && !isAsleep }
     var isReachable: Bool { isAwake && !isAtHome && isDaemonRunning }
     /// At home, the file server cannot be reached.
@@ -102,15 +105,34 @@ final class Machine {
         office.log(index, "\(operation) \(text.map(String.init) ?? "")")
         if fileEvents.last != "\(operation)" { fileEvents.append("\(operation)") }
         if case .rename(let old, Directory.article) = operation, FileName.isDownload(old) {
-            lastDownload = office.now
+            downloads.append(office.now)
+            attractReaders()
         }
         watcher?.recordActivity(operation)
     }
 
     /// A process other than the watcher reads the article.
-    func recordRead() {
+    ///
+    /// - Parameter isBeforeDownload: whether that is the sync tool, which then replaces the text.
+    func recordRead(isBeforeDownload: Bool = false) {
+        let isAfterDownload = lastDownload.map { office.now - $0 < .seconds(2) } ?? false
+        if !isBeforeDownload, !isAfterDownload, let text = directory.text(of: Directory.article) {
+            textsRead.insert(text)
+        }
         let isFirst = exchange(&lastRead, with: office.now) == nil
         if isFirst || office.bug != .freeSaveIsQuiet { watcher?.follower?.recordRead() }
+    }
+
+    /// Has the programs read the article that react to a new text on a local disk.
+    func attractReaders() {
+        if office.scenario.indexed.contains(index) {
+            let delay = Duration.milliseconds(Int.random(in: 1...1_000, using: &office.random))
+            later(delay) { [unowned self] in recordRead() }
+        }
+        guard office.scenario.selfReloading.contains(index), hasUnmarkedProgram else { return }
+        later(.milliseconds(10)) { [unowned self] in
+            if let program, !program.isDirty, directory.busy == 0 { program.reload() }
+        }
     }
 
     // MARK: The daemon

@@ -18,6 +18,8 @@ final class SimulatedProgram {
     private(set) var text: Int
     private(set) var loaded: Int
     private var loadedTime: Duration
+    /// When it last read the file.
+    private(set) var readAt: Duration
     private var hasEverChanged = false
     private var hasWrittenMarker = false
     private var hasBackup = false
@@ -51,6 +53,7 @@ final class SimulatedProgram {
         self.machine = machine
         id = machine.office.nextNumber()
         opened = machine.office.now
+        readAt = machine.office.now
         self.text = text
         loaded = text
         loadedTime = file.stamp.modified
@@ -105,6 +108,8 @@ final class SimulatedProgram {
         let office = machine.office
         change { keepsSize ? office.texts.overtype($0) : office.texts.make(from: $0) }
     }
+
+    func cut() { change { [office = machine.office] in office.texts.cut($0) } }
 
     func revert() {
         let office = machine.office
@@ -187,6 +192,7 @@ final class SimulatedProgram {
         else { return }
         let wasDirty = isDirty
         machine.recordRead()
+        readAt = machine.office.now
         text = new
         loaded = new
         loadedTime = file.stamp.modified

@@ -53,7 +53,10 @@ extension Office {
         guard own?.text != file.text else { return }
         guard let text = file.text else { return machine.apply(.delete(name)) }
         let download = ".syncthing.\(name).tmp"
-        if name == Directory.article, own?.text != nil { machine.recordRead() }
+        if name == Directory.article {
+            serve(text, to: machine)
+            if own?.text != nil { machine.recordRead(isBeforeDownload: true) }
+        }
         machine.apply(.create(download))
         machine.apply(.write(download), text: text)
         machine.directory.files[download]?.stamp.modified = file.modified
@@ -63,5 +66,14 @@ extension Office {
             machine.apply(file.includes(own) ? .delete(name) : .rename(name, String(conflict)))
         }
         machine.apply(.rename(download, name))
+    }
+
+    /// Each machine that has a text reads it, to send some of its blocks. Only the saves of a program
+    /// without a marker depend on that.
+    private func serve(_ text: Int, to target: Machine) {
+        guard scenario.programs.contains(.unmarked) else { return }
+        for machine in machines where machine !== target && machine.isAwake && !machine.isAtHome {
+            if machine.directory.text(of: Directory.article) == text { machine.recordRead() }
+        }
     }
 }

@@ -1,0 +1,74 @@
+/// The followed documents of one folder, within the limits of their number and their memory.
+struct FollowedSet: Sendable {
+    private var files: [String: FollowedFile] = [:]
+    /// The files that recent reads have added, which a burst of reads takes back.
+    private var newlyRead: [String: Duration] = [:]
+    private var burstEnd = Duration.zero
+
+    var paths: [String] { files.keys.sorted() }
+
+    subscript(path: String) -> FollowedFile? {
+        get { files[path] }
+        set { files[path] = newValue }
+    }
+
+    func isInBurst(at now: Duration) -> Bool { now < burstEnd }
+
+    /// Follows a document that was read, and returns it. A burst of reads follows nothing.
+    mutating func followRead(of path: String, at now: Duration) -> FollowedFile? {
+        if files[path] == nil {
+            guard !isInBurst(at: now) else {
+                burstEnd = now + DocumentLimits.quietSave
+                return nil
+            }
+            files[path] = FollowedFile(at: now)
+            newlyRead[path] = now
+        }
+        if !isInBurst(at: now) { files[path]?.lastUse = now }
+        if newlyRead.count > DocumentLimits.burstOfReads {
+            for path in exchange(&newlyRead, with: [:]).keys.sorted() { files[path] = nil }
+            burstEnd = now + DocumentLimits.quietSave
+        }
+        return files[path]
+    }
+
+    /// Follows a document that was saved, and returns the revision of an obsolete autosave.
+    mutating func followSave(_ new: FollowedFiles.Reading, of path: String, at now: ClockReading)
+        -> String?
+    {
+        defer { limitPhrases() }
+        newlyRead[path] = nil
+        return files[path, default: FollowedFile(at: now.monotonic)].save(new, at: now)
+    }
+
+    mutating func removeAll(in directory: String) {
+        files = files.filter { !$0.key.hasPrefix(directory + "/") }
+    }
+
+    /// Stops following the documents beyond the limit. Those that a burst may take back evict none.
+    mutating func evict(at now: Duration) {
+        newlyRead = newlyRead.filter { now - $0.value < DocumentLimits.quietSave }
+        guard files.count > DocumentLimits.followedFiles else { return }
+        let settled = leastNeededFirst.filter { newlyRead[$0] == nil }
+        for path in settled.dropLast(DocumentLimits.followedFiles) { files[path] = nil }
+    }
+
+    mutating func limitPhrases() {
+        // order-free: a sum
+        var excess = files.values.reduce(-DocumentLimits.phraseBytes) { $0 + $1.phraseBytes }
+        guard excess > 0 else { return }
+        for path in leastNeededFirst where excess > 0 {
+            excess -= files[path]?.phraseBytes ?? 0
+            files[path]?.dropPhrases()
+        }
+    }
+
+    /// A document without a base was read only by an indexer or a sync tool, so no window has it.
+    /// One that was just read may be about to get its base.
+    private var leastNeededFirst: [String] {
+        func rank(_ path: String, _ file: FollowedFile) -> (Int, Duration, String) {
+            (file.hasBase || newlyRead[path] != nil ? 1 : 0, file.lastUse, path)
+        }
+        return files.sorted { rank($0.key, $0.value) < rank($1.key, $1.value) }.map(\.key)
+    }
+}

@@ -1,0 +1,58 @@
+/// The writes on this machine that have not been judged yet, by path.
+struct LocalWrites: Sendable {
+    private var writes: [String: LocalWrite] = [:]
+    /// The last new file that was moved away or deleted at once.
+    private var temporaryFile: String?
+
+    var isEmpty: Bool { writes.isEmpty }
+    var sorted: [(key: String, value: LocalWrite)] { writes.sorted { $0.key < $1.key } }
+
+    subscript(path: String) -> LocalWrite? {
+        get { writes[path] }
+        set { writes[path] = newValue }
+    }
+
+    /// - Parameter file: the document, if it is followed.
+    mutating func record(_ event: FileEvent, of path: String, _ file: FollowedFile?, at now: Duration)
+    {
+        // The program ghostwriter writes such a file at each save.
+        guard !path.hasSuffix(".backup") else { return }
+        switch event {
+        case .closed where writes[path] == nil: return
+        case .deleted where writes[path]?.kind == .newFile,
+            .movedAway where writes[path]?.kind == .newFile:
+            temporaryFile = path
+            return writes[path] = nil
+        case .renamedOnto(let source?, _) where source != temporaryFile && file == nil:
+            // A document has only got a new name.
+            return
+        default: break
+        }
+        writes[path, default: LocalWrite(at: now)].add(event, of: file, at: now)
+    }
+
+    /// Forgets the writes whose result has not been seen, because a later event may be missing.
+    mutating func dropUnconfirmed() {
+        writes = writes.filter { $0.value.stamp != nil && !$0.value.isOpen }
+    }
+
+    /// Marks the writes that have just begun together with too many others of their kind.
+    ///
+    /// For example, Ada saves an article while photos are being copied in, and three logs have been
+    /// growing for a minute. Neither makes her save part of a bulk change.
+    mutating func markBulkChanges(at now: Duration) {
+        let recent = sorted.filter { _, write in
+            write.kind != .none && now - write.began < DocumentLimits.quietSave
+        }
+        let documents = recent.filter { !FileName.isExport($0.key) }
+        let exports = recent.filter { FileName.isExport($0.key) }
+        let groups = [
+            (documents.filter { $0.value.kind != .newFile }, DocumentLimits.bulkChange),
+            (documents.filter { $0.value.kind == .newFile }, DocumentLimits.bulkChange),
+            (exports.filter { $0.value.kind != .newFile }, DocumentLimits.bulkExport),
+        ]
+        for (group, limit) in groups where group.count > limit {
+            for write in group { writes[write.key]?.isInBulkChange = true }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+import Testing
+
+@testable import Documents
+
+/// The orders of events that neither the simulator nor a real kernel can be made to produce.
+@Suite struct FollowedFilesTests {
+    private static let old = "The council met on Monday, and approved six new buses."
+    private static let adas = old + " Residents had asked for ten more of them."
+    private static let graces = old + " The union did not comment on that today."
+
+    private var followed = FollowedFiles(isPolled: false, isCarriedByGit: false)
+    private var now = Duration.seconds(100)
+    private var disk: [String: String] = [:]
+    private var kept: [String] = []
+    private var alerts: [String] = []
+
+    private func reading(of path: String) -> FollowedFiles.Reading? {
+        guard let text = disk[path] else { return nil }
+        var content = FileContent(digest: String(UInt(bitPattern: text.hashValue), radix: 16))
+        content.stamp = FileStamp(
+            identity: .init(device: 1, inode: UInt64(UInt(bitPattern: text.hashValue))),
+            size: Int64(text.utf8.count), modified: .zero, changed: .zero)
+        return FollowedFiles.Reading(content, phrases: Phrases(Array(text.utf8)))
+    }
+
+    private mutating func pass(_ observations: [FollowedFiles.Observation]) {
+        var queue = (observations + [.pass])[...]
+        while let observation = queue.popFirst() {
+            for effect in followed.reduce(observation, at: .init(monotonic: now, wall: now)) {
+                switch effect {
+                case .look(let path):
+                    queue.append(.found(path, .init(reading(of: path)?.content.stamp)))
+                case .hash(let path): queue.append(.hashed(path, reading(of: path)))
+                case .capture(let path, let count, _):
+                    queue.append(.captured(path, reading(of: path), prefix: count.map { _ in "" }))
+                case .keep(let path, _, _): kept.append(path)
+                case .alert(let path, _): alerts.append(path)
+                case .announce: break
+                }
+            }
+        }
+    }
+
+    private mutating func wait(_ seconds: Int = 4) {
+        for _ in 0..<seconds * 2 {
+            now += .milliseconds(500)
+            pass([])
+        }
+    }
+
+    private mutating func open(_ path: String, with text: String = old) {
+        disk[path] = text
+        pass([.read(path, age: .zero)])
+        wait()
+    }
+
+    private mutating func download(_ text: String, to path: String, isIndexed: Bool = false) {
+        disk[path] = text
+        pass([.event(.downloaded, path)] + (isIndexed ? [.read(path, age: .zero)] : []))
+        wait()
+    }
+
+    private mutating func write(_ text: String, to path: String) {
+        disk[path] = text
+        pass([.event(.modified, path), .event(.closed, path)])
+    }
+
+    @Test mutating func `a download that is in place before the read is taken stays unread`() {
+        open("a.xcf", with: "old\0")
+        disk["a.xcf"] = "Ada\0"
+        pass([.read("a.xcf", age: .zero)])
+        download("Ada\0", to: "a.xcf")
+        write("Grace\0", to: "a.xcf")
+        wait()
+        #expect(alerts == ["a.xcf"])
+    }
+
+    @Test mutating func `lost reads cost neither a save nor the comparison of its words`() {
+        open("a.md")
+        download(Self.adas, to: "a.md")
+        pass([.lostReads])
+        write(Self.graces, to: "a.md")
+        pass([.lostReads])
+        wait()
+        #expect(kept == ["a.md"] && alerts == ["a.md"])
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `after lost events, only a text that has changed counts as written here`(
+        hasChanged: Bool
+    ) {
+        open("a.md")
+        if hasChanged { disk["a.md"] = Self.adas }
+        pass([.lostEvents])
+        if !hasChanged { download(Self.adas, to: "a.md") }
+        write(Self.graces, to: "a.md")
+        wait()
+        #expect(alerts == (hasChanged ? [] : ["a.md"]))
+    }
+
+    @Test mutating func `logs that keep growing make no bulk change of a save`() {
+        for second in 0..<12 {
+            for log in 1...3 { write("line \(second)", to: "\(log).log") }
+            if second == 5 { write(Self.old, to: "a.md") }
+            wait(1)
+        }
+        #expect(kept == ["a.md"])
+    }
+
+    @Test mutating func `a read that is taken late counts from when it was collected`() {
+        open("a.md")
+        download(Self.adas, to: "a.md")
+        pass([.read("a.md", age: .milliseconds(3_500))])
+        wait()
+        download(Self.adas + " A vote on the buses follows in May.", to: "a.md", isIndexed: true)
+        write(Self.adas, to: "a.md")
+        wait()
+        #expect(kept == ["a.md"] && alerts.isEmpty)
+    }
+
+    @Test mutating func `an indexer's documents evict none that she has open`() {
+        open("a.md")
+        let large = (0..<100_000).map { "w\($0)" }.joined(separator: " ")
+        for number in 1...210 {
+            download(number <= 25 ? large : Self.old, to: "\(number).md", isIndexed: true)
+        }
+        download(Self.adas, to: "a.md", isIndexed: true)
+        write(Self.graces, to: "a.md")
+        wait()
+        #expect(alerts == ["a.md"])
+    }
+
+    @Test mutating func `a replaced directory's documents are no longer followed`() {
+        open("city/a.md")
+        download(Self.adas, to: "city/a.md")
+        pass([.directoryGone("city")])
+        write(Self.graces, to: "city/a.md")
+        wait()
+        #expect(kept == ["city/a.md"] && alerts.isEmpty)
+    }
+}

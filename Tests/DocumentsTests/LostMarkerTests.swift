@@ -81,4 +81,49 @@ import Testing
         #expect(closed.holder == nil && closed.alerts == [[], []])
         #expect(storage == .smb || closed.versions[0].contains(1))
     }
+
+    private static let theft =
+        ada(.open, .type) + grace(.take, .open, .steal, .save, .close, .release)
+
+    @Test(.long)
+    func `her Emacs claims again after a theft, and a reverted buffer is current`() {
+        let editing = play(.nfs, [.emacs, .emacs], Self.theft, ada(.reload, .type))
+        #expect(editing.holder == 0 && editing.isUnsaved)
+        let saved = play(.nfs, [.emacs, .emacs], Self.theft, ada(.reload, .type, .save))
+        let before = play(.nfs, [.emacs, .emacs], Self.theft)
+        #expect(saved.alerts == before.alerts && saved.rivals == [[], []])
+    }
+
+    @Test(.long)
+    func `a save of her old buffer after a theft is reported`() {
+        let before = play(.nfs, [.emacs, .emacs], Self.theft)
+        let saved = play(.nfs, [.emacs, .emacs], Self.theft, ada(.saveAnyway))
+        #expect(saved.alerts[1].count > before.alerts[1].count)
+        #expect(saved.versions.contains { $0.contains(2) })
+    }
+
+    @Test(arguments: [false, true])
+    func `a marker that is missing after a gap in events shows no colleague`(hasGap: Bool) {
+        var own = OwnDocument()
+        var signs = ProgramSigns(id: 1, .emacs)
+        signs.tellsLocalChanges = true
+        for second in [0, 1, 200] {
+            signs.marker = second == 0 ? .own(isDirty: true, documentTime: nil) : nil
+            var scan = Scan(ArticleView(), FileSigns(nil))
+            scan.file?.activity.hasGap = hasGap && second == 1
+            scan.programs = [signs]
+            let time = ClockReading(monotonic: .seconds(second), wall: .seconds(second))
+            own.update(with: scan, quietTime: .seconds(120), at: time)
+        }
+        #expect(own.programs.map { $0.closed != nil } == [hasGap])
+    }
+
+    @Test(.long)
+    func `a restarted watcher keeps the lock while Vim has its deleted swap file open`() {
+        let work = ada(.open, .type) + grace(.peek, after: 3_000) + ada(.restartWatcher)
+        let unsaved = play(.nfs, [.vim, .nano], work)
+        #expect(unsaved.holder == 0 && unsaved.isUnsaved)
+        let closed = play(.nfs, [.vim, .nano], work, ada(.save, .close))
+        #expect(closed.holder == nil && closed.alerts == [[], []])
+    }
 }

@@ -41,6 +41,8 @@ package enum DocumentLimits {
     package static let settle = Duration.milliseconds(250)
     /// A marker or file may be missing for this long during a save.
     package static let flicker = Duration.seconds(1)
+    /// A marker that was lost and is back for this long belongs to an edit, and not to a save.
+    static let returnedMarker = Duration.seconds(2)
     /// A program that is seen to be saving may wait this long for a slow disk or server.
     static let slowSave = Duration.seconds(30)
     /// LibreOffice may have its file closed for this long during a save that it refuses.

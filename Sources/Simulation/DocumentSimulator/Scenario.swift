@@ -53,6 +53,10 @@ package struct Scenario: Hashable, Sendable {
         case merge
         /// Deletes the last paragraph.
         case cut
+        /// Types in Emacs, and answers "steal" if a colleague's marker is there.
+        case steal
+        /// Undoes all unsaved changes in Emacs, which then deletes its marker if it still has it.
+        case undoTyping
     }
 
     package struct Step: Hashable, Sendable {
@@ -89,7 +93,7 @@ package struct Scenario: Hashable, Sendable {
     }
 
     private static let undrawnActs: [Act] = [
-        .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge, .cut,
+        .upgradeDaemon, .reloadWindow, .peek, .backUp, .revert, .merge, .cut, .steal, .undoTyping,
     ]
 
     /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.
@@ -127,6 +131,7 @@ package struct Scenario: Hashable, Sendable {
 extension Scenario {
     /// The acts that sometimes stand in for others.
     private static let variants: [Act: Act] = [.restartServer: .reloadWindow, .word: .peek]
+    private static let emacsVariants: [Act: Act] = [.typeOver: .steal, .writeOther: .undoTyping]
 
     /// The scenario of a seed in a random run. Regression tests name seeds of ``init(seed:)``, so
     /// new acts and programs enter here.
@@ -138,6 +143,10 @@ extension Scenario {
         self.init(seed: seed)
         for (index, step) in steps.enumerated() where step.milliseconds == 3_000 {
             if let act = Self.variants[step.act] { steps[index] = Step(step.machine, act) }
+        }
+        for (index, step) in steps.enumerated() where programs[step.machine] == .emacs {
+            guard let act = Self.emacsVariants[step.act] else { continue }
+            steps[index] = Step(step.machine, act, after: step.milliseconds)
         }
     }
 

@@ -104,6 +104,9 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var now: Bool?
     /// Whether to take back an article that was lost in the last ten minutes.
     public var undo: Bool?
+    /// For a take-over, an ask or a wait outside a session: whether the first page in a browser
+    /// that claims the resulting lock becomes its owner, so that the lock ends with that page.
+    public var untilPageCloses: Bool?
 
     /// Creates a request whose fields `fill` sets.
     public init(fill: (inout LockRequest) -> Void = { _ in }) { fill(&self) }

@@ -74,8 +74,8 @@ extension NewsroomState {
         case .ask(let article, let question): locking.ask(article, question, &out)
         case .answer(let article, let asker, let word, let message):
             locking.answer(article, to: asker, word, message, &out)
-        case .openSession(let id, let agent, let isExclusive):
-            locking.openSession(id, agent: agent, isExclusive: isExclusive, &out)
+        case .openSession(let id, let agent, let isExclusive, let isPage):
+            locking.openSession(id, agent: agent, isExclusive: isExclusive, isPage: isPage, &out)
         case .report(let id, let activity): locking.report(activity, of: id, &out)
         case .endSession(let id): locking.endSession(id, &out)
         case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)

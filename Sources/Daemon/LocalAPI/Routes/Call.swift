@@ -11,6 +11,8 @@ public struct Call: Sendable {
     public let article: String
     /// The session id from the path, unvalidated; empty for routes without one.
     public let session: String
+    /// Whether it came through a listener for browsers, and not through the socket.
+    public var isFromPage = false
 
     /// Decodes the body as `Value`. An empty body counts as `{}`.
     public func decode<Value: Decodable>(_ type: Value.Type) throws(APIError) -> Value {

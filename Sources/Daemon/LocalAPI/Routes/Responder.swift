@@ -76,8 +76,9 @@ struct Responder: Sendable {
         let article = route.path.contains("{article}") ? try article(segment) : ""
         if let failure = request.bodyFailure { throw failure }
         let session = route.path.contains("{session}") ? segment : ""
-        try route.answer(
-            Call(request: request, api: api, article: article, session: session), promise)
+        var call = Call(request: request, api: api, article: article, session: session)
+        call.isFromPage = !(gate is SocketGate)
+        try route.answer(call, promise)
     }
 
     private static func methods(of matches: [Match]) -> [String] {

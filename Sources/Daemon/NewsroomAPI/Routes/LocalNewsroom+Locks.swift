@@ -78,6 +78,7 @@ extension LocalNewsroom {
         }
         details.skipsYield = request.now
         details.takesBack = request.undo
+        details.untilPageCloses = request.untilPageCloses
         let isConfirmed = request.confirmed == true || request.undo == true
         let takeoverMode: TakeoverMode =
             request.force == true ? .forced : isConfirmed ? .confirmed : .asking
@@ -94,6 +95,7 @@ extension LocalNewsroom {
             within: try span(request.seconds ?? NewsroomAPILimits.askSeconds),
             session: try sessionID(request.session))
         question.agent = try text("agent", request.agent, NewsroomLimits.agentBytes)
+        question.untilPageCloses = request.untilPageCloses
         return try await perform(.ask(try id(article), question))
     }
 

@@ -14,7 +14,8 @@ extension LocalNewsroom {
                 let request = try call.decode(SessionRequest.self)
                 let id = try sessionID(request.session) ?? .random
                 let cursor = try await open(
-                    id, agent: request.agent, isExclusive: request.exclusive
+                    id, agent: request.agent, isExclusive: request.exclusive,
+                    isPage: call.isFromPage
                 ) {
                     articles, state in
                     events(of: id, with: articles, state)
@@ -33,14 +34,15 @@ extension LocalNewsroom {
     /// Adds a connection to a session. `body` receives the session's articles before any other
     /// action runs, so no event is duplicated or missed.
     func open<Value: Sendable>(
-        _ id: SessionID, agent: String?, isExclusive: Bool? = nil,
+        _ id: SessionID, agent: String?, isExclusive: Bool? = nil, isPage: Bool = false,
         _ body: @escaping @Sendable ([ArticleID], NewsroomState) -> Value
     ) async throws(APIError) -> Value {
         let agent = try text("agent", agent, NewsroomLimits.agentBytes)
         let opened: Value?
         do {
-            opened = try await ask(.openSession(id, agent: agent, isExclusive: isExclusive)) {
-                reply, state in
+            let command = Command.openSession(
+                id, agent: agent, isExclusive: isExclusive, isPage: isPage ? true : nil)
+            opened = try await ask(command) { reply, state in
                 guard case .session(let articles) = reply else { return nil }
                 return body(articles, state)
             }
@@ -58,11 +60,11 @@ extension LocalNewsroom {
     }
 
     /// Adds a connection to each of these sessions. Returns a function that closes them all.
-    func open(_ names: [String]) async throws(APIError) -> @Sendable () -> Void {
+    func open(_ names: [String], isPage: Bool) async throws(APIError) -> @Sendable () -> Void {
         let sessions = try names.map(sessionID).compactMap(\.self)
         for (place, id) in sessions.enumerated() {
             do {
-                try await open(id, agent: nil) { _, _ in }
+                try await open(id, agent: nil, isPage: isPage) { _, _ in }
             } catch {
                 sessions.prefix(place).forEach(close)
                 throw error

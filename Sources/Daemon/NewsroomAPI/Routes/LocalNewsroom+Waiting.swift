@@ -50,6 +50,7 @@ extension LocalNewsroom {
         var details = try details(request)
         details.session = session
         details.waitDeadline = deadline
+        details.untilPageCloses = request.untilPageCloses
         return .wait(try id(article), details, isLasting: request.lasting == true)
     }
 

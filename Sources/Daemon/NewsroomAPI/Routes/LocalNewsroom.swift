@@ -85,7 +85,7 @@ public struct LocalNewsroom: Sendable {
             },
             Route(streaming: .get, "/v1/events", openTo: .writers) { call in
                 let query = try call.eventQuery()
-                let close = try await open(query.sessions)
+                let close = try await open(query.sessions, isPage: call.isFromPage)
                 let cursor = await subscribe(query)
                 return Feed(cursor, hasFastHeartbeat: query.wantsHeartbeat, onClose: close)
             },

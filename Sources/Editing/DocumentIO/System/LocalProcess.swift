@@ -143,6 +143,12 @@ public struct LocalProcess: Hashable, Sendable {
         return hasOpen(path, in: folder, forWriting: forWriting, known: &identity)
     }
 
+    /// The paths, in a folder, of the markers that it has open, even if they were deleted since.
+    package func openMarkers(in folder: Folder) -> [String] {
+        descriptors.compactMap { Path.relative($0.path, to: folder.root) }
+            .filter { MarkerName(Path.split($0).name) != nil }
+    }
+
     /// Whether it has a temporary file open in a directory, as LibreOffice has during a save.
     package func hasTemporaryFile(in directory: String) -> Bool {
         descriptors.contains {

@@ -36,6 +36,8 @@ package struct MarkedProgram: Hashable, Sendable {
     private var becameDirty = false
 
     private var markerFate = MarkerFate.present
+    /// Since when a marker that was lost has been back, while the file has not changed.
+    private var markerReturned: Duration?
     private var isDirty = false
     private var hasSaved = false
     /// Whether the file's next change is the Save As that gave the document this name.
@@ -62,6 +64,7 @@ package struct MarkedProgram: Hashable, Sendable {
         if signs.wasSaving { markerChanged = now }
         if case .own(let isDirty, _) = signs.marker { self.isDirty = isDirty }
         if case .replaced(let revision) = signs.marker { base = revision }
+        if rules.process == .opensMarker { markerFate = fateOfMarker }
     }
 
     var program: EditorProgram { signs.program }
@@ -73,6 +76,8 @@ package struct MarkedProgram: Hashable, Sendable {
     }
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
+    /// Whether it is not known yet if the editor has reloaded the file before her latest change.
+    var mayHaveReverted: Bool { markerReturned != nil }
     private var isMarkerLost: Bool { markerFate == .lost }
 
     /// The state of unsaved changes to report to colleagues.
@@ -118,6 +123,12 @@ package struct MarkedProgram: Hashable, Sendable {
         }
         if signs.isWriting || new.isWriting { lastSeenWriting = now }
         signs = new
+        if isMarkerLost, hasOwnMarker {
+            // The program writes its marker only at a first change, which is news again.
+            isDirty = false
+            if rules.changes == .presence { markerReturned = now }
+        }
+        if !hasOwnMarker { markerReturned = nil }
         markerFate = fateOfMarker
         updateDirtyFlag(at: time.wall)
         hasCrashed = !new.isRunning && hasOwnMarker
@@ -252,6 +263,7 @@ package struct MarkedProgram: Hashable, Sendable {
         if let file, hasReloaded(file, at: now) {
             base = revision
             hasMissedWrite = false
+            markerReturned = nil
         }
         newDocumentTime = nil
     }
@@ -261,6 +273,9 @@ package struct MarkedProgram: Hashable, Sendable {
         // changes, because both programs warn before an outdated text is edited.
         if rules.changes == .presence, signs.marker == nil { return !isMarkerLost }
         guard !isMarkerLost else { return false }
+        // Grace's Emacs has stolen Ada's marker. It returns when Ada edits a reverted buffer, but
+        // also for a moment when she saves her old one.
+        if let markerReturned { return now - markerReturned >= DocumentLimits.returnedMarker }
         if newDocumentTime == file.vimTime { return true }
         guard let markerChanged, seemsToHaveRead(file) else { return false }
         // Wait before assuming a reload: LibreOffice also rewrites its marker just before a save.
@@ -275,7 +290,7 @@ package struct MarkedProgram: Hashable, Sendable {
         {
             return false
         }
-        return !isDirty && rules.changes != .stickyFlag && isMarked(after: file)
+        return !isDirty && !isMarkerLost && rules.changes != .stickyFlag && isMarked(after: file)
     }
 
     func isMarked(after file: FileStamp) -> Bool {
@@ -345,6 +360,7 @@ package struct MarkedProgram: Hashable, Sendable {
         }
         hasLoadedChange = false
         isSavingAs = false
+        markerReturned = nil
         if isOwnSave { newDocumentTime = nil }
         if let revision, isOwnSave {
             base = revision

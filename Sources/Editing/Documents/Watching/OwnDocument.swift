@@ -60,7 +60,11 @@ struct OwnDocument: Sendable {
         if programs.isEmpty { wasReportedOn = false }
         if scan.newsroom.hasReporter { wasReportedOn = true }
         if !scan.holdsFormerArticle { formerArticle = nil }
-        for signs in scan.programs {
+        for var signs in scan.programs {
+            // Her own program may have deleted its marker while no events came.
+            if let activity = scan.file?.activity, activity.hasGap {
+                signs.tellsLocalChanges = false
+            }
             guard let index = programs.firstIndex(where: { $0.id == signs.id }) else {
                 programs.append(MarkedProgram(signs, at: now.monotonic))
                 continue

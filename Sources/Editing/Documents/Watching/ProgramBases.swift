@@ -33,7 +33,7 @@ extension Watcher {
             return .done
         }
         for (index, program) in own.programs.enumerated()
-        where program.closed == nil && !program.isBlocked {
+        where program.closed == nil && !program.isBlocked && !program.mayHaveReverted {
             let isOutdated = program.base != revision || program.hasMissedWrite
             guard isOutdated, program.announcedFile != file.stamp else { continue }
             guard file.lookUp() == .done else { return .waiting }

@@ -152,7 +152,7 @@ struct Watcher: DocumentRole {
         own.advance()
         guard !own.programs.isEmpty else { return }
         file.scanAgain(within: DocumentLimits.pollPause)
-        if own.programs.contains(where: \.isClosing) {
+        if own.programs.contains(where: { $0.isClosing || $0.mayHaveReverted }) {
             file.scanAgain(within: DocumentLimits.busyPause)
         }
     }

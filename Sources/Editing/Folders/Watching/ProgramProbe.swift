@@ -6,7 +6,7 @@ final class ProgramProbe {
     let id: Int
     let markerPath: String
     /// The path under which the program saves.
-    private let originalPath: String
+    let originalPath: String
     private let program: EditorProgram
     let process: LocalProcess
     private let readsMarker: Bool
@@ -31,6 +31,24 @@ final class ProgramProbe {
         if program.rules.opensDocument {
             openFile = process.openFile(movedFrom: folder.absolute(document))
         }
+    }
+
+    /// Follows a program that still has its marker open, although that is no longer in the folder.
+    /// Nil unless the marker's program keeps it open, as Vim does.
+    init?(
+        _ process: LocalProcess, withLostMarker markerPath: String, id: Int, in folder: Folder,
+        readsMarker: Bool
+    ) {
+        let (directory, name) = Path.split(markerPath)
+        guard let marker = MarkerName(name), marker.kind.program.rules.process == .opensMarker
+        else { return nil }
+        self.id = id
+        program = marker.kind.program
+        self.markerPath = markerPath
+        self.process = process
+        originalPath = Path.join(directory, marker.document)
+        self.readsMarker = readsMarker
+        bypassesWatch = false
     }
 
     /// Collects what has happened before the program was found.

@@ -129,6 +129,7 @@ final class WatchedFolder {
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
         table.refresh(markers.union(doubtful).union(probes.map(\.markerPath)))
         findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
+        if isNewTree, mode == .share { findProgramsWithLostMarkers(in: tree) }
         for (path, activity) in reported where activity.changes.lastWrite == .local {
             conflicts.recordLocalWrite(of: path)
         }
@@ -209,6 +210,24 @@ final class WatchedFolder {
             }
             probe.lookBack(in: self)
             watch(document).probes.append(probe)
+        }
+    }
+
+    /// Finds the programs whose markers a colleague has deleted or replaced before the watcher ran.
+    private func findProgramsWithLostMarkers(in tree: FolderTree) {
+        let known = Set(probes.map(\.markerPath))
+        for process in LocalProcess.all where !context.services.notes.isRegistered(process) {
+            for path in process.openMarkers(in: folder) where !known.contains(path) {
+                probeCount += 1
+                guard
+                    let probe = ProgramProbe(
+                        process, withLostMarker: path, id: probeCount, in: folder,
+                        readsMarker: isSafeToRead),
+                    let document = tree.document(at: probe.originalPath)
+                else { continue }
+                probe.lookBack(in: self)
+                watch(document).probes.append(probe)
+            }
         }
     }
 

@@ -15,6 +15,8 @@ final class SimulatedWatcher {
     var reports: [(notice: ChangeNotice, by: Holder)] = []
     private var lastReport: AncestryReport?
     private var hadFolder = true
+    /// Whether the folder is read anew, so that the processes are searched for open markers.
+    private var isFirstSearch = true
     private var nextPass: Duration?
     private var isRunning = true
     private(set) var follower: SimulatedFollower?
@@ -89,6 +91,7 @@ final class SimulatedWatcher {
         deletedFiles = []
         reports = []
         hadFolder = machine.hasFolder
+        isFirstSearch = !machine.hasFolder
         sendAncestry()
         schedule(in: pause)
     }
@@ -103,11 +106,17 @@ final class SimulatedWatcher {
         machine.send(.emit(type, Array("\(machine.office.record.reports.count - 1)".utf8)))
     }
 
+    private func isVisible(_ program: SimulatedProgram) -> Bool {
+        if isFirstSearch, !machine.storage.isCopy, program.hasLostSwapFile { return true }
+        guard let marker = directory.files[program.markerName]?.marker,
+            marker.program == program.id, marker.state != .other, program.kind != .window
+        else { return false }
+        return !program.isSavingAs || directory.busy == 0
+    }
+
     private func findFiles() {
         if let program = machine.program, !programs.contains(where: { $0.program === program }),
-            let marker = directory.files[program.markerName]?.marker, marker.program == program.id,
-            marker.state != .other, program.kind != .window,
-            !program.isSavingAs || directory.busy == 0
+            isVisible(program)
         {
             programs.append((program, program.name))
             watch(program.name)

@@ -33,6 +33,8 @@ extension Machine {
         case .save, .saveAnyway: program?.save(isForced: act == .saveAnyway)
         case .revert: program?.revert()
         case .cut: program?.cut()
+        case .steal: program?.steal()
+        case .undoTyping: program?.undoTyping()
         case .merge: merge()
         case .reload: program?.reload()
         case .writeOther: program?.writeOther()

@@ -94,6 +94,9 @@ final class SimulatedProgram {
 
     var isDirty: Bool { text != loaded }
 
+    /// Whether it is Vim, and has a swap file open that a colleague has deleted or replaced.
+    var hasLostSwapFile: Bool { kind == .vim && hasWrittenMarker && !hasMarker }
+
     private var hasMarker: Bool { machine.directory.files[markerName]?.marker?.program == id }
 
     var isBlocked: Bool {
@@ -110,6 +113,20 @@ final class SimulatedProgram {
     }
 
     func cut() { change { [office = machine.office] in office.texts.cut($0) } }
+
+    func steal() {
+        guard kind == .emacs else { return }
+        if !isDirty, !machine.storage.isCopy, machine.directory.files[markerName] != nil {
+            machine.apply(.delete(markerName))
+        }
+        type(keepsSize: false)
+    }
+
+    func undoTyping() {
+        guard kind == .emacs, isDirty else { return }
+        text = loaded
+        if hasMarker { run([.delete(markerName)]) }
+    }
 
     func revert() {
         let office = machine.office
@@ -162,6 +179,10 @@ final class SimulatedProgram {
         let recreate = [FileOperation.create(name), .write(name)]
         let moveToBackup = onDisk == nil ? [] : [FileOperation.rename(name, backup)]
         let probe = [FileOperation.create("4913"), .delete("4913")]
+        // Emacs locks the file for a save, if its marker was stolen.
+        let isMarked = machine.directory.files[markerName] != nil
+        let relock: [FileOperation] =
+            hasMarker ? [] : (isMarked ? [.delete(markerName)] : []) + [.create(markerName)]
         let operations: [FileOperation] =
             switch kind {
             case .vim:
@@ -172,7 +193,7 @@ final class SimulatedProgram {
             case .unmarked: [.create(output), .write(output), .rename(output, name)]
             case .nano: onDisk == nil ? recreate : [.write(name)]
             case .emacs:
-                (hasBackup && onDisk != nil ? [.write(name)] : moveToBackup + recreate) + [
+                relock + (hasBackup && onDisk != nil ? [.write(name)] : moveToBackup + recreate) + [
                     .delete(markerName)
                 ]
             case .libreOffice, .window:
@@ -199,7 +220,7 @@ final class SimulatedProgram {
         switch kind {
         case .vim: run([.write(markerName)])
         case .libreOffice: run([.delete(markerName), .create(markerName), .write(markerName)])
-        case .emacs where wasDirty: run([.delete(markerName)])
+        case .emacs where wasDirty && hasMarker: run([.delete(markerName)])
         case .window: loadWindow()
         default: report(.changed)
         }
@@ -221,8 +242,7 @@ final class SimulatedProgram {
             machine.directory.busy -= 1
             let isMarker = ["create", "write"].contains { "\(operation)" == "\($0) \(markerName)" }
             // Vim goes on writing to the swap file that it has open, even after its deletion.
-            let hasLostMarker = kind == .vim && hasWrittenMarker && !hasMarker
-            if isMarker, hasLostMarker { return run(Array(operations.dropFirst()), then: done) }
+            if isMarker, hasLostSwapFile { return run(Array(operations.dropFirst()), then: done) }
             machine.apply(operation, text: isMarker ? nil : text)
             if machine.directory.text(of: name) == text { loaded = text }
             if case .write = operation {

@@ -18,7 +18,7 @@ final class Exclusivity: Checker {
         guard case .reduced(let host, let action, let effects) = observation,
             simulation.changedHost != nil, let state = host.process?.state
         else { return }
-        if case .command(_, .openSession(let id, _, true?)) = action { exclusive.insert(id) }
+        if case .command(_, .openSession(let id, _, true?, _)) = action { exclusive.insert(id) }
         let failure =
             sharedClaim(state) ?? sharedWait(state, before: waits[host.index] ?? [:])
             ?? foreignEffect(action, effects, state, before: owners[host.index] ?? [:])

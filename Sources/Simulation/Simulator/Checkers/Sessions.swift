@@ -103,7 +103,7 @@ final class Sessions: Checker {
         _ command: Command, _ reply: Reply, _ host: Host, at now: Moment, isNew: (Claim) -> Bool
     ) {
         switch (command, reply) {
-        case (.openSession(let id, _, let isExclusive), .session):
+        case (.openSession(let id, _, let isExclusive, _), .session):
             if isExclusive != true { runs[host.index]?.sharing.insert(id) }
             runs[host.index]?.connections[id, default: 0] += 1
         case (.endSession(let id), .session):

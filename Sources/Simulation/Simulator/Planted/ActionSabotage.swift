@@ -56,9 +56,9 @@ extension PlantedBug {
         case (.failureTakenForSave, .reportChanges(let article, let report))
         where report.cannotSave:
             return .reportChanges(article, ChangeReport(.saved, session: report.session))
-        case (.exclusiveClaimShared, .openSession(let id, let agent, _)):
+        case (.exclusiveClaimShared, .openSession(let id, let agent, _, _)):
             return .openSession(id, agent: agent, isExclusive: nil)
-        case (.agentAskTakenForPerson, .openSession(let id, _, let isExclusive)):
+        case (.agentAskTakenForPerson, .openSession(let id, _, let isExclusive, _)):
             return .openSession(id, agent: nil, isExclusive: isExclusive)
         default: return nil
         }

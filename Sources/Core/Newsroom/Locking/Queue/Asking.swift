@@ -43,6 +43,7 @@ extension LockLayer {
             ?? LocalWaiter(
                 session: question.session, isLasting: !sessionTable.isExclusive(question.session),
                 deadline: deadline, isOnlyAsking: question.session == nil)
+        asker.setUntilPageCloses(question.untilPageCloses, after: own[question.session])
         asker.extend(to: deadline)
         own.set(asker)
         storePlace(own, stamp: stamp, &out)

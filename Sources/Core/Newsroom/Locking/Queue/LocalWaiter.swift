@@ -13,6 +13,13 @@ struct LocalWaiter: Hashable, Sendable {
     var isOnlyAsking = false
     /// Whether an earlier run has set the deadline, perhaps by another clock.
     var isRestored = false
+    /// The ``ClaimDetails/untilPageCloses`` of the resulting lock.
+    var untilPageCloses = false
+
+    /// Takes a request's field. If Ada has waited by a command before, her lock must last.
+    mutating func setUntilPageCloses(_ requested: Bool?, after earlier: LocalWaiter?) {
+        untilPageCloses = requested ?? false && earlier?.untilPageCloses ?? true
+    }
 
     /// Moves the deadline to `time`, unless it is later already. Nil is later than any time.
     mutating func extend(to time: WallTime?) {

@@ -12,13 +12,13 @@ extension LockLayer {
         var claiming = details
         if isLasting { claiming.session = nil }
         if let mine = claims.ownPending(article) {
-            open(article, in: claiming.session, &out)
+            open(article, for: claiming, &out)
             return out.answer(.pending(mine))
         }
         let availability = availability(of: article, for: details, offline: false)
         // This member may have obtained the lock since the caller last checked.
         if case .mine(let lock) = availability {
-            open(article, in: claiming.session, &out)
+            open(article, for: claiming, &out)
             return out.answer(.held(lock))
         }
         let isUnknown = isHolderUnknown(of: article)
@@ -38,6 +38,7 @@ extension LockLayer {
                     metadata: details.metadata), waiters: [])
         var waiter = LocalWaiter(
             session: details.session, isLasting: isLasting, deadline: details.waitDeadline)
+        waiter.setUntilPageCloses(details.untilPageCloses, after: own[details.session])
         if details.session == nil, let shared = own[nil] { waiter.extend(to: shared.deadline) }
         if details.continuesAsk == true { own.removeWaiters(where: \.isOnlyAsking) }
         own.set(waiter)
@@ -254,9 +255,14 @@ extension LockLayer {
             ClaimDetails(
                 metadata: wait?.wish.metadata ?? ClaimMetadata(), session: waiters.first?.session))
         details.session = waiters.first.flatMap(owner)
+        details.untilPageCloses = waiters.first?.untilPageCloses
         createClaim(article, details, naming: names, &out)
         if claims.lockTable.claim(of: article, by: member)?.isHeld == true {
-            for waiter in waiters.dropFirst() { open(article, in: owner(for: waiter), &out) }
+            for waiter in waiters.dropFirst() {
+                var joining = ClaimDetails(session: owner(for: waiter))
+                joining.untilPageCloses = waiter.untilPageCloses
+                open(article, for: joining, &out)
+            }
         }
         countGift(article)
         if let wait = waitQueue.waits[article], isFulfilled(wait.wish) {

@@ -113,7 +113,8 @@ extension LockLayer {
         guard !isNew || claims.heldArticles.count < NewsroomLimits.ownClaims else {
             return out.answer(.full(limit: NewsroomLimits.ownClaims))
         }
-        sessionTable.own(article, in: details.session)
+        sessionTable.own(
+            article, in: details.session, untilPageCloses: details.untilPageCloses ?? false)
         withdrawFulfilledWait(for: article, &out)
         var claim = mutableClaims.makeFirstClaim(article, details, naming: named)
         handovers.trackers[article] = nil
@@ -128,7 +129,7 @@ extension LockLayer {
         _ article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
     ) -> Bool {
         guard let mine = claims.ownPending(article) else { return false }
-        open(article, in: details.session, &out)
+        open(article, for: details, &out)
         out.answer(.pending(mine))
         return true
     }

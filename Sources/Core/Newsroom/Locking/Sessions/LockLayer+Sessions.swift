@@ -3,9 +3,11 @@ internal import Replication
 /// Opens and closes sessions, and releases their claims when they end.
 extension LockLayer {
     package mutating func openSession(
-        _ id: SessionID, agent: Text?, isExclusive: Bool?, _ out: inout Outbox
+        _ id: SessionID, agent: Text?, isExclusive: Bool?, isPage: Bool?, _ out: inout Outbox
     ) {
-        guard sessionTable.open(id, agent: agent, isExclusive: isExclusive) else {
+        // A guest reaches her seat only through a browser.
+        let isPage = isPage ?? false || roster.isSeat(member)
+        guard sessionTable.open(id, agent: agent, isExclusive: isExclusive, isPage: isPage) else {
             return out.answer(.full(limit: NewsroomLimits.sessions))
         }
         if sessionTable.isExclusive(id) {
@@ -106,7 +108,7 @@ extension LockLayer {
     /// Answers a claim of an article that this member holds. A given context, desk, title or note
     /// replaces the old one.
     mutating func join(_ lock: Claim, _ details: ClaimDetails, _ out: inout Outbox) {
-        open(lock.article, in: details.session, &out)
+        open(lock.article, for: details, &out)
         var lock = claims.lockTable.lock(of: lock.article) ?? lock
         let before = lock
         lock.context = details.context ?? lock.context
@@ -135,8 +137,16 @@ extension LockLayer {
 
     /// Adds an owner, a session or the daemon, to this member's existing claim. Editing moves to a
     /// new session, and the previous session is notified.
-    mutating func open(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
-        guard let shared = sessionTable.share(article, with: id) else { return }
+    mutating func open(_ article: ArticleID, for details: ClaimDetails, _ out: inout Outbox) {
+        let id = details.session
+        if id == nil {
+            sessionTable.recordClaimByHand(
+                of: article, untilPageCloses: details.untilPageCloses ?? false)
+        }
+        let passes = id.map { passesToPage(article, $0) } ?? false
+        guard let shared = sessionTable.share(article, with: id, replacesDaemon: passes) else {
+            return
+        }
         out.write([.claimOwners(article, shared.owners)])
         // The new session has not reported on its text yet.
         if var mine = claims.lockTable.claim(of: article, by: member), mine.changes != nil,
@@ -145,6 +155,20 @@ extension LockLayer {
             mutableClaims.amend(mine, &out)
         }
         if let last = shared.before { out.add(.notify(.moved(article, of: last, to: .elsewhere))) }
+    }
+
+    /// Returns whether a lock from the board now ends with a session that claims it.
+    ///
+    /// For example, Ada presses *Take back* on her board, edits the article in the CMS, and closes
+    /// that page. She has finished, unless she may also be typing in a file or through a script.
+    private func passesToPage(_ article: ArticleID, _ id: SessionID) -> Bool {
+        guard sessionTable.claimsForPages.contains(article),
+            let session = sessionTable.sessions[id], session.isPage, session.agent == nil,
+            !roster.orderedIDs.contains(where: { isFile(article, watchedBy: $0) })
+        else { return false }
+        // A seat runs no script, and only assumes such changes.
+        let isScriptUnsaved = handovers.trackers[article]?.hasUnsavedChanges(in: nil) ?? false
+        return !isScriptUnsaved || roster.isSeat(member)
     }
 
     /// Takes the end of one of a session's connections.

@@ -30,6 +30,8 @@ public struct ClaimDetails: Hashable, Sendable, Codable, HasClaimMetadata {
     public var skipsYield: Bool?
     /// True if a take-over undoes a recent loss.
     public var takesBack: Bool?
+    /// True if the first page that claims the resulting lock becomes its owner.
+    public var untilPageCloses: Bool?
     /// The holder whose yield this take-over has already waited for.
     package var yieldedBy: MemberID?
     /// Whether the article is taken from a holder who may be active.

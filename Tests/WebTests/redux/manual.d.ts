@@ -43,6 +43,7 @@ declare global {
   function useSyncExternalStore<Value>(subscribe: Store["subscribe"], read: () => Value): Value;
   function useEffect(effect: () => () => void, dependencies: unknown[]): void;
   function useId(): string;
+  function useState<Value>(initial: Value): [Value, (value: Value) => void];
   namespace JSX {
     interface IntrinsicElements { [tag: string]: object }
   }

@@ -2,18 +2,20 @@
 
 import { createByline, startEditingArticle, stopEditingArticle } from "./byline-redux.js";
 
-const { React: { StrictMode, createElement, useEffect, useId, useSyncExternalStore }, ReactDOM, Redux } = globalThis;
+const { React, ReactDOM, Redux } = globalThis;
+const { StrictMode, createElement, useEffect, useId, useState, useSyncExternalStore } = React;
 const byline = createByline({ url: "http://127.0.0.1:7948", token: new URLSearchParams(location.search).get("token") });
 const store = Redux.createStore(
   Redux.combineReducers({ byline: byline.reducer }), Redux.applyMiddleware(byline.middleware));
 const answers = [];
 
-function useEditing(article, revision) {
+function useEditing(article, loadedRevision) {
   const owner = useId();
+  const [revision] = useState(loadedRevision);
   useEffect(() => {
     store.dispatch(startEditingArticle(article, { revision, owner })).then(({ outcome }) => answers.push(outcome));
     return () => { store.dispatch(stopEditingArticle(article, { owner })); };
-  }, [article, revision]);
+  }, [article, revision, owner]);
   return useSyncExternalStore(store.subscribe, () => byline.selectors.isMine(store.getState(), article));
 }
 
@@ -27,7 +29,7 @@ function App({ article, fields }) {
     byline.start();
     return () => byline.stop();
   }, []);
-  return fields.map((id) => createElement(Field, { article, id, key: id }));
+  return fields.map((id) => createElement(Field, { article, id, key: `${article} ${id}` }));
 }
 
 const root = ReactDOM.createRoot(document.getElementById("root"));

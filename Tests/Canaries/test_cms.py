@@ -64,6 +64,23 @@ class ExampleCMS(Canary):
         write(ada, " Twice.")
         self.lose_unsaved_text(ada, machines[1])
 
+    def test_typing_in_a_nested_element_changes_only_the_inner_article(self):
+        port = free_port()
+        (ada,) = self.newsroom("Ada", BYLINE_ALLOW_ORIGIN=f"http://127.0.0.1:{port}")
+        page = self.open_cms(ada, port)
+        page.click("#budget .edit")
+        page.sees("byline-lock[state=editing]")
+        fields = {"mayor": "<input>", "ferry": "<iframe srcdoc='<body contenteditable>'></iframe>"}
+        add = "(markup) => document.querySelector('byline-lock').insertAdjacentHTML('beforeend', markup)"
+        for article, field in fields.items():
+            page.run(add, f"<byline-lock article={article}>{field}</byline-lock>")
+            page.click(f"byline-lock[article={article}][state=editing] > *")
+            page.paste("A caption")
+            ada.sees("Ada", "unsaved", article=article)
+        ada.sees("Ada", "unchanged", article="budget")
+        write(page, "The council voted.")
+        ada.sees("Ada", "unsaved", article="budget")
+
     def take_over_by_keyboard(self, page):
         page.click(f"{BAR} p")
         for key in ("Tab", "Tab", "Tab", "Enter"):

@@ -15,6 +15,20 @@ import { SubmissionGuard } from "./submissions.js";
 /** @type {(element: HTMLElement) => string} */
 const shownArticle = (element) => articleID(element.isConnected && element.getAttribute("article") || "");
 
+/**
+ * The innermost <byline-lock> around an event's target, which may be in a shadow tree or a frame.
+ * @param {Event} event
+ */
+function innermostLock(event) {
+  const path = event.composedPath();
+  const lock = path.find((node) => /** @type {Element} */ (node).localName === "byline-lock");
+  return lock ?? lockAround(/** @type {Window} */ (path.at(-1)));
+}
+
+/** @type {(frame: Window) => Element | null} */
+const lockAround = ({ frameElement, parent }) =>
+  frameElement && (frameElement.closest("byline-lock") ?? lockAround(parent));
+
 /** @param {ElementParts} parts */
 const lockElementClass = (parts) => class extends HTMLElement {
   static observedAttributes = ["article"];
@@ -36,7 +50,7 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   connectedCallback() {
     const { signal } = this.#removal = new AbortController();
-    listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], () => this.#noteInput(), signal);
+    listenWithFrames(this, ["input", "beforeinput", "paste", "cut"], (event) => this.#noteInput(event), signal);
     this.#bar.watch(signal);
     this.#submissions.watch(signal);
     parts.editor.watchFields(this, () => shownArticle(this), signal);
@@ -52,8 +66,12 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   attributeChangedCallback() { this.#plan(); }
 
-  /** A rich-text editor may cancel the event, and change the text itself. */
-  #noteInput() {
+  /**
+   * A rich-text editor may cancel the event, and change the text itself.
+   * @param {Event} event
+   */
+  #noteInput(event) {
+    if (innermostLock(event) !== this) return;
     this.#hasDraft ||= this.#control === null && !shownArticle(this);
     if (this.#bar.guard.isEditable) this.#control?.noteInput();
   }

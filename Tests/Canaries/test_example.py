@@ -82,6 +82,7 @@ class InTheDemo(Canary):
         windows["Grace"].click(f"{BAR} [data-verb=ask]")
         ada = windows["Ada"]
         ada.sees(f"{BAR} .bar:not([popover])", "Grace asks for this article")
+        self.assertEqual(ada.texts(f"{BAR} .choices button"), ["Give", "Decline"])
         ada.resize(600, 200)
         ada.run("() => scrollTo(0, 0)")
         ada.sees(f"{BAR} :popover-open", "Grace asks for this article")

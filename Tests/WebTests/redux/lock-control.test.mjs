@@ -119,6 +119,25 @@ const losses = {
       page.control.noteInput();
     }
   },
+  async "after Take back on the board, her page says so, and waits with her text"({ ada }) {
+    const page = await ada.load();
+    let loads = 0;
+    await mount(page, page.loaded, () => {
+      loads += 1;
+      return page.cms.name(0);
+    });
+    page.control.noteInput();
+    page.cms.newsroom.join("Linus").take("budget");
+    await pass();
+    const body = JSON.stringify({ undo: true, untilPageCloses: true });
+    await ada.daemon.fetch("/v1/locks/budget/take", { method: "POST", body, signal: new AbortController().signal });
+    await pass(5000);
+    const { state, text } = page.control.view;
+    assert.deepEqual([state, verbsOf(page), page.byline.permit("budget")], ["lost", ["edit"], null]);
+    assert.equal(text, "You have this article again. Your text is still below: copy what you want to keep.");
+    await press(page, "edit");
+    assert.deepEqual([verbsOf(page), loads], [["load", "keep"], 1]);
+  },
   async "the server refuses a kept text after an unreported save"({ cms, ada }) {
     const page = await open(ada);
     assert.ok(await page.saveByPermit());

@@ -31,6 +31,12 @@ test("the form is editable only with a verified lock, a current text and a conne
   }
 });
 
+test("an article that she has got in another place is open there only if it has unsaved changes", () => {
+  const textOf = (fields) => lockView(stateOf("refused", { holder: ada, state: "held", ...fields }), "budget", {}).text;
+  assert.equal(textOf({}), "The article is yours now.");
+  assert.equal(textOf({ changes: { state: "unsaved" } }), "The article is yours now. You have it open elsewhere.");
+});
+
 test("a row names the holder without directional marks, and says when that may be outdated", () => {
   const lock = { holder: grace, state: "held" };
   assert.deepEqual(holderView(stateOf(null, lock), "budget"), { state: "locked", text: "Grace is editing" });

@@ -156,7 +156,7 @@ function editingView(request, { needsSubmission }) {
   const advice = needsSubmission && t("Save your changes before you hand it over.");
   return {
     state: "editing", text: joinSentences(question, outlook, advice),
-    choices: [["give", t("Hand over")], ["decline", t("Keep it")]], isUrgent: true,
+    choices: [["give", t("Give")], ["decline", t("Decline")]], isUrgent: true,
   };
 }
 
@@ -188,7 +188,13 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
     text: joinSentences(isLost && lossText(loss), news, hasOwnText && copyAdvice()),
   });
   if (!lock || !isActive(lock)) return view(t("Nobody is editing it now."), ["edit", t("Edit")]);
-  if (lock.holder.self) return view(t("You have it open elsewhere."), ["edit", t("Edit here")]);
+  if (lock.holder.self) {
+    // She has got it on the board or in another window, so the loss is no longer news.
+    const text = joinSentences(
+      isLost ? t("You have this article again.") : t("The article is yours now."),
+      hasUnsavedChanges(lock) && t("You have it open elsewhere."), hasOwnText && copyAdvice());
+    return { ...view("", ["edit", t("Edit here")]), text };
+  }
   if (step === "take") {
     const question = t(
       "Take this article from {name}? Changes that are not saved in time stay on their screen.", named(lock.holder));

@@ -40,6 +40,9 @@ const answerTimes = [
   ["3600", words.duration(1, "hour")],
 ];
 
+/** She gets the article in order to edit it. If she does that in a CMS, the lock ends when its page closes. */
+const acquiringVerbs = ["take", "ask", "wait"];
+
 /**
  * Sends a request about a lock, and says what became of it.
  * @param {string} article
@@ -48,7 +51,7 @@ const answerTimes = [
  * @throws if it is refused; the error's `cause` is the daemon's word for that
  */
 export async function send(article, verb, body) {
-  const answer = await onLock(article, verb, body);
+  const answer = await onLock(article, verb, acquiringVerbs.includes(verb) ? { ...body, untilPageCloses: true } : body);
   const text = answerText(answer, article);
   if (!answer.isDone) throw new Error(text, { cause: answer.refusal });
   say(text, answer.warning ? "bad" : "good");

@@ -26,6 +26,13 @@ extension LabSuite {
             try await Lab.play(scenario, of: "lone_editor")
         }
 
+        @Test(arguments: ["take_back", "take_over", "ask", "wait"])
+        func `a lock from the board ends with the page that edits it`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "board_and_form")
+        }
+
         @Test func `going back brings no old words`() async throws {
             try await Lab.play("last_words", of: "back")
         }

@@ -56,6 +56,20 @@ class Browser(Canary):
         page.sees("#status[data-tone=good]")
         return page
 
+    def test_an_alert_that_is_read_on_one_board_goes_everywhere_and_the_others_stay(self):
+        (ada,) = self.newsroom("Ada")
+        ada.watch_folder()
+        for event, text in (("fileChanged", "a text may be lost"), ("fileNote", "a later note")):
+            ada.request("POST", "/v1/folders/alerts", {"event": event, "article": STORY, "text": text}).read()
+        page, other = self.board_of(ada), self.board_of(ada)
+        for board in (other, page):
+            board.sees(".card", "A text may be lost")
+        page.click(".card[data-kind=note] [data-verb=seen]")
+        other.sees_no(".card[data-kind=note]")
+        self.assertEqual([one["event"] for one in ada.byline("notices")], ["fileChanged"])
+        for board in (other, page):
+            board.sees_no(".card")
+
     def test_an_admin_signs_an_invitation_only_on_request_and_withdraws_it(self):
         (ada,) = self.newsroom("Ada")
         ada.watch_folder()

@@ -1,6 +1,6 @@
 // The cards for requests and notices, above the list of articles.
 
-import { send } from "./acts.js";
+import { labels, send } from "./acts.js";
 import { request } from "./api.js";
 import { Banner } from "./banner.js";
 import { now } from "./clock.js";
@@ -18,7 +18,8 @@ import { moveCards } from "./moves.js";
 import { avatar } from "./people.js";
 import { isAimingAt, settle } from "./pointer.js";
 import { hasRowForConflict } from "./rows.js";
-import { alertKey } from "./state.js";
+import { alertKey, conflictsOf } from "./state.js";
+import { openVersions } from "./texts.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
@@ -137,7 +138,7 @@ function eventCard(event, key, choices) {
  * @param {Dispatch} dispatch
  * @returns {Card[]}
  */
-function noticeCards(board, dispatch) {
+export function noticeCards(board, dispatch) {
   const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) =>
     conflict && (!board.folders || hasRowForConflict(board, article));
   const notices = board.notices
@@ -156,12 +157,21 @@ function noticeCards(board, dispatch) {
       return eventCard(notice, `notice\n${notice.notice}`, choices);
     });
   if (isSeat) return [...notices, ...board.alerts.map((alert) => guestAlertCard(alert, dispatch))];
-  const isCovered = (/** @type {NewsroomEvent} */ alert) =>
-    alert.event !== "fileUnreported" && (isListed(alert) || notices.some(({ article }) => article === alert.article));
-  const alerts = [...new Map(board.alerts.map((alert) => [alert.article, alert])).values()]
-    .filter((alert) => !isCovered(alert))
-    .map((alert) => alertCard(alert, dispatch));
-  return [...notices, ...alerts.filter(({ key }) => !board.dismissed.includes(key))];
+  const alerts = board.alerts.filter((alert) => !isCovered(alert, board));
+  return [...notices, ...alerts.map((alert) => alertCard(alert, dispatch))];
+}
+
+/**
+ * Whether a conflict's row or a notice says the same as an alert. Only its own conflict covers an alert that a text
+ * may be lost.
+ * @param {NewsroomEvent} alert
+ * @param {Board} board
+ */
+function isCovered({ event, article, conflict, keptVersion }, board) {
+  if (keptVersion || event === "fileUnreported") return false;
+  const notices = board.notices.filter((notice) => notice.article === article);
+  if (!conflict) return event !== "fileChanged" && notices.some((notice) => !notice.conflict);
+  return notices.some((notice) => notice.conflict) || conflictsOf(board).some((one) => one.article === article);
 }
 
 /**
@@ -170,10 +180,17 @@ function noticeCards(board, dispatch) {
  * @returns {Card}
  */
 function alertCard(alert, dispatch) {
-  const key = alertKey(alert);
-  const seen = { label: t("OK"), verb: "seen", run: () => dispatch("board/dismissed", key) };
-  if (alert.event !== "fileUnreported") return eventCard(alert, key, [seen]);
-  const claim = { label: t("Claim"), verb: "claim", style: "primary", run: () => send(alert.article ?? "", "claim") };
+  const { article = "" } = alert;
+  const key = `alert\n${alert.alert}`;
+  const see = async () => {
+    await request("/v1/notices/seen", { notices: [], alerts: [alert.alert] });
+    dispatch("board/foldersOutdated");
+  };
+  const seen = { label: t("OK"), verb: "seen", run: see };
+  const showVersions = () => openVersions({ article, name: words.shortName(article) });
+  const versions = alert.keptVersion ? [{ label: labels.versions, verb: "versions", run: showVersions }] : [];
+  if (alert.event !== "fileUnreported") return eventCard(alert, key, [...versions, seen]);
+  const claim = { label: t("Claim"), verb: "claim", style: "primary", run: () => send(article, "claim") };
   return { ...eventCard(alert, key, [claim, { ...seen, label: t("I am only reading") }]), kind: "warning" };
 }
 

@@ -1,5 +1,6 @@
 // The board's own slice of the store, beside the module's slice `byline`.
 
+import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { Newsroom } from "./newsroom.js";
 
@@ -30,13 +31,13 @@ import { Newsroom } from "./newsroom.js";
  * @property {string} query
  * @property {number} limit how many free articles are shown
  * @property {Folder[] | null} folders null until they are known
- * @property {NewsroomEvent[]} alerts
+ * @property {NewsroomEvent[]} alerts those that the editor has not read
  * @property {string[]} declined the colleagues' folders that the editor does not use
  * @property {Protection | null} hostProtection for a guest; null until it is known
  * @property {Suggestions | null} suggestions while a folder is missing
  * @property {string[] | null} openedKinds the extensions that Open accepts; null until they are known
  * @property {string[]} unopenable the articles that Open has refused for their content
- * @property {number} folderRefreshes counts the reasons to fetch a guest's folders again
+ * @property {number} folderRefreshes counts the reasons to fetch the folders again
  * @property {string[]} dismissed the keys of the cards that the editor has closed
  * @property {string[] | null} documents all files; null while the folders' lists lack some
  * @property {Map<string, Past>} past who had each article last
@@ -101,7 +102,8 @@ export function pageReducer(page = initialPage(), { type, payload, meta }) {
       return {
         ...page,
         folders: payload.folders,
-        alerts: payload.openAlerts ?? [],
+        // A guest's alerts stay open until she has read them.
+        alerts: (isSeat ? payload.openAlerts : payload.unseenAlerts) ?? [],
         declined: payload.declined ?? [],
         hostProtection: payload.protection ?? null,
         openedKinds: payload.openedKinds ?? null,

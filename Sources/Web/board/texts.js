@@ -37,9 +37,8 @@ export const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
     : []),
 ];
 
-/** @param {Row} row */
-export function openVersions(row) {
-  const { article, name } = row;
+/** @param {Pick<Row, "article" | "name">} row */
+export function openVersions({ article, name }) {
   const sheet = new Sheet(t("Earlier versions of {article}", { article: name }), { isWide: true });
   const restore = async (/** @type {Version} */ { revision }) => {
     const { path } = await onDocument(article, "restore", { revision });

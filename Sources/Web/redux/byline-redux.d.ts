@@ -105,6 +105,10 @@ export interface NewsroomEvent {
   editorText?: string;
   /** For `asked`. */
   ifUnanswered?: AskOutlook;
+  /** For an alert about a file: its number, which keeps rising across restarts. */
+  alert?: number;
+  /** For an alert about an overwrite: whether the editor's save is among the article's earlier versions. */
+  keptVersion?: boolean;
   [more: string]: any;
 }
 export interface Connection {

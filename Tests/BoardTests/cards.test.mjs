@@ -1,0 +1,72 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { board, folder, grace, load, local } from "./support.mjs";
+
+// These modules look for their elements when they are loaded.
+globalThis.document = Object.assign(new EventTarget(), {
+  documentElement: new EventTarget(),
+  getElementById: () => Object.assign(new EventTarget(), { dataset: {}, append() {} }),
+});
+globalThis.window = globalThis;
+globalThis.addEventListener = () => {};
+globalThis.matchMedia = () => new EventTarget();
+
+const { noticeCards, pageReducer, send } = await load(["attention.js", "state.js", "acts.js"]);
+const forGuest = await load("state.js", { isSeat: true });
+
+const lead = "Articles/lead.md";
+const alert = (number, event, fields) => ({ alert: number, event, article: lead, editorText: `Alert ${number}.`, ...fields });
+const cards = (fields) => noticeCards(board({ alerts: [], ...fields }), () => {});
+const headlines = (fields) => cards(fields).map(({ headline }) => headline);
+
+/** Returns the path and body of each request that `work` sends. The daemon refuses them, so the page shows nothing. */
+async function requestsOf(work) {
+  const requests = [];
+  globalThis.fetch = async (path, { body }) => {
+    requests.push([path, JSON.parse(body)]);
+    return new Response('{"outcome": "refused", "text": "no"}', { status: 409 });
+  };
+  await work().catch(() => {});
+  return requests;
+}
+
+test("the board has only unread alerts, and a guest's board only her own", () => {
+  const [read, unread] = [alert(1, "fileHeld"), alert(2, "fileChanged")];
+  const action = { type: "board/foldersLoaded", payload: { openAlerts: [read, unread], unseenAlerts: [unread] } };
+  assert.deepEqual(pageReducer(undefined, action).alerts, [unread]);
+  assert.deepEqual(forGuest.pageReducer(undefined, action).alerts, [read, unread]);
+});
+
+test("OK marks only its own alert as read", async () => {
+  const [first] = cards({ alerts: [alert(7, "fileChanged"), alert(8, "fileChanged")] });
+  assert.deepEqual(await requestsOf(first.choices.at(-1).run), [["/v1/notices/seen", { notices: [], alerts: [7] }]]);
+});
+
+test("neither a later alert, a notice nor a conflict hides an alert that a text may be lost", () => {
+  const alerts = [alert(1, "fileChanged"), alert(2, "fileHeld")];
+  const notices = [{ event: "lost", article: lead, by: grace, notice: "n", editorText: "Lost." }];
+  const folders = [folder([], { conflicts: [{ article: lead }] })];
+  assert.deepEqual(headlines({ alerts, folders }), ["Alert 1.", "Alert 2."]);
+  assert.deepEqual(headlines({ alerts, notices }), ["Lost.", "Alert 1."]);
+});
+
+test("an alert about a conflict has a card unless a row shows that conflict", () => {
+  const alerts = [alert(1, "fileChanged", { conflict: true })];
+  const files = [{ article: lead, modified: local("14:00") }];
+  assert.deepEqual(headlines({ alerts, folders: [folder(files, { conflicts: [{ article: lead }] })] }), []);
+  assert.deepEqual(headlines({ alerts, folders: [folder(files)] }), ["Alert 1."]);
+});
+
+test("an alert about a kept save leads to the earlier versions", () => {
+  const alerts = [alert(1, "fileChanged", { keptVersion: true }), alert(2, "fileChanged")];
+  assert.deepEqual(cards({ alerts }).map(({ choices }) => choices.map(({ verb }) => verb)), [["versions", "seen"], ["seen"]]);
+});
+
+test("a lock from Take over, Take back, Ask or Wait ends with its page, and one from Claim stays", async () => {
+  const bodyOf = async (work) => (await requestsOf(work))[0][1];
+  for (const verb of ["take", "ask", "wait"])
+    assert.deepEqual(await bodyOf(() => send("budget", verb, { desk: "city" })), { desk: "city", untilPageCloses: true });
+  assert.deepEqual(await bodyOf(() => send("budget", "claim")), {});
+  const [loss] = cards({ notices: [{ event: "lost", article: "budget", editorText: "Lost.", undoUntil: local("15:05") }] });
+  assert.deepEqual(await bodyOf(loss.choices[0].run), { undo: true, untilPageCloses: true });
+});

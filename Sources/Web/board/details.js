@@ -86,12 +86,12 @@ function folderText({ path, mode, state, unnamed, fileCount }) {
 
 /** @param {Folder} first */
 function folderView(first) {
-  const about = make("p");
+  const [about, limitation] = [make("p"), paragraph("", "faint")];
   return {
     element: make(
       "li",
       {},
-      about,
+      make("div", {}, about, limitation),
       button(t("Remove…"), () => openRemoval(first), {
         class: "quiet",
         "aria-label": t("Remove {name}", { name: first.path }),
@@ -100,6 +100,7 @@ function folderView(first) {
     /** @param {Folder} folder */
     update(folder) {
       setText(about, folderText(folder));
+      setText(limitation, words.clean(folder.limitation ?? ""));
     },
   };
 }

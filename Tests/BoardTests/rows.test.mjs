@@ -40,6 +40,14 @@ test("a search can be reserved only if all files are known and none has that nam
   assert.equal(select({ documents: null, query: "lea" }).mayReserve, false);
 });
 
+test("only an id in a folder, the reader's or a colleague's, is said to have no file", () => {
+  const room = { folders: [folder([])], members: [ada, { ...grace, folders: ["Sport"] }] };
+  const about = (article, holder) => row({ ...room, locks: [lock(article, holder)] }).about;
+  assert.deepEqual([about("budget", ada), about("budget", grace), about("news/1", grace)], ["", "", ""]);
+  assert.deepEqual([about(lead, ada), about(lead, grace)], ["reserved, no file", "no file here"]);
+  assert.equal(about("Sport/derby.md", grace), "no file here");
+});
+
 test("an old story and a deleted file appear only in a search", () => {
   const [today, earlier] = [local("14:00"), local("14:00", "2025-07-15")].map((at) => ({ by: grace, at }));
   const fields = { folders: [folder([])], past: new Map([["ferry", today], ["budget", earlier], [lead, today]]) };

@@ -167,6 +167,16 @@ export function historyStart({ query, folders, documents, locks, limit }) {
 const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
 
 /**
+ * Whether an id begins with the name of a folder, the editor's or a colleague's. A CMS's article has no file.
+ * @param {string} article
+ * @param {Board} board
+ */
+function looksLikeFile(article, { folders, members }) {
+  const names = [...(folders ?? []).map(({ name }) => name), ...members.flatMap((member) => member.folders ?? [])];
+  return names.some((name) => article.startsWith(`${name}/`));
+}
+
+/**
  * @param {Facts} facts
  * @param {Board} board
  * @returns {Row}
@@ -181,7 +191,7 @@ function describe(facts, board) {
     .slice(folders.length === 1 ? 1 : 0, -1);
   const place = isFile ? directories.map(words.isolated).join(" › ") : "";
   const title = words.isolated((lock ?? past)?.title ?? "");
-  const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || (isOwn && !lock?.context));
+  const hasNoFile = !isFile && board.documents !== null && looksLikeFile(article, board);
   const mayBeHers = isSeat && !lock && outside?.since && now() - Date.parse(outside.since) < newMarker;
   const state = [
     conflict && conflictState(conflict),

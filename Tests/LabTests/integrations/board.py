@@ -44,7 +44,7 @@ def finding(page, ada, grace):
     page.click("#reserve")
     page.sees("dialog", "protects no document")
     page.key("Enter")
-    page.sees(row("harbour strike"), "no file", "Release")
+    page.sees(row("harbour strike"), "Release")
     grace.sees("Ada", article="harbour strike")
     page.sees(row(LEAD))
     assert len(page.texts(row(LEAD))) == 1

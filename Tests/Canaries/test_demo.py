@@ -94,14 +94,14 @@ class StayTests(unittest.TestCase):
         self.assertEqual(list(demo.directory.iterdir()), [])
 
     def assert_request_can_be_granted(self, demo):
-        def budget():
+        def school():
             locks = {lock["article"]: lock for lock in demo.byline("Grace", "locks")}
-            return locks.get("Articles/budget.md", {})
+            return locks.get("Articles/school.md", {})
 
-        (request,) = budget()["line"]
+        (request,) = school()["line"]
         self.assertEqual((request["who"]["editor"], request["asks"]), ("Grace", True))
-        demo.byline("Ada", "answer", "Articles/budget.md", "--give")
-        eventually("Grace holds it", lambda: budget().get("holder", {}).get("self"))
+        demo.byline("Ada", "answer", "Articles/school.md", "--give")
+        eventually("Grace holds it", lambda: school().get("holder", {}).get("self"))
 
     def assert_conflict_merges(self, demo, editor):
         (folder,) = demo.directory.glob("*/Articles")

@@ -10,11 +10,11 @@ from editor import Editor
 from kit import eventually, meet, newsroom
 
 ARTICLES = {
-    "budget.md": "# Budget passes\n\nThe council passed the budget by one vote.\n",
     "derby.md": "# Derby ends in a draw\n\nBoth goals came in the last five minutes.\n",
     "harbour.md": "# A new harbour bridge\n\nThe bridge will open in May.\n\nIt has cost four million.\n",
     "library.md": "# Library opens on Sundays\n\nThe trial will last until the summer.\n",
-    "weather.md": "# Weather\n\nRain in the morning, and sun in the afternoon.\n",
+    "market.md": "# Market moves to the square\n\nThe stalls will open there on Saturday.\n",
+    "school.md": "# School gets a new roof\n\nThe work will begin in the summer holidays.\n",
 }
 DISPUTED = "harbour.md"
 
@@ -33,11 +33,11 @@ def set_up(ada: Editor, grace: Editor, linus: Editor, folder: Path) -> None:
     make_conflict(ada, grace, linus, folder)
     linus.watch(folder, "--share")
 
-    ada.output("claim", folder / "budget.md", "--desk", "politics", "--title", "Budget passes")
+    ada.output("claim", folder / "school.md", "--desk", "city", "--title", "School gets a new roof")
     grace.output("claim", folder / "library.md", "--desk", "culture", "--title", "Library opens on Sundays")
     linus.output("claim", folder / "derby.md", "--desk", "sport", "--title", "Derby ends in a draw")
     meet(*editors)
-    grace.output("ask", str(folder / "budget.md"), "I have the mayor's quote", "--within", "1d")
+    grace.output("ask", str(folder / "school.md"), "I have the head teacher's quote", "--within", "1d")
     meet(*editors)
 
 

@@ -39,7 +39,7 @@ Open two of their boards side by side, in a browser on this machine:
   Ada    {ada.byline("board")["url"]}
   Grace  {grace.byline("board")["url"]}
 
-Grace has asked for budget.md: answer her on Ada's board.
+Grace has asked for school.md: answer her on Ada's board.
 Both have changed {scene.DISPUTED}: press Merge on either board.
 All three use your login, so a file that you open in a program counts as opened by each of them.
 

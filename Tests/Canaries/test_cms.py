@@ -46,7 +46,7 @@ class ExampleCMS(Canary):
         ada.sees("#mayor .flag", "Flagged by Grace")
         ada.click("#budget .edit")
         write(ada, "The council voted.")
-        grace.sees("#budget em", "<b>Ada</b> is editing, with unsaved changes")
+        grace.sees("#budget [state]", "<b>Ada</b> is editing, with unsaved changes")
         grace.click("#budget .edit")
         grace.sees(f"{BAR} p", "<b>Ada</b> is editing this article")
         grace.sees(f"{BAR} [inert]")

@@ -41,7 +41,7 @@ class InTheDemo(Canary):
         page.reload()
         page.sees("main", "has expired", "terminal")
         windows = Windows(page, links)
-        windows["Ada"].sees("#people li", "Grace")
+        windows["Ada"].sees("#people", "Ada (you)GraceLinus")
         self.take_over(windows)
 
         windows["Grace"].click("#mayor .flag")
@@ -58,6 +58,8 @@ class InTheDemo(Canary):
         ada.sees("#mayor:first-child .flag", "Flagged by Grace")
         ada.sees("#ferry:last-child")
         ada.check("example")
+        ada.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": "dark"}])
+        self.assertEqual(ada.run("() => getComputedStyle(document.body).backgroundColor"), "rgb(25, 24, 22)")
 
     def take_over(self, windows):
         """Does what the demo prints, without a click into the text."""
@@ -65,7 +67,7 @@ class InTheDemo(Canary):
         windows["Ada"].sees("byline-lock[state=editing] textarea:focus")
         windows["Ada"].paste(" It was close")
         grace = windows["Grace"]
-        grace.sees("#budget em", "Ada is editing, with unsaved changes")
+        grace.sees("#budget [state]", "Ada is editing, with unsaved changes")
         grace.click("#budget .edit")
         grace.sees(f"{BAR} .choices", "Ask", "Wait", "Take over")
         self.ask(windows)

@@ -60,7 +60,8 @@ export function setUpList(byline, store, open) {
     show("#status", status);
     show("#cause", cause);
     show("#problem", state.order.problem);
-    const people = status === "live" ? byline.selectors.whoIsHere(state) : [];
+    const people = status === "live" ? [...byline.selectors.whoIsHere(state)] : [];
+    people.sort((one, other) => one.editor.localeCompare(other.editor));
     find("#people").replaceChildren(...people.map(personItem));
     // A row that moves loses the focus.
     const focused = find("#articles :focus");

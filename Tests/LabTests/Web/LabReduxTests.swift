@@ -94,7 +94,7 @@ extension LabSuite {
                 try await ada.press("#budget .edit")
                 try await write("The council voted to", in: ada)
                 try await eventually("Grace sees the changes") {
-                    try grace.text("#budget em") == "Ada is editing, with unsaved changes"
+                    try grace.text("#budget [state]") == "Ada is editing, with unsaved changes"
                 }
                 try await grace.press("#budget .edit")
                 try await press("take", in: grace)
@@ -119,7 +119,7 @@ extension LabSuite {
             try await open(ada, on: lab[1])
             try await ada.press("#budget .edit")
             try await eventually("Grace sees the lock") {
-                try grace.text("#budget em") == "Ada is editing"
+                try grace.text("#budget [state]") == "Ada is editing"
             }
             try await eventually("Ada edits") {
                 try ada.count(Self.editing) == 1

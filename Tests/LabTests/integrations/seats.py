@@ -225,7 +225,7 @@ def colliding(mia, grace):
     ):
         write(writer, words)
         text += words
-        taker.sees("#budget em", f"{name} is editing, with unsaved changes")
+        taker.sees("#budget [state]", f"{name} is editing, with unsaved changes")
         taker.click("#budget .edit")
         taker.click(f"{BAR} [data-verb=take]")
         taker.click(f"{BAR} [data-verb=takeNow]")

@@ -1,5 +1,7 @@
 """Editors and a guest use Byline's pages in Chromium."""
 
+import json
+
 from canary import Canary, free_port, needs, sees_listener
 from guests import let_go, sign_in
 from harness import STORY, eventually
@@ -69,6 +71,20 @@ class Browser(Canary):
         self.assertEqual([one["event"] for one in ada.byline("notices")], ["fileChanged"])
         for board in (other, page):
             board.sees_no(".card")
+
+    def test_a_limitation_is_shown_with_its_folder_and_leaves_the_status_green(self):
+        (ada,) = self.newsroom("Ada")
+        ada.output("folder", "add", ".", "--copy", "--markers-excluded", "--poll")
+        ada.start("folder", "watch")
+
+        def limitations():
+            folders = json.load(ada.request("GET", "/v1/folders"))["folders"]
+            return [folder["limitation"] for folder in folders if "limitation" in folder]
+
+        (limitation,) = eventually("the watcher reports its limitation", limitations)
+        page = self.board_of(ada)
+        page.click("#details summary")
+        page.sees("#folders li", str(ada.folder), limitation)
 
     def test_an_admin_signs_an_invitation_only_on_request_and_withdraws_it(self):
         (ada,) = self.newsroom("Ada")

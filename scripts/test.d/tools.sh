@@ -16,7 +16,8 @@ packages_of() {
 
             Desktop)
                 packages_of browser windows
-                echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 procps gnome-text-editor kate
+                echo python3-venv neovim elpa-eglot vim-ale bindfs fuse3 procps gnome-text-editor kate \
+                    tracker tracker-miner-fs tracker-extract
                 ;;
             Doctor) echo e2fsprogs faketime iptables libreoffice-common wireguard-go wireguard-tools ;;
             Folders) packages_of browser editors && echo bindfs fuse3 rsync ;;

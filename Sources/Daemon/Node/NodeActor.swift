@@ -44,6 +44,7 @@ public actor NodeActor {
     private let records: any RecordStore
     private let journal: Journal?
     let logger: Logger
+    private var protocolLog: ProtocolLog?
     private let keyMaker: KeyMaker
     var packets: PacketCodec
     let surveyor: (any NodeSurveyor)?
@@ -92,6 +93,7 @@ public actor NodeActor {
         self.records = records
         self.journal = journal
         self.logger = logger
+        protocolLog = ProtocolLog(to: logger)
         packets = PacketCodec(newsroom: boot.newsroom, member: boot.member)
         self.keyMaker = keyMaker
         self.surveyor = surveyor
@@ -241,6 +243,7 @@ public actor NodeActor {
                 roster: outline.rosterDigest, outline.members,
                 instance: outline.instance, key: outline.newsroomKey, at: timed.time.monotonic)
             followRoster(outline.rosterDigest)
+            protocolLog?.record(timed.action, effects, in: store.state)
             performEffects(effects)
             if exchange(&peersHere, with: outline.peersHere) != outline.peersHere {
                 presenceChanged.yield()

@@ -15,4 +15,6 @@ enum NodeLimits {
     /// The pause between two parts, in which the loop reads its sockets. It must outlast the tasks
     /// that a part leaves behind, or the loop runs the next part without reading.
     static let partPause = Duration.milliseconds(5)
+    /// The claims and addresses that the debug log remembers, so that it writes each only once.
+    static let loggedItems = 65_536
 }

@@ -185,7 +185,7 @@ struct Daemon {
     private func run(_ all: [(any Service)?], closing sinks: EventSinks) async throws {
         var services = ServiceGroupConfiguration(
             services: all.compactMap(\.self), gracefulShutdownSignals: [.sigterm, .sigint],
-            logger: logger)
+            logger: logger.forServiceGroup)
         services.maximumGracefulShutdownDuration = DaemonLimits.shutdownTimeout
         do {
             try await ServiceGroup(configuration: services).run()

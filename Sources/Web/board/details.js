@@ -100,7 +100,7 @@ function folderView(first) {
     /** @param {Folder} folder */
     update(folder) {
       setText(about, folderText(folder));
-      setText(limitation, words.clean(folder.limitation ?? ""));
+      setText(limitation, words.clean(folder.editorLimitation ?? ""));
     },
   };
 }

@@ -19,7 +19,7 @@ import { Newsroom } from "./newsroom.js";
  * @property {string} mode
  * @property {"watched" | "partial" | "unavailable"} [state]
  * @property {boolean} [unnamed] whether it is unavailable because its name file is missing, empty or damaged
- * @property {string} [limitation] why saves without a marker are not kept, or their overwrites not reported
+ * @property {string} [editorLimitation] why saves without a marker are not kept, or their overwrites not reported
  * @property {number} fileCount
  * @property {{article: string, modified: string, fullName?: string}[]} files
  * @property {Marker[]} openOutside

@@ -25,6 +25,7 @@ import Testing
 
     @Test func `addresses are stored, listed and removed`() async throws {
         #expect(try await peers().output.hasPrefix("No addresses are configured."))
+        #expect(try await peers().output.contains("`byline who"))
         let added = try await peers("add", "Hub", "fd00::1", "hub:7947")
         #expect(
             added.output == """

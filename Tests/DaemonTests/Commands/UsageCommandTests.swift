@@ -11,7 +11,7 @@ import Testing
             ("relase budget", "relase", "release"), ("help clam", "clam", "claim"),
             ("unlock budget", "unlock", "release"), ("hist", "hist", "history"),
             ("lock", "lock", "claim"), ("xyzzy --all", "xyzzy", nil),
-            ("version", "version", "--version"),
+            ("version", "version", "--version"), ("presence", "presence", "who"),
         ] as [(String, String, String?)])
     func `an unknown command is rejected, with a suggestion if one is close`(
         line: String, word: String, meant: String?

@@ -118,7 +118,7 @@ extension LabSuite {
     /// GNOME Text Editor, which leaves no marker.
     @Suite(.enabled(if: Lab.hasTextEditor && Lab.hasMounts, "needs the desktop, bindfs and FUSE"))
     struct TextEditor {
-        @Test(arguments: ["overwrite_on_share", "overwrite_with_syncthing"])
+        @Test(arguments: ["overwrite_on_share", "overwrite_with_syncthing", "overwrite_after_stall"])
         func `a save from an old window warns both editors, and the replaced text is kept`(
             scenario: String
         ) async throws {
@@ -132,6 +132,15 @@ extension LabSuite {
             try await Lab.play(scenario, of: "text_editor")
         }
 
+        @Test(
+            .enabled(if: Lab.hasTracker, "needs Tracker"),
+            arguments: ["overwrite_beside_tracker", "cut_beside_tracker"])
+        func `a search indexer neither hides an overwrite nor makes one of a cut`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "text_editor")
+        }
+
         @Test func `the first save of a claimed new file on a share is the holder's`() async throws
         {
             try await Lab.play("new_file_on_share", of: "text_editor")
@@ -140,11 +149,22 @@ extension LabSuite {
 
     @Suite(.enabled(if: Lab.hasKate && Lab.hasMounts, "needs the desktop, Kate, bindfs and FUSE"))
     struct DeletedMarkers {
-        @Test(arguments: ["nano", "vim", "kate"])
+        @Test(arguments: ["nano", "vim", "vim_after_restart", "kate"])
         func `a holder keeps her lock after a colleague's program deletes her marker`(
             program: String
         ) async throws {
             try await Lab.play(program, of: "deleted_markers")
+        }
+
+        @Test(arguments: ["emacs_reverts", "emacs_saves_old_buffer"])
+        func `after a colleague has stolen her marker, Emacs claims again and its save is judged`(
+            scenario: String
+        ) async throws {
+            try await Lab.play(scenario, of: "deleted_markers")
+        }
+
+        @Test func `a change that she undoes while the share is away leaves no lock`() async throws {
+            try await Lab.play("emacs_undoes_during_stall", of: "deleted_markers")
         }
     }
 }
@@ -169,6 +189,9 @@ extension Lab {
 
     fileprivate static let hasTextEditor =
         hasDesktop && FileManager.default.isExecutableFile(atPath: "/usr/bin/gnome-text-editor")
+
+    fileprivate static let hasTracker =
+        FileManager.default.isExecutableFile(atPath: "/usr/libexec/tracker-miner-fs-3")
 
     fileprivate static let hasKate =
         hasDesktop && FileManager.default.isExecutableFile(atPath: "/usr/bin/kate")

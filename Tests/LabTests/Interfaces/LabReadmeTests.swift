@@ -4,26 +4,6 @@ import Testing
 
 extension LabSuite {
     @Suite struct Readme {
-        @Test("the README's first commands answer as written")
-        func firstCommands() async throws {
-            let page = try Command.text(of: Command.root.appendingPathComponent("README.md"))
-            let steps = TourStep.all(in: page)
-            try #require(steps.map(\.command).contains("byline who"))
-            let editors = ["Ada", "Grace"]
-            try await Lab.withNewsroom(of: editors) { lab in
-                for step in steps {
-                    let index = try #require(editors.firstIndex(of: step.editor))
-                    try await TypedCommand(step, code: "", on: lab.hosts[index]).expectBeginning()
-                    try await settle(lab)
-                    try await eventually("all see \(step.editor) as active") {
-                        try lab.hosts.allSatisfy { host in
-                            try host.who().first { $0.editor == step.editor }?.activity == "active"
-                        }
-                    }
-                }
-            }
-        }
-
         @Test("the manual's tour runs as written")
         func tour() async throws {
             let path = "Sources/Documentation/contributor/Tour.md"

@@ -2,10 +2,13 @@
 
 import functools
 import os
+import subprocess
+import time
 
-from harness import STORY, main, steadily
-from office_desktop import wait
-from text_editor import DRAFT, SETTLING_SECONDS, play, revision, share
+import office_folders
+from harness import STORY, main, start, steadily
+from office_desktop import on_host, wait
+from text_editor import DRAFT, SETTLING_SECONDS, play, revision, share, stalled_share
 
 SENTENCE = " Ada's sentence."
 
@@ -14,12 +17,12 @@ def open_in_terminal(desk, program):
     desk.open(["xterm", "-T", desk.machine.story.name, "-e", program])
 
 
-def keeps_lock_without(marker, ada, grace):
+def keeps_lock_without(marker, ada, grace, state="unsaved"):
     wait("Ada's marker is deleted", lambda: not os.path.lexists(ada.machine.scratch / "server" / marker))
 
     def is_held_unsaved():
         lock = grace.machine.lock()
-        return lock and (lock["holder"]["editor"], lock["changes"]["state"]) == ("Ada", "unsaved")
+        return lock and (lock["holder"]["editor"], lock["changes"]["state"]) == ("Ada", state)
 
     steadily("Ada holds her unsaved article", is_held_unsaved, SETTLING_SECONDS)
 
@@ -58,6 +61,78 @@ def vim(ada, grace):
     saves_and_quits(ada, grace, ["colon", "w", "Return"], ["colon", "q", "Return"])
 
 
+def vim_after_restart(ada, grace):
+    open_in_terminal(ada, "vim")
+    ada.xdotool("type", f"A{SENTENCE}")
+    ada.xdotool("key", "Escape")
+    peek_in_nano(ada, grace)
+    ada.machine.watcher.terminate()
+    ada.machine.watcher.wait()
+    start(on_host(ada.machine, "byline", "folder", "watch"), stdout=subprocess.DEVNULL)
+    grace.machine.sees("Ada", "possiblyUnsaved")
+    # Longer than the daemon waits for a session to return.
+    time.sleep(SETTLING_SECONDS)
+    keeps_lock_without(".story.md.swp", ada, grace, "possiblyUnsaved")
+    saves_and_quits(ada, grace, ["colon", "w", "Return"], ["colon", "q", "Return"])
+
+
+def answer(desk, *replies):
+    for reply in replies:
+        desk.xdotool("sleep", "1", "type", reply)
+    time.sleep(1)
+
+
+def steal_in_emacs(ada, grace):
+    """Grace takes over, steals Ada's marker, saves and quits. Returns Ada's notifications so far."""
+    open_in_terminal(ada, "emacs")
+    ada.xdotool("key", "ctrl+e", "type", " Unsaved.")
+    grace.machine.sees("Ada", "unsaved")
+    grace.machine.byline("take", STORY, "--yes", "--now")
+    open_in_terminal(grace, "emacs")
+    grace.xdotool("key", "ctrl+e")
+    answer(grace, " ", "s", "Grace.")
+    grace.xdotool("key", "ctrl+x", "ctrl+s")
+    wait("Grace's save is recorded", lambda: ada.machine.lock().get("lastRevision"))
+    grace.xdotool("key", "ctrl+x", "ctrl+c")
+    ada.machine.sees_free(STORY)
+    time.sleep(SETTLING_SECONDS)
+    return [len(desk.notifications.shown) for desk in (ada, grace)]
+
+
+def emacs_reverts(ada, grace):
+    before = steal_in_emacs(ada, grace)
+    ada.xdotool("key", "alt+x")
+    answer(ada, "revert-buffer\r", "yes\r")
+    ada.xdotool("key", "ctrl+a", "ctrl+e", "type", SENTENCE)
+    grace.machine.sees("Ada", "unsaved")
+    time.sleep(3)
+    ada.xdotool("key", "ctrl+x", "ctrl+s")
+    saved = revision(f"{DRAFT} Grace.{SENTENCE}")
+    wait("Ada's save is recorded", lambda: grace.machine.lock()["lastRevision"]["revision"] == saved)
+    time.sleep(SETTLING_SECONDS)
+    shown = [desk.notifications.shown for desk in (ada, grace)]
+    assert [len(one) for one in shown] == before, shown
+    assert not ada.machine.byline("conflicts") + grace.machine.byline("conflicts")
+
+
+def emacs_saves_old_buffer(ada, grace):
+    steal_in_emacs(ada, grace)
+    ada.xdotool("key", "ctrl+x", "ctrl+s")
+    answer(ada, "yes\r", "y")
+    grace.notifications.sees("Grace is told", lambda one: "Compare the two" in one.text)
+    assert revision(f"{DRAFT} Grace.") in dict(grace.versions()), grace.versions()
+
+
+def emacs_undoes_during_stall(ada, grace):
+    office_folders.run(ada.machine, "byline", "folder", "add", ada.machine.folder, "--quiet-time", "5s")
+    open_in_terminal(ada, "emacs")
+    ada.xdotool("type", "x")
+    grace.machine.sees("Ada", "unsaved")
+    with stalled_share(ada):
+        ada.xdotool("key", "ctrl+x", "u", "sleep", "1")
+    grace.machine.sees_free(STORY)
+    assert ada.program.poll() is None
+
 def kate(ada, grace):
     ada.open(["kate", "--block"])
     ada.xdotool("key", "End", "type", SENTENCE)
@@ -72,4 +147,6 @@ def kate(ada, grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: functools.partial(play, scenario, share) for scenario in (nano, vim, kate)})
+    scenarios = (
+        nano, vim, vim_after_restart, kate, emacs_reverts, emacs_saves_old_buffer, emacs_undoes_during_stall)
+    main({scenario.__name__: functools.partial(play, scenario, share) for scenario in scenarios})

@@ -26,7 +26,7 @@ def run(machine, *command):
 
 def watch(machine, *options):
     run(machine, "byline", "folder", "add", machine.folder, *options)
-    start(on_host(machine, "byline", "folder", "watch"), stdout=subprocess.DEVNULL)
+    machine.watcher = start(on_host(machine, "byline", "folder", "watch"), stdout=subprocess.DEVNULL)
     wait("it watches", lambda: machine.byline("folder", "list")["folders"][0]["files"])
 
 

@@ -7,6 +7,7 @@ import contextlib
 import functools
 import hashlib
 import shutil
+import signal
 import subprocess
 import time
 
@@ -19,6 +20,7 @@ from screen import Screen
 DRAFT = "First draft."
 # Longer than a watcher needs to find a colleague's text, or to judge a save.
 SETTLING_SECONDS = 6
+TRACKER = ("/usr/libexec/tracker-miner-fs-3", "/usr/libexec/tracker-extract-3")
 
 
 def revision(line):
@@ -68,6 +70,21 @@ class Desk:
         wait("the colleague's text arrives", lambda: self.stamp() == colleague.stamp())
         time.sleep(SETTLING_SECONDS)
 
+    def start_indexer(self):
+        """Starts GNOME's indexer with its default settings, for which the folder is her Documents."""
+        self.screen.write(".config/user-dirs.dirs", 'XDG_DOCUMENTS_DIR="$HOME/Articles"\n')
+        for program in TRACKER:
+            start(on_host(self.machine, program), stderr=subprocess.DEVNULL)
+            time.sleep(2)
+        self.sees_indexed("draft")
+
+    def sees_indexed(self, word):
+        def is_found():
+            found = self.screen.run("tracker3", "search", "--disable-snippets", "--disable-color", word)
+            return self.machine.story.name in found.stdout
+
+        wait(f"Tracker has indexed the word {word}", is_found)
+
     def versions(self):
         return [(one["revision"], one["reason"]) for one in self.machine.byline("versions", STORY)]
 
@@ -80,19 +97,66 @@ def share(*machines):
     """Each host has its own FUSE mount, which like NFS reports no change of another machine."""
     server = shutil.copytree(machines[0].folder, machines[0].scratch / "server")
     for machine in machines:
-        start(on_host(machine, "bindfs", "-f", "-o", "nonempty", server, machine.folder))
+        machine.mount = start(on_host(machine, "bindfs", "-f", "-o", "nonempty", server, machine.folder))
         mounts = functools.partial(office_folders.run, machine, "cat", "/proc/mounts")
         wait("it is mounted", lambda mounts=mounts: str(server) in mounts())
         office_folders.watch(machine, "--share")
 
 
-def overwrite(ada, grace):
+@contextlib.contextmanager
+def stalled_share(desk):
+    """Stops her mount until her watcher has reported that."""
+    def state():
+        return desk.machine.byline("folder", "list")["folders"][0].get("state")
+
+    desk.machine.mount.send_signal(signal.SIGSTOP)
+    try:
+        wait("her watcher finds the share away", lambda: state() == "unavailable")
+        yield
+    finally:
+        desk.machine.mount.send_signal(signal.SIGCONT)
+    wait("her watcher finds the share again", lambda: state() == "watched")
+
+
+def stall(ada, grace):
+    def stall_graces_share():
+        with stalled_share(grace):
+            time.sleep(1)
+
+    overwrite(ada, grace, after_opening=stall_graces_share)
+
+
+def indexed_overwrite(ada, grace):
+    grace.start_indexer()
+    overwrite(ada, grace, before_saving=lambda: grace.sees_indexed("sentence"))
+
+
+def indexed_cut(ada, grace):
+    grace.start_indexer()
+    ada.open()
+    for word in ("ferries", "buses", "trams"):
+        ada.xdotool("key", "ctrl+End", "Return", "type", f"The city will pay for six new {word} in May.")
+        ada.save()
+        grace.receives_text_of(ada)
+        grace.sees_indexed(word)
+    grace.open()
+    grace.xdotool("key", "ctrl+End", "shift+Home", "BackSpace", "BackSpace")
+    grace.save()
+    ada.receives_text_of(grace)
+    steadily("nobody is disturbed", lambda: ada.is_undisturbed() and grace.is_undisturbed(), SETTLING_SECONDS)
+    text = office_folders.run(ada.machine, "cat", ada.machine.story)
+    assert text.endswith("buses in May.") and len(grace.versions()) == 1, text
+
+
+def overwrite(ada, grace, after_opening=lambda: None, before_saving=lambda: None):
     ada.open()
     grace.open()
+    after_opening()
     ada.append(" Ada's sentence.")
     ada.save()
     grace.receives_text_of(ada)
     assert ada.is_undisturbed() and grace.is_undisturbed()
+    before_saving()
     grace.append(" Grace's reply.")
     grace.save()
     lost = revision(f"{DRAFT} Ada's sentence.")
@@ -158,4 +222,9 @@ if __name__ == "__main__":
         f"{scenario.__name__}_{place}": functools.partial(play, scenario, join_folders)
         for scenario in (overwrite, turns)
         for place, join_folders in (("on_share", share), ("with_syncthing", office_folders.sync))
-    } | {"new_file_on_share": functools.partial(play, new_file, share)})
+    } | {
+        "new_file_on_share": functools.partial(play, new_file, share),
+        "overwrite_after_stall": functools.partial(play, stall, share),
+        "overwrite_beside_tracker": functools.partial(play, indexed_overwrite, office_folders.sync),
+        "cut_beside_tracker": functools.partial(play, indexed_cut, office_folders.sync),
+    })

@@ -78,15 +78,31 @@ struct DaemonCommand: AsyncParsableCommand {
                     ? "The always-on member is running."
                     : "Your daemon is running. Run `byline` to see who is here."
             ])
-        case .stop:
-            let home = try managedHome()
-            try await control("stopping", home)
-            try Output.lines([
-                home.isAlwaysOn
-                    ? "The always-on member is stopped until the next boot."
-                    : "Your daemon is stopped until your next login, or until a command needs it."
-            ])
+        case .stop: try await stop()
         }
+    }
+
+    private func stop() async throws {
+        let home = try home.selection()
+        let client = DaemonClient(socketPath: home.socket)
+        let isManaged = home.isAlwaysOn || home.hasUnit
+        let pid = try? await client.status().pid
+        if isManaged { try await control("stopping", managedHome()) }
+        if let pid, (try? await client.status().pid) == pid {
+            throw Failure(
+                .other,
+                "this daemon was started by hand, so systemd cannot stop it; press Ctrl-C in its "
+                    + "terminal, or run `kill \(pid)`")
+        }
+        guard isManaged else {
+            throw Failure(
+                .other, "no daemon of \(home.state) answers, and systemd manages none to stop")
+        }
+        try Output.lines([
+            home.isAlwaysOn
+                ? "The always-on member is stopped until the next boot."
+                : "Your daemon is stopped until your next login, or until a command needs it."
+        ])
     }
 
     /// Returns the always-on member's home, which cannot be chosen.

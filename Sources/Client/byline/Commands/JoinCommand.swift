@@ -76,7 +76,12 @@ struct JoinCommand: AsyncParsableCommand {
         let home = try daemon.home.location()
         // A given code is checked first, and one that is typed is asked for last.
         var code = self.code == nil ? "" : try wholeCode()
-        let former = try await leaving.agreeToLeave(home) { refusal(of: $0, in: home) }
+        let note =
+            leaving.replace
+            ? nil : "to stay, and add a second member on this machine, answer no and use --home"
+        let former = try await leaving.agreeToLeave(home, noting: note) {
+            refusal(of: $0, in: home)
+        }
         let names = try names.names(isAgent: agent, keeping: former?.member)
         if self.code == nil, !nearby { code = try wholeCode() }
         var options = [
@@ -112,7 +117,8 @@ struct JoinCommand: AsyncParsableCommand {
         }
         guard isatty(STDIN_FILENO) != 1 else { return nil }
         return "\(home.state) already belongs to the newsroom \(newsroom), whose only member you "
-            + "are; add --replace, or run `byline leave\(home.option)` and join again"
+            + "are; to leave it, add --replace, or run `byline leave\(home.option)`; to add a "
+            + "second member on this machine, choose a new home with --home"
     }
 
     private func wholeCode() throws(Failure) -> String {

@@ -41,9 +41,8 @@ public final class EventSinks: Sendable {
 
     private func flush() {
         for event in waiting.withLock({ exchange(&$0, with: []) }) {
-            // Application actions may be numerous and are not Byline's own, so log them at debug
-            // level.
-            logger.log(level: event.action == nil ? .info : .debug, "\(event.text)")
+            // Application actions may be numerous, so only the node's debug log has them.
+            if event.action == nil { logger.info("\(event.text)") }
             notifier?.take(event)
             hooks.take(event)
         }

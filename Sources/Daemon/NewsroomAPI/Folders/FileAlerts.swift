@@ -58,6 +58,13 @@ final class FileAlerts: Sendable {
                 && new.at - overwrite.at <= NewsroomAPILimits.repeatedOverwrite
         }
 
+        /// Whether a later alert describes the same state of the file. Each change and each note is
+        /// news of its own.
+        func isReplaced(by later: Event) -> Bool {
+            guard later.name == event.name, later.article == event.article else { return false }
+            return ![.fileChanged, .fileNote].contains(event.name)
+        }
+
         /// Whether it is about a lock that has ended: a colleague's, or the editor's own, under
         /// which she was to wait for a text or to reload.
         func isOver(in state: NewsroomState) -> Bool {
@@ -138,6 +145,7 @@ final class FileAlerts: Sendable {
             // The time keeps the numbers rising across restarts, without a write for each alert.
             contents.lastNumber = max(contents.lastNumber + 1, Int(event.at?.milliseconds ?? 0))
             added.event.alert = contents.lastNumber
+            contents.endAlerts { $0.isReplaced(by: event) }
             contents.alerts.removeAll { $0.recurs && $0.event.text == event.text }
             contents.alerts.append(added)
             contents.trim()

@@ -25,7 +25,8 @@ struct GatewayCommand: AsyncParsableCommand {
                 forwarding: routes.compactMap(ForwardedRoute.init),
                 interfaces: daemon.network.interfaces, logger: logger)
             try await ServiceGroup(
-                services: [gateway], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger
+                services: [gateway], gracefulShutdownSignals: [.sigterm, .sigint],
+                logger: logger.forServiceGroup
             ).run()
         }
     }

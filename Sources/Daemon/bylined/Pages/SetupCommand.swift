@@ -34,7 +34,7 @@ struct SetupCommand: AsyncParsableCommand {
             services: [
                 .init(service: server),
                 .init(service: setup, successTerminationBehavior: .gracefullyShutdownGroup),
-            ], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+            ], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger.forServiceGroup)
         try await ServiceGroup(configuration: services).run()
     }
 }

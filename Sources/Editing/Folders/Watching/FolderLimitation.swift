@@ -27,7 +27,7 @@ package enum FolderLimitation: Sendable {
     package static func sentence(about entry: FolderSettings.Entry, in home: HomeLocation)
         -> String?
     {
-        guard !home.isAlwaysOn else { return nil }
+        guard home.state != HomeLocation.alwaysOn else { return nil }
         let sentence = unlessHung { () -> String? in
             guard let folder = try? Folder.at(entry.path) else { return nil }
             if let cause = ofSaves(in: entry) { return cause.sentence(about: folder.name) }

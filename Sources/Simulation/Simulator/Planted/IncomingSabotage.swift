@@ -164,16 +164,6 @@ extension Action {
 }
 
 extension Message {
-    /// The entries in the message.
-    var carriedEntries: [NewsroomEntry] {
-        switch self {
-        case .entries(let entries): entries
-        case .deltas(let deltas): deltas.flatMap(\.entries)
-        case .ackRefusal(let refusal): refusal.entries
-        default: []
-        }
-    }
-
     /// Replaces the entries of each delta. The delta takes the instance of its new entries.
     fileprivate func changingDeltas(_ change: (NewsroomDelta) -> [NewsroomEntry]) -> Message {
         guard case .deltas(let deltas) = self else { return self }

@@ -129,6 +129,16 @@ public enum Message: Hashable, Sendable, Codable {
 }
 
 extension Message {
+    /// The entries in the message.
+    package var carriedEntries: [NewsroomEntry] {
+        switch self {
+        case .entries(let entries): entries
+        case .deltas(let deltas): deltas.flatMap(\.entries)
+        case .ackRefusal(let refusal): refusal.entries
+        default: []
+        }
+    }
+
     /// Whether the message is empty after decoding removed its known statements. Most statements
     /// arrive several times, and an empty message need not be dispatched to the store.
     public var isEmpty: Bool {

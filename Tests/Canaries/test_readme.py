@@ -1,0 +1,67 @@
+"""The README's path by hand: two daemons on one machine, and what their debug log shows."""
+
+import re
+import subprocess
+
+from canary import Canary
+from harness import PROGRAMS, ROOT, eventually, start
+
+END = "end of the line"
+
+
+def steps():
+    """Returns the section's commands, each with the beginning of what it prints."""
+    section = (ROOT / "README.md").read_text().split("## On the command line")[1]
+    return [step.strip().split("\n") for step in section.split("```")[1].split("\n$ ")[1:]]
+
+
+class ByHand(Canary):
+    def test_the_lines_work_as_written_and_the_log_shows_the_protocol(self):
+        clone = self.scratch / "clone"
+        (clone / ".build/plain").mkdir(parents=True)
+        (clone / ".build/plain/release").symlink_to(PROGRAMS)
+        # The settings keep the daemons on loopback, where only mDNS lets Grace join.
+        environment = self.machine(BYLINE_DISCOVERY="embedded").environment | {
+            "PATH": "/usr/bin:/bin", "TMPDIR": str(self.scratch), "COLUMNS": "200"}
+        del environment["BYLINE_HOME"]
+        self.shell = start(
+            ["bash", "--norc"], cwd=clone, env=environment, text=True, stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        *path, (stop,) = steps()
+        for command, *expected in path:
+            self.expect(self.type(command), expected)
+            self.pause_after(command)
+
+        self.type("byline emit cms/flagged '{}' --home grace")
+        self.type("byline take front-page --yes --now --home ada")
+        for line in (
+            r"by=mDNS member=Grace .* found a member",
+            r"article=front-page author=Ada lamport=\d+ .* sent a take-over",
+            r"author=Grace lamport=\d+ signature=verified via=(multicast|TCP) .* received a release",
+            r"author=Grace lamport=\d+ type=cms/flagged .* dispatched an action",
+        ):
+            eventually(f"the log has {line}", lambda line=line: re.search(line, self.type("cat ada.log")))
+        self.assertNotRegex(self.type("cat ada.log"), "PrivateKey|sl-service")
+        second = self.type("byline invite --home ada | byline join - --name Linus --home grace")
+        self.assertIn("choose a new home with --home", second)
+        self.assertRegex(self.type("byline daemon stop --home ada"), r"started by hand.*`kill \d+`")
+        self.assertEqual(self.type(f"{stop}; wait"), "")
+
+    def type(self, command):
+        print(f"{command}\necho {END}", file=self.shell.stdin, flush=True)
+        return "".join(iter(self.shell.stdout.readline, END + "\n"))
+
+    def expect(self, printed, lines):
+        """Three dots stand for any text, and blanks for any number of them."""
+        for line in lines:
+            pattern = ".*".join(" +".join(map(re.escape, part.split())) for part in line.split("..."))
+            self.assertRegex(printed, f"(?m)^{pattern}")
+
+    def pause_after(self, command):
+        """Waits for what has happened by the time a person types the next line."""
+        if command.startswith("bylined"):
+            home = command.split()[2]
+            state = '"connected"' if home == "grace" else '"alone"'
+            eventually(f"{home} runs", lambda: state in self.type(f"byline status --json --home {home}"))
+        elif "claim" in command:
+            eventually("Ada logs it", lambda: "received a claim" in self.type("cat ada.log"))

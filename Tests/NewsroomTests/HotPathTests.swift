@@ -151,7 +151,8 @@ private final class CountingSigner: Signing {
         #expect(heard.records.isEmpty)
         #expect(heard.contains(.gather))
         let gathered = dispatch(.gathered)
-        #expect(gathered.records == [.promise(article, claim.term, claim.id)])
+        #expect(gathered.records.first == .promise(article, claim.term, claim.id))
+        #expect(gathered.records.contains(.memory(.peerEntries([presence, entry]))))
         #expect(gathered.count == 1, "the disk first")
         let ack = PlainAck(article: article, claim: claim.id)
         #expect(

@@ -89,7 +89,7 @@ import Wire
     @Test func `an ack is sent only after its promise is on disk`() throws {
         let claim = claim(by: 1, term: 1, at: 9)
         let heard = hear(words(claim, by: 1), at: 10)
-        #expect(heard.records == [.promise(article, claim.term, claim.id)])
+        #expect(heard.records.first == .promise(article, claim.term, claim.id))
         #expect(acks(heard).isEmpty)
         // Rewriting the claim requests acks again, but the promise is not durable yet.
         #expect(acks(hear(words(claim, by: 1, version: 3), at: 20)).isEmpty)

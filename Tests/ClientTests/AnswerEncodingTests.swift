@@ -62,6 +62,8 @@ import Testing
             $0.changes = .saved
             $0.savedBy = $0.by
             $0.takenBack = true
+            $0.alert = 1
+            $0.keptVersion = true
             $0.action = EmittedAction("a/b", emission, saying: Data("{}".utf8))
             $0.daemon = DaemonSummary(
                 name: "l", policy: "m", cutOff: false, version: "n", instance: "o", warnings: [])

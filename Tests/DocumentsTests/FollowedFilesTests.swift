@@ -107,15 +107,21 @@ import Testing
         #expect(kept == ["a.md"])
     }
 
-    @Test mutating func `a read that is taken late counts from when it was collected`() {
+    /// Only a window that has shown Ada's sentence can bring it back after she has cut it.
+    @Test(arguments: [(3_500, []), (0, ["a.md"])] as [(Int, [String])])
+    mutating func `a read that is taken late counts from when it was collected`(
+        age: Int, alerted: [String]
+    ) {
         open("a.md")
-        download(Self.adas, to: "a.md")
-        pass([.read("a.md", age: .milliseconds(3_500))])
+        disk["a.md"] = Self.adas
+        pass([.event(.downloaded, "a.md")])
+        now += .seconds(4)
+        pass([.read("a.md", age: .milliseconds(age))])
         wait()
-        download(Self.adas + " A vote on the buses follows in May.", to: "a.md", isIndexed: true)
+        download(Self.old, to: "a.md", isIndexed: true)
         write(Self.adas, to: "a.md")
         wait()
-        #expect(kept == ["a.md"] && alerts.isEmpty)
+        #expect(kept == ["a.md"] && alerts == alerted)
     }
 
     @Test mutating func `an indexer's documents evict none that she has open`() {

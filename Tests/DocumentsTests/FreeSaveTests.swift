@@ -103,7 +103,9 @@ import Testing
 
     @Test(arguments: [DocumentInvariant.freeSaveIsKept, .freeSaveIsQuiet])
     func `the checks notice a watcher that misses saves or reads`(bug: DocumentInvariant) {
-        let steps = bothOpen + ada(.type, .save) + grace(.reload, .type, .save)
-        #expect(DocumentRun(Scenario(.nfs, programs, steps), bug: bug).violation?.invariant == bug)
+        let steps = bothOpen + ada(.type, .type, .save) + grace(.reload, .typeOver, .save)
+        let scenario = Scenario(.syncthing, programs, steps)
+        #expect(DocumentRun(scenario).violation?.text == nil)
+        #expect(DocumentRun(scenario, bug: bug).violation?.invariant == bug)
     }
 }

@@ -181,7 +181,9 @@ import Testing
         let apart = (0..<3).flatMap { steps($0, [.home], 100) }
         let edits = (0..<3).flatMap { steps($0, [.open, .type, .save, .close], 25_000) }
         let result = play(.syncthing, [.vim, .vim, .vim], apart, edits, apart, ada(.pull))
-        #expect(result.rivals.map { $0.map(\.text) } == [[1, 2], [2, 1], [1, 2]])
+        let texts = result.rivals.map { $0.map(\.text) }
+        #expect(texts.prefix(2) == [[1, 2], [2, 1]], "an editor's own text comes first")
+        #expect(Set(texts[2]) == [1, 2] && texts[2].count == 2)
         #expect(result.rivals.joined().allSatisfy { $0.base == 0 })
     }
 

@@ -53,12 +53,11 @@ extension Office {
         if texts.paragraphs(of: write.text).starts(with: texts.paragraphs(of: old.text)) {
             return false
         }
-        // A sync tool reads the old text as it downloads, but that read comes first.
-        let readMargin = scenario.storage.isCopy ? .zero : Self.margin
+        let isRead =
+            scenario.storage.isCopy ? machine.isLastDownloadRead : lastRead + Self.margin > arrival
         let ownWrite = earlier.last { $0.machine == write.machine }?.at ?? .zero
         let quietSince = max(firstRead, ownWrite + Self.margin, machine.lastDisturbance ?? .zero)
-        return quietSince + Self.margin < arrival && lastRead + readMargin <= arrival
-            && arrival + Self.margin < write.at
+        return quietSince + Self.margin < arrival && !isRead && arrival + Self.margin < write.at
     }
 
     private func lacksChanges(

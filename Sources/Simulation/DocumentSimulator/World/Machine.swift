@@ -37,6 +37,8 @@ final class Machine {
     /// When a process here last read the article, and when its texts came from a sync tool.
     private(set) var lastRead: Duration?
     private(set) var downloads: [Duration] = []
+    /// Whether the article was read after the last download, even within the same millisecond.
+    private(set) var isLastDownloadRead = false
     /// The texts that were read here at a time when the reader could be taken for a window.
     private(set) var textsRead: Set<Int> = []
     var conflict = OpenConflict(of: Directory.article)
@@ -106,6 +108,7 @@ final class Machine {
         if fileEvents.last != "\(operation)" { fileEvents.append("\(operation)") }
         if case .rename(let old, Directory.article) = operation, FileName.isDownload(old) {
             downloads.append(office.now)
+            isLastDownloadRead = false
             attractReaders()
         }
         watcher?.recordActivity(operation)
@@ -119,6 +122,7 @@ final class Machine {
         if !isBeforeDownload, !isAfterDownload, let text = directory.text(of: Directory.article) {
             textsRead.insert(text)
         }
+        isLastDownloadRead = true
         let isFirst = exchange(&lastRead, with: office.now) == nil
         if isFirst || office.bug != .freeSaveIsQuiet { watcher?.follower?.recordRead() }
     }

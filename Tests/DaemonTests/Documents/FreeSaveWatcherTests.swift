@@ -139,10 +139,10 @@ import Testing
         try await deliverAdasSave()
         try await run("echo Grace. > story.md", on: grace)
         try await deliver("story.md", from: grace, to: ada)
-        try await run("cat story.md; echo Ada again. > story.md", on: ada)
+        try await run("cat story.md; echo Ada again. >> story.md", on: ada)
         try await deliver("story.md", from: ada, to: grace)
         try await run("echo Grace again. > story.md", on: grace)
-        #expect(grace.alerts.count == 2 && ada.alerts.count == 2)
+        #expect([grace.alerts.count, ada.alerts.count] == [2, 2])
     }
 
     @Test func `a text that she saves after its overwrite was not hers`() async throws {

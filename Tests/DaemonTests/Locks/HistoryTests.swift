@@ -189,7 +189,7 @@ extension PastTenure.Change {
 
     @Test func `a colleague's claim from just before a crash gets no end`() async throws {
         await office.advance(by: .seconds(3))
-        try await grace.claim("first")
+        await ada.setDisk(.stalled)
         try await grace.claim("story")
         try #require(try await ada.history("story").count == 1)
         await ada.crash()

@@ -54,7 +54,6 @@ struct FollowedSet: Sendable {
     }
 
     mutating func limitPhrases() {
-        // order-free: a sum
         var excess = files.values.reduce(-DocumentLimits.phraseBytes) { $0 + $1.phraseBytes }
         guard excess > 0 else { return }
         for path in leastNeededFirst where excess > 0 {

@@ -68,6 +68,7 @@ final class Fanotify: Sendable {
 
     private let descriptor: Int32
     private let source: Mutex<any DispatchSourceRead>
+    private let reader = DispatchQueue(label: "byline.reads")
     private let queue = Queue()
     private let clock: @Sendable () -> ContinuousClock.Instant
 
@@ -80,15 +81,12 @@ final class Fanotify: Sendable {
         guard descriptor >= 0 else { return nil }
         self.descriptor = descriptor
         self.clock = clock
-        source = Mutex(
-            DispatchSource.makeReadSource(
-                fileDescriptor: descriptor, queue: DispatchQueue(label: "byline.reads")))
+        source = Mutex(DispatchSource.makeReadSource(fileDescriptor: descriptor, queue: reader))
         source.withLock { [queue] source in
-            source.setEventHandler {
+            source.setEventHandler { [weak self] in
                 switch queue.collected.withLock({ Self.read(descriptor, into: &$0, at: clock()) }) {
                 case .news: if !queue.isMuted.load(ordering: .relaxed) { wake() }
-                // The kernel merges the reads that come meanwhile, and a pass can still take them.
-                case .streaming: usleep(UInt32(FolderLimits.streamPause / .microseconds(1)))
+                case .streaming: self?.pause()
                 case .none: break
                 }
             }
@@ -98,6 +96,15 @@ final class Fanotify: Sendable {
     }
 
     deinit { source.withLock { $0.cancel() } }
+
+    /// Stops collecting for a moment. The kernel merges the reads that come meanwhile, and a pass
+    /// can still take them.
+    private func pause() {
+        source.withLock { $0.suspend() }
+        reader.asyncAfter(deadline: .now() + FolderLimits.streamPause / .seconds(1)) {
+            self.source.withLock { $0.resume() }
+        }
+    }
 
     /// Watches a directory's files; nil if its file system does not allow that.
     func add(_ directory: String) -> Handle? {

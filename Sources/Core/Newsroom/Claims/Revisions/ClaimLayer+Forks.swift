@@ -34,7 +34,6 @@ extension ClaimLayer {
     /// Returns whether the editor has an unseen notice of a fork with this colleague that arose
     /// during a tenure.
     func hasForkNotice(with colleague: MemberID, during tenure: Claim) -> Bool {
-        // order-free: a search
         inbox.notices.values.contains { notice in
             guard case .revisionForked(let fork) = notice.announcement else { return false }
             return fork.article == tenure.article && fork.other.member == colleague

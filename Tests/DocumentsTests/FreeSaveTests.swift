@@ -57,8 +57,9 @@ import Testing
     }
 
     @Test(arguments: [Scenario.Act.type, .cut])
-    func `an indexer does not hide that an old window lacks an addition or a cut`(edit: Scenario.Act)
-    {
+    func `an indexer does not hide that an old window lacks an addition or a cut`(
+        edit: Scenario.Act
+    ) {
         #expect(alerts(bothOpen, ada(edit, .save), grace(.type, .saveAnyway)) == [1, 1])
     }
 

@@ -110,11 +110,13 @@ import Testing
     /// Ada's undo makes the first text the last revision, so Grace's undo is not recorded.
     /// If Ada also undoes her change at home, no text competes with Grace's.
     @Test(arguments: [false, true])
-    func `no merge puts back a save that Grace has undone before she edited on`(undoesAtHome: Bool) {
+    func `no merge puts back a save that Grace has undone before she edited on`(undoesAtHome: Bool)
+    {
         let undo: [Scenario.Act] = [.open, .type, .saveAnyway, .revert, .saveAnyway, .close]
         let atHome = undoesAtHome ? undo : [.open, .type, .saveAnyway, .close]
         let result = play(
-            .syncthing, [.emacs, .vim], steps(0, undo, 25_000), ada(.home), steps(0, atHome, 25_000),
+            .syncthing, [.emacs, .vim], steps(0, undo, 25_000), ada(.home),
+            steps(0, atHome, 25_000),
             grace(.open, .type, .saveAnyway), ada(.home, after: 3_000),
             grace(.revert, .saveAnyway), grace(.type, .saveAnyway))
         #expect(result.rivals.joined().isEmpty == undoesAtHome)

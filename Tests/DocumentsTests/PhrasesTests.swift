@@ -17,7 +17,8 @@ import Testing
     private static let extended = base + "\nResidents had asked for ten more buses.\n"
     private static let edited = base.replacing("absent", with: "abroad")
 
-    private func undoes(_ saved: String, _ replaced: String, from base: String = base) throws -> Bool
+    private func undoes(_ saved: String, _ replaced: String, from base: String = base) throws
+        -> Bool
     {
         let texts = try [saved, replaced, base].map { try #require(Phrases(Array($0.utf8))) }
         return texts[0].undoesChanges(from: texts[2], to: texts[1])

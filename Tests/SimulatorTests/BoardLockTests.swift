@@ -63,7 +63,9 @@ import Testing
     func `a command before or after the board's request makes the lock last`(
         button: Button, isCommandFirst: Bool
     ) {
-        obtain(by: (button, isCommandFirst ? nil : true), (button == .ask ? .wait : button, isCommandFirst ? true : nil))
+        obtain(
+            by: (button, isCommandFirst ? nil : true),
+            (button == .ask ? .wait : button, isCommandFirst ? true : nil))
         #expect(outlastsSession())
     }
 

@@ -42,7 +42,8 @@ import Testing
     }
 
     @Test(arguments: [
-        PlantedBug.forkOfRunsUnreported, .offerIgnored, .exclusiveClaimShared, .revisionNotCompared, .answerBeforeSending,
+        PlantedBug.forkOfRunsUnreported, .offerIgnored, .exclusiveClaimShared, .revisionNotCompared,
+        .answerBeforeSending,
     ])
     func `a planted bug is detected within 30 seeds`(bug: PlantedBug) {
         let found = PlantedSearch.find(bug, seeds: 1...30)

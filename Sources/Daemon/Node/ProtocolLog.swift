@@ -60,7 +60,9 @@ struct ProtocolLog {
     ) {
         logger.debug(
             "found a member",
-            metadata: ["member": Self.name(member, in: state), "at": "\(endpoint)", "by": "\(means)"])
+            metadata: [
+                "member": Self.name(member, in: state), "at": "\(endpoint)", "by": "\(means)",
+            ])
     }
 
     /// - Parameter transport: nil for a message that this node sends. Its relays are not logged.

@@ -102,7 +102,8 @@ import Testing
     @Test(arguments: ["", "{\"alerts\": [{", #"{"alerts": [], "lastNumber": 9223372036854775807}"#])
     func `a damaged file of alerts does not stop the daemon`(contents: String) async throws {
         let ada = try await TestOffice("Ada").ada
-        try contents.write(toFile: ada.home.state + "/alerts.json", atomically: true, encoding: .utf8)
+        try contents.write(
+            toFile: ada.home.state + "/alerts.json", atomically: true, encoding: .utf8)
         try await ada.restart()
         try await ada.client.alert(overwrite("new"))
         try await ada.restart()

@@ -118,7 +118,9 @@ extension LabSuite {
     /// GNOME Text Editor, which leaves no marker.
     @Suite(.enabled(if: Lab.hasTextEditor && Lab.hasMounts, "needs the desktop, bindfs and FUSE"))
     struct TextEditor {
-        @Test(arguments: ["overwrite_on_share", "overwrite_with_syncthing", "overwrite_after_stall"])
+        @Test(arguments: [
+            "overwrite_on_share", "overwrite_with_syncthing", "overwrite_after_stall",
+        ])
         func `a save from an old window warns both editors, and the replaced text is kept`(
             scenario: String
         ) async throws {
@@ -163,7 +165,8 @@ extension LabSuite {
             try await Lab.play(scenario, of: "deleted_markers")
         }
 
-        @Test func `a change that she undoes while the share is away leaves no lock`() async throws {
+        @Test func `a change that she undoes while the share is away leaves no lock`() async throws
+        {
             try await Lab.play("emacs_undoes_during_stall", of: "deleted_markers")
         }
     }

@@ -75,7 +75,9 @@ struct FollowedFile: Sendable {
     /// The memory that the phrases of its texts take.
     var phraseBytes: Int {
         let earlier = bases.filter { $0.revision != current?.revision }
-        return (earlier + [current].compactMap(\.self)).reduce(0) { $0 + ($1.phrases?.byteCount ?? 0) }
+        return (earlier + [current].compactMap(\.self)).reduce(0) {
+            $0 + ($1.phrases?.byteCount ?? 0)
+        }
     }
 
     /// Records that a process here may have read the file's text, whichever text that is by now.

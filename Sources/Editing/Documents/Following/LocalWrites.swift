@@ -13,8 +13,9 @@ struct LocalWrites: Sendable {
     }
 
     /// - Parameter file: the document, if it is followed.
-    mutating func record(_ event: FileEvent, of path: String, _ file: FollowedFile?, at now: Duration)
-    {
+    mutating func record(
+        _ event: FileEvent, of path: String, _ file: FollowedFile?, at now: Duration
+    ) {
         // The program ghostwriter writes such a file at each save.
         guard !path.hasSuffix(".backup") else { return }
         switch event {

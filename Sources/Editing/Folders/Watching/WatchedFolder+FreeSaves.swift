@@ -90,7 +90,9 @@ extension WatchedFolder {
             try context.versions.keep(content, of: article, because: .saved, isFree: true)
             if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
             context.hasCopied = true
-            if content.stamp?.size ?? 0 > FolderLimits.largeFreeSave { context.hasCopiedMuch = true }
+            if content.stamp?.size ?? 0 > FolderLimits.largeFreeSave {
+                context.hasCopiedMuch = true
+            }
         } catch {
             context.log("warning: no version of \(article) is kept: \(error)")
         }

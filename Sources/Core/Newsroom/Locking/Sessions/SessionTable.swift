@@ -157,7 +157,8 @@ public struct SessionTable: Hashable, Sendable {
         _ article: ArticleID, with id: SessionID?, replacesDaemon: Bool = false
     ) -> (owners: ClaimOwners, before: SessionID?)? {
         let before = claimOwners[article] ?? ClaimOwners()
-        var owners = replacesDaemon ? ClaimOwners(isLasting: false, sessions: before.sessions) : before
+        var owners =
+            replacesDaemon ? ClaimOwners(isLasting: false, sessions: before.sessions) : before
         owners.add(id)
         guard owners != before else { return nil }
         claimOwners[article] = owners

@@ -11,37 +11,45 @@ package enum DocumentLimits {
     static let merges = 16
     /// How many recent texts keep their ancestry records while they are not part of the conflict.
     static let recentTexts = 8
-    /// The documents of one folder whose texts are followed, because a program may have them open.
+    /// The maximum number of documents per folder whose texts are followed because a program may
+    /// have them open.
     static let followedFiles = 200
-    /// More documents than this, written together, are a script's work and not an editor's saves.
+    /// If more documents than this are written together, the writes count as a script's and not as
+    /// an editor's saves.
     static let bulkChange = 3
-    /// The same for exports and photos, of which one command often writes several.
+    /// If more exports or photos than this are written together, the writes count as a script's.
+    ///
+    /// The limit is higher than ``bulkChange``, because one command often writes several such
+    /// files.
     static let bulkExport = 10
-    /// The words of a larger file are not compared.
+    /// The size in bytes of the largest file whose words are compared.
     package static let comparedBytes = 1 << 20
-    /// The memory for the phrases of one folder's followed documents.
+    /// The maximum memory, in bytes, for the phrases of one folder's followed documents.
     static let phraseBytes = 16 << 20
-    /// The possible bases that a followed document keeps in addition to its first.
+    /// How many recent possible bases a followed document keeps in addition to its first.
     static let latestBases = 3
     /// A change that adds this many phrases more than it removes has extended the text. Replacing a
     /// word or two adds fewer.
     static let addedPhrases = 5
-    /// More documents than this, read together, are a backup or a search and not opened by her.
+    /// If more documents than this are read together, the reads count as a backup or a search, and
+    /// not as the editor opening them.
     static let burstOfReads = 10
 
     /// A write without a marker is judged once the file has been unchanged for this long.
     static let quietSave = Duration.seconds(2)
-    /// A read this soon after a text has arrived is taken for a search indexer's.
+    /// A read this soon after a text has arrived is attributed to a search indexer.
     static let indexing = Duration.seconds(3)
-    /// A read this shortly before a download is taken for the sync tool's.
+    /// A read this shortly before a download is attributed to the sync tool.
     static let readBeforeDownload = Duration.seconds(2)
-    /// Of the saves without a marker in this time, only the first and the last stay as versions.
+    /// Of a document's saves without a marker within this interval, only the first and the last are
+    /// kept as versions.
     static let autosaves = Duration.seconds(60)
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)
     /// A marker or file may be missing for this long during a save.
     package static let flicker = Duration.seconds(1)
-    /// A marker that was lost and is back for this long belongs to an edit, and not to a save.
+    /// If a lost marker has been back for this long, the program wrote it for an edit and not for a
+    /// save.
     static let returnedMarker = Duration.seconds(2)
     /// A program that is seen to be saving may wait this long for a slow disk or server.
     static let slowSave = Duration.seconds(30)
@@ -50,7 +58,8 @@ package enum DocumentLimits {
     /// A closed buffer keeps its lock for this long, because editors reload a file by closing and
     /// opening it.
     package static let reload = Duration.milliseconds(500)
-    /// How long the lock of an unsaved buffer outlives the server, for a window that reloads.
+    /// How long the lock of an unsaved buffer outlives its language server, so that the editor's
+    /// window can reload.
     package static let reloadLease = Duration.seconds(60)
     /// A write this soon after a manual claim counts as the claimant's save, even if the watcher
     /// did not see it happen.
@@ -87,8 +96,8 @@ package enum DocumentLimits {
     /// How long a marker that Byline created to show a colleague's lock outlasts that lock, if her
     /// last save has not arrived.
     static let linger = Duration.seconds(300)
-    /// How long the markers that Byline created stay while the daemon is unreachable. This is
-    /// enough for a restart.
+    /// How long the markers that Byline created stay while the daemon is unreachable, which is long
+    /// enough for the daemon to restart.
     package static let daemonRestart = Duration.seconds(10)
     /// How long a notification's buttons work, and so how long their session stays open.
     static let buttons = Duration.seconds(600)

@@ -32,6 +32,8 @@ enum SavePlacement: Equatable {
 
 /// Records saves, whether made under the lock, just after it ended, or without it.
 extension TrackedFile {
+    /// Queues a save to be reported to the daemon, in place of any save that is already queued.
+    ///
     /// - Parameter claimID: the claim under which the save was made; nil if there was none.
     mutating func queueSave(
         of revision: String?, from base: String?, under claimID: String?, isKept: Bool,
@@ -92,7 +94,8 @@ extension TrackedFile {
         return forgetSave()
     }
 
-    /// Notes the texts that a save has undone, if the daemon has no record of that step.
+    /// Records the texts that a save has undone, if the daemon has no record of that save's step
+    /// from its base.
     ///
     /// For example, Ada cuts Grace's sentence at home, which gives an earlier revision again. Grace
     /// has saved since, so Ada's save looks like a late report of that revision, and is dropped.

@@ -10,10 +10,13 @@ package struct AncestryReport: Codable, Hashable, Sendable {
     /// The sender's own texts. The report is sent again when they change.
     package let texts: [ConflictText]
     let ancestry: Ancestry
-    /// The texts whose changes an editor has cut again; nil if none, and before 0.17.0.
+    /// The texts whose changes an editor has removed again; nil if there are none, and in reports
+    /// from versions before 0.17.0.
     var undone: [String]?
 
-    /// Whether it must be sent although that one was. The ancestry alone grows with every report.
+    /// Whether this report must be sent, given the last report that was sent.
+    ///
+    /// A change of the ancestry alone does not count, because that grows with every report.
     package func isNews(after sent: Self?) -> Bool {
         texts != sent?.texts || undone != sent?.undone
     }

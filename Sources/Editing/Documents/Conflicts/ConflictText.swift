@@ -9,7 +9,8 @@ package struct ConflictText: Codable, Hashable, Sendable {
     }
 
     package let revision: String?
-    /// The ``author`` if that is a colleague, in the field that every version reads.
+    /// The ``author`` if that is a colleague, stored under the key that every version of Byline
+    /// reads.
     private var authorName: String?
     /// The ``author`` if that is this editor or her agent.
     private var localAuthor: TextAuthor?
@@ -24,7 +25,8 @@ package struct ConflictText: Codable, Hashable, Sendable {
     /// this text is added to it.
     var ancestry: Ancestry?
     var origin: TextOrigin?
-    /// The English title that records up to 0.12.0 have instead of an ``origin``.
+    /// The text's English title, which records stored by versions up to 0.12.0 have instead of an
+    /// ``origin``.
     private var storedTitle: String?
     /// Whether this text is in the conflict only because the article's file contained it when a
     /// sync tool created a conflict file.
@@ -68,7 +70,7 @@ package struct ConflictText: Codable, Hashable, Sendable {
         }
     }
 
-    /// Whether both texts have one author or, without authors, one origin.
+    /// Whether both texts have the same author or, if neither has an author, the same origin.
     func hasSameSource(as other: Self) -> Bool {
         guard author == other.author else { return false }
         return author != nil || originTitle(.terminal) == other.originTitle(.terminal)

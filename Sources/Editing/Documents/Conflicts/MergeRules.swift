@@ -14,11 +14,11 @@ package enum ReplacementRefusal: Error, Hashable, Sendable {
     case openOutside(FolderReport.OpenOutside)
     /// A colleague's save is still on its way, and would be overwritten.
     case lacks(Revision)
-    /// The file is no longer the text from which the result was made.
+    /// The file no longer contains the text from which the result was made.
     case fileChanged
 }
 
-/// Why no merge can be tried.
+/// Why the common base is unavailable, so that no merge can be tried.
 package enum MissingBase: Error, Sendable { case unknown, notKept }
 
 /// The conditions under which a merge may replace the article. In these functions, `kept` contains

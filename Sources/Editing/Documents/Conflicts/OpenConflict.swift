@@ -16,7 +16,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     private var authors: [ConflictText]?
     /// The stamp of each member's latest ``ChangeNotice``. Nil in data stored before 0.12.0.
     private var noticeStamps: [String: UInt64]?
-    /// The ``undoneTexts``. Nil in data stored before 0.17.0.
+    /// The stored value of ``undoneTexts``, which is nil in data stored before 0.17.0.
     private var undone: [String]?
 
     package init(of article: String) { self.article = article }
@@ -25,8 +25,10 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     package var endedTexts: [String] { ended ?? resolved }
     package var merges: [Merge] { storedMerges ?? [] }
 
-    /// The texts whose changes an editor may have cut again. The daemon's records do not show that
-    /// if it has dropped her save of a known revision, or if her watcher has missed the text.
+    /// The revisions of the texts whose changes an editor may have removed again.
+    ///
+    /// The daemon's records do not show such a removal if her save of a known revision was dropped,
+    /// or if her watcher missed the text.
     var undoneTexts: [String] { undone ?? [] }
 
     private var ancestry: Ancestry {
@@ -87,8 +89,10 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             !text.ancestors.isEmpty && !earlier.contains { $0.key == text.key }
         }
         for text in new {
-            // For example, Grace's script changes the file, Ada saves over that, and the script
-            // runs again. Its second text was made from Ada's, and lacks its first.
+            // A text without known ancestors may not continue its author's earlier text. For
+            // example, Grace's script changes the file, Ada saves over that, and the script runs
+            // again. The script's second text was made from Ada's, and lacks the changes of its
+            // first.
             let mayStartAgain = hasNewSave && displaced.isEmpty && text.ancestors.isEmpty
             add(text, replacing: mayStartAgain ? [] : replaceable)
         }
@@ -159,7 +163,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         let siblings = texts.indices.filter {
             replaceable.contains(texts[$0].key) && areOneLine(texts[$0], text)
         }
-        // A text of unknown origin can only be assumed to continue its author's latest.
+        // If the new text's ancestors are unknown, assume that it continues its author's latest
+        // text.
         let sibling = text.ancestors.isEmpty ? siblings.last : siblings.first
         guard let sibling else { return texts.append(text) }
         let old = texts[sibling]
@@ -182,7 +187,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         guard one.hasSameSource(as: other) else { return false }
         let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)
         if last.ancestors.contains(first.key) { return true }
-        // A script has written both, and somebody has saved over its first text in between.
+        // Two texts of unknown origin, such as a script's, are unrelated if somebody has saved over
+        // the first text in between.
         let wasOverwritten = texts.contains {
             !$0.ancestors.isEmpty && !$0.ancestors.contains(first.key) && isEarlier(first, than: $0)
         }
@@ -244,7 +250,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
     }
 
-    // MARK: Texts that end
+    // MARK: Removing texts
 
     /// Removes from the conflict each text whose conflict file has been deleted.
     package mutating func keepFiles(where exists: (ConflictText) -> Bool) {
@@ -298,6 +304,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         close()
     }
 
+    /// Closes the conflict unless at least two texts still compete.
+    ///
     /// - Parameter file: the article's text, which counts even if it is not listed yet. For
     ///   example, Ada discards the first of two rivals. The other one still competes with her file.
     private mutating func closeUnlessDisputed(with file: ConflictText? = nil) {
@@ -316,8 +324,11 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         if !isDisputed { close() }
     }
 
-    /// Whether one text is left that competes with the file's, and would otherwise go unseen. A
-    /// listed file and a conflict file keep the conflict open by themselves.
+    /// Whether exactly one rival of the file's text is left, which would be lost from view if the
+    /// conflict closed.
+    ///
+    /// It is false if the list has both the file's text and a conflict file, because those keep the
+    /// conflict open anyway.
     private func hasLastRival(of file: ConflictText) -> Bool {
         let others = texts.filter { $0.key != file.key }
         guard file.revision != nil, others.count == 1, let rival = others.first else {

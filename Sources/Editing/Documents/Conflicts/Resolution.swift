@@ -13,7 +13,8 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// The revision that the file has afterwards.
     package let result: String?
     package let at: Timestamp
-    /// The text that was merged into the result; nil if it was discarded, and before 0.11.0.
+    /// The text that was merged into the result; nil if the text was discarded, and in messages
+    /// from versions before 0.11.0.
     let merged: String?
 
     /// The merge that this resolution records; nil if the text was discarded.

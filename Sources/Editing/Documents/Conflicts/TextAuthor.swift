@@ -18,7 +18,7 @@ package enum TextAuthor: Codable, Hashable, Sendable, CustomStringConvertible {
         self = holder.agent.map(Self.ownAgent) ?? .thisEditor
     }
 
-    /// Reads the name that records up to 0.12.0 have for every author.
+    /// Parses an author from the plain name under which versions up to 0.12.0 stored every author.
     init(stored name: String) {
         if name.hasPrefix(Self.agentPrefix) {
             self = .ownAgent(name: String(name.dropFirst(Self.agentPrefix.count)))
@@ -27,10 +27,11 @@ package enum TextAuthor: Codable, Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The name for a terminal, and for the API's `author` fields.
+    /// The author's name for a terminal, and for the API's `author` fields.
     package var description: String { name(in: .terminal) ?? Self.you }
 
-    /// Nil for this editor, who needs a sentence of her own.
+    /// Returns the author's name for a message; nil for this editor, because a message about her
+    /// needs different wording.
     package func name(in words: Wording) -> String? {
         switch self {
         case .thisEditor: nil

@@ -9,12 +9,13 @@ package enum FileName {
         return name.between("", ".tmp") == nil && name != "4913"
     }
 
-    /// Whether a name or path is that of an export or a photo, which people replace unread.
+    /// Whether a name or path is that of an export or a photo, which people replace without opening
+    /// it.
     static func isExport(_ name: String) -> Bool {
         ["pdf", "png", "jpg", "jpeg", "gif", "webp"].contains(name.fileExtension)
     }
 
-    /// What precedes the revision in the name of a copy that Byline has restored.
+    /// The part of a restored copy's file name that precedes the revision.
     package static let restoredMark = ".restored-"
 
     static func isRestoredCopy(_ path: String) -> Bool {

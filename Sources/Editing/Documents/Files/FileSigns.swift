@@ -99,7 +99,7 @@ package struct FileContent: Hashable, Sendable {
     package let digest: String
     /// The file's metadata just after the read.
     package var stamp: FileStamp?
-    /// Why the content could not be copied for keeping as a version.
+    /// Why the content could not be copied to be kept as a version; nil if there was no such error.
     package var problem: String?
     /// The hash of the text, if needed for comparison with a buffer.
     package var text: TextID?

@@ -104,7 +104,10 @@ extension Wording {
             values)
     }
 
-    /// The editor's own save makes her window stale only if it was a merge.
+    /// Returns the sentence that says that a save has made the editor's window outdated.
+    ///
+    /// If the save is her own, it is described as a merge, because no other save of hers outdates
+    /// her window.
     private func outdating(by save: Revision?) -> String {
         guard let save else {
             return t("{article} has changed, and your window may have the older text.")
@@ -177,7 +180,9 @@ extension Wording {
         ]
     }
 
-    /// - Parameter new: nil if only the encoding of the name has changed.
+    /// Returns the sentences about a save under a file's old name.
+    ///
+    /// - Parameter new: the article's new id; nil if only the encoding of the name has changed.
     private func saveUnderOldName(movedTo new: String?) -> [String?] {
         guard let new else {
             return [

@@ -33,10 +33,12 @@ package enum Alert: Hashable, Sendable {
     case savedWithoutLock(holder: Holder, isHolderTold: Bool, isKept: Bool)
     /// The file was moved to another article, and then saved under its old name.
     case savedUnderOldName(movedTo: String)
-    /// The editor has claimed a file by hand whose text no program here has read. The value is the
-    /// save that made it, if that is recorded.
+    /// The editor has manually claimed a file whose text no program on this machine has read.
+    ///
+    /// The value is the save that produced the text, if that save is recorded.
     case unread(Revision?)
-    /// A program without a marker has saved over a colleague's text, and lacks its changes.
+    /// This editor has saved over a colleague's text in a program without a marker, and her save
+    /// lacks the colleague's changes.
     case savedOverChanges(arrived: Timestamp)
     /// A colleague's program without a marker has saved over this editor's version.
     case overwritten(revision: String, keptAt: Timestamp, by: Holder)
@@ -60,7 +62,8 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
-    /// Whether only a reload ends the alert's cause. Byline cannot see that in most programs.
+    /// Whether the alert's cause ends only when the editor reloads the file, which Byline cannot
+    /// detect in most programs.
     var asksToReload: Bool {
         switch self {
         case .outdated, .unread, .saveBlocked: true
@@ -68,7 +71,8 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
-    /// Whether it is about a change, and a restarted watcher finds its cause again.
+    /// Whether this is a `fileChanged` alert that a restarted watcher raises again, because it
+    /// finds the same cause.
     package var recurs: Bool {
         switch self {
         case .conflict, .openedElsewhere: true
@@ -76,7 +80,10 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
-    /// The ``FileAlert/writer`` of a write that ignored a lock, which autosaves repeat.
+    /// The ``FileAlert/writer`` of an alert about a write that ignored a lock; nil for other
+    /// alerts.
+    ///
+    /// The daemon uses it to combine the alerts that one writer's autosaves would repeat.
     package var writer: String? {
         switch self {
         case .savedWithoutLock: FileAlert.localWriter

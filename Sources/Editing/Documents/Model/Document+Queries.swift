@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// What the shells read between two observations.
+/// The queries with which the calling code reads a document's state between two observations.
 extension Document {
     package var setup: Setup { file.setup }
     package var newsroom: ArticleView { file.newsroom }
@@ -45,7 +45,8 @@ extension Document {
     /// Whether a save or a close is in progress, and has yet to be reported to the daemon.
     package var isSettling: Bool { if let watcher { watcher.isSettling } else { false } }
 
-    /// Whether a lock or a marker explains a write, so that ``FollowedFiles`` leaves it alone.
+    /// Whether a lock or a marker explains writes to this file, so that ``FollowedFiles`` ignores
+    /// them.
     package var explainsWrites: Bool {
         file.isMine || newsroom.obstacle != nil || !programs.isEmpty
     }
@@ -58,7 +59,10 @@ extension Document {
 
     /// The colleague's lock for which Byline creates markers, so that local programs warn of it.
     package var shownLock: Lock? { watcher?.shownLock }
-    /// When the holder's text was last written to the file. The next overwrite is news again.
+    /// When the holder's text was last written to the file.
+    ///
+    /// The first overwrite after that time gets a new alert, even if it repeats an earlier
+    /// overwrite.
     package var holdersWrite: Timestamp? { watcher?.notices.holdersWrite }
     package var formerArticle: String? { watcher?.own.formerArticle }
 

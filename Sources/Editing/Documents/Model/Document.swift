@@ -33,7 +33,9 @@ package struct Document: Sendable {
     package struct Setup: Sendable {
         package var role: Role
         package var access: Access
-        /// Whether each editor has her own copy of the file, not a share. Only the watcher knows.
+        /// Whether each editor has her own copy of the file, as opposed to one file on a share.
+        ///
+        /// Only the watcher sets this value; the other roles keep the default.
         package var isCopy = true
         /// Whether every write by a sync tool is recognized as a download or a checkout.
         package var recognizesArrivals = false
@@ -50,7 +52,8 @@ package struct Document: Sendable {
     private enum State: Sendable {
         case watcher(Watcher)
         case buffer(Buffer)
-        /// In the role of a buffer, before the program has opened the file and after it has closed.
+        /// The document has the buffer role, but the program has not opened the file yet, or has
+        /// closed it.
         case noBuffer(TrackedFile)
         case writer(Writer)
     }

@@ -10,7 +10,7 @@ protocol DocumentRole: Sendable {
     /// Records an observation, or passes it to ``TrackedFile/apply(_:)``.
     mutating func apply(_ observation: Observation)
 
-    /// Runs the role's steps.
+    /// Runs the role's steps in order, until one of them has to wait.
     mutating func advance()
 }
 
@@ -22,7 +22,8 @@ extension DocumentRole {
         return file.takeEffects()
     }
 
-    // What nearly every rule reads. A rule changes the shared state only through `file`.
+    // Shortcuts to the state that nearly every rule reads. They are read-only, because a rule
+    // changes the shared state only through `file`.
 
     var now: ClockReading { file.now }
     var newsroom: ArticleView { file.newsroom }

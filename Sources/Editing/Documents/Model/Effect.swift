@@ -18,7 +18,7 @@ package enum Effect: Hashable, Sendable {
     /// Stores on disk the base of the program with this id or, without an id, of this process's own
     /// buffer or agent. A nil base removes it.
     case storeBase(Base?, program: Int? = nil)
-    /// Stores the base of an unsaved buffer where the program's next server finds it.
+    /// Stores the base of an unsaved buffer where the program's next language server finds it.
     case leaveBase(Base?)
     /// Holds the article as unsaved for ``DocumentLimits/reloadLease``, in a session that outlives
     /// this process.
@@ -27,7 +27,8 @@ package enum Effect: Hashable, Sendable {
     case endLease
     /// Adds texts to the article's open conflict.
     case storeConflict([ConflictText])
-    /// Records that this editor may have cut the changes of a text, which no record shows.
+    /// Records that this editor may have removed the changes of the text with this revision,
+    /// although no recorded save shows that.
     case storeUndoneText(revision: String)
     case transfer(Transfer)
     /// Writes a colleague's name into a program's marker, so that the program refuses to save.
@@ -57,6 +58,8 @@ package enum Request: Hashable, Sendable {
     /// Records a save: under the claim that it names, or else under the session's lock.
     case save(Save, remaining: ChangeState?)
     case changes(ChangeState, cannotSave: Bool)
+    /// Ends the document's session with the daemon.
+    ///
     /// - Parameter releases: also end a claim that would outlast the session.
     case endSession(releases: Bool)
 }

@@ -38,7 +38,7 @@ package enum Observation: Sendable {
 /// A snapshot of the article's lock, its file, and the programs that have the file open.
 package struct Scan: Sendable {
     package var newsroom: ArticleView
-    /// Nil while the folder is unavailable.
+    /// The file's metadata and markers; nil while the folder is unavailable.
     package var file: FileSigns?
     /// Whether the recorded saves may have changed since the last scan.
     package var hasNews = true
@@ -55,7 +55,7 @@ package struct Scan: Sendable {
 /// An article's lock and the state of the connection, according to the daemon's event stream.
 package struct ArticleView: Sendable {
     package var lock: Lock?
-    /// For how long the daemon has not answered; nil while it does.
+    /// For how long the daemon has been unreachable; nil while it answers.
     package var absence: Duration? = .zero
     package var isConnected = false
     /// Whether the daemon has given up looking for colleagues.
@@ -118,6 +118,8 @@ package struct Records: Sendable {
 
 /// An event of the session with the daemon in which this document claims its article.
 package enum SessionEvent: Hashable, Sendable {
+    /// The session has connected, or reconnected, to the daemon.
+    ///
     /// - Parameter hasArticle: the session holds the article, or waits for it.
     case connected(hasArticle: Bool)
     case disconnected

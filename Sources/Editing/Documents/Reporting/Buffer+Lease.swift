@@ -4,10 +4,10 @@
 /// one. The old server leaves the lock in a session with a lease, and the new one ends that session
 /// once it holds the lock itself. Grace never sees the article as free.
 extension Buffer {
-    /// Whether an earlier server may still hold the lock for this buffer.
+    /// Whether an earlier language server may still hold the lock for this buffer.
     enum Lease: Sendable {
         case none, possible
-        /// That server has ended with unsaved text.
+        /// An earlier language server has ended while this buffer had unsaved text.
         case left
 
         func afterOpening(_ text: BufferText) -> Lease {
@@ -16,7 +16,7 @@ extension Buffer {
         }
     }
 
-    /// Leaves the base and the lock of unsaved text to the next server.
+    /// Passes the base and the lock of an unsaved buffer on to the program's next language server.
     mutating func leaveLease() {
         lease = .none
         guard text.isRestorable, isDirty, !isClosed else { return }
@@ -24,7 +24,8 @@ extension Buffer {
         if file.claim.isHeld { file.emit(.leaseLock(context: context)) }
     }
 
-    /// Ends an earlier server's session once this buffer holds the lock, or its text is gone.
+    /// Ends an earlier language server's session once this buffer holds the lock, or the unsaved
+    /// text is gone.
     mutating func endLease() {
         let hasUnsavedText = isDirty && !isClosed
         let isTextGone = lease == .left && !hasUnsavedText

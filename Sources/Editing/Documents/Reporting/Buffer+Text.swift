@@ -56,7 +56,9 @@ extension Buffer {
         if wasDirty || oldBase != base.revision { file.claim.end(.lost) }
     }
 
-    /// A reload is never an edit. If the file has changed again, the buffer is behind it.
+    /// Handles a reload, which never counts as an edit.
+    ///
+    /// If the file has changed again since the program loaded it, the buffer is behind the file.
     mutating func reload(as loaded: String?) {
         let isOutdated = textOnDisk != nil && !matchesFile
         adoptFile()

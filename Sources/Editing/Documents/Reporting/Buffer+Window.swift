@@ -26,7 +26,8 @@ extension Buffer {
         return isBehindFile && isSafeToReload
     }
 
-    /// Whether the file's last write is complete: it is a recorded save, or nothing has followed.
+    /// Whether the file's last write is complete: it is a recorded save, or the file has been
+    /// unchanged for ``DocumentLimits/settle``.
     private var isFileSettled: Bool {
         if let revision, revision == file.lastSave?.revision { return true }
         guard let written = file.written else { return true }
@@ -177,16 +178,18 @@ extension Buffer {
             file.emit(.permitSave(refusal: refusal))
         }
         self.window = window
-        // Secure changes typed while the lock moved, or while no language server was running.
+        // Ask the window to secure any changes that were typed while the lock moved, or while no
+        // language server was running.
         if newsroom.obstacle != nil, !file.claim.isHeld, window.yield == .none { yieldWindow() }
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             close(isDiscarded: true)
         }
     }
 
-    /// Whether a window's request to save needs to wait no longer for the lock.
+    /// Whether a window's request to save can be answered now, without waiting longer for the lock.
     private func canAnswerSave(askedAt since: Duration) -> Bool {
-        // Just after a wake, the daemon is about to learn whether a colleague has the document.
+        // Just after the machine wakes, the daemon has yet to learn whether a colleague holds the
+        // document, so wait for the lock to be verified.
         let lock = newsroom.lock ?? file.claim.held
         let isVerified =
             if let lock { lock.isEditorsOwn && lock.state != .unverified } else { false }

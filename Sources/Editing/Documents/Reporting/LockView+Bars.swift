@@ -71,14 +71,17 @@ extension LockView {
         return bar
     }
 
-    /// A window reloads by itself. So does a code editor, if it notices the change.
+    /// The bar that warns a code editor that its buffer is, or may be, older than the file.
+    ///
+    /// A window gets no such bar, because it reloads by itself. The bar appears after a short
+    /// delay, because a code editor also reloads if it notices the change.
     private var outdatedBufferBar: Message? {
         guard buffer.window == nil else { return nil }
         if buffer.isBehindFile {
             if let written = file.written, file.age(of: written) < DocumentLimits.flicker {
                 return nil
             }
-            // The bar about her lost lock says what to do with unsaved text.
+            // Give no advice for unsaved text, because the bar about the lost lock does that.
             let advice = isDirty ? nil : words.t("Reload the file before you edit it.")
             return Message(.stale, .warning, words.join([changeText, advice]))
         }
@@ -246,7 +249,7 @@ extension LockView {
             ? words.t("{name} asks you for this document.", values)
             : words.t("{name} asks you for this document: \"{note}\"", values)
         let later = words.t("In {minutes} min", ["minutes": "\(DocumentLimits.laterMinutes)"])
-        // Byline can make only a window save.
+        // Byline can make a window save before the hand-over, but not a code editor.
         let needsSave = isDirty && buffer.window == nil
         let advice = needsSave ? words.t("Save first: you have unsaved changes.") : nil
         let give = needsSave ? words.t("Give without saving") : words.t("Give")

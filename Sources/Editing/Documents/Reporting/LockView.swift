@@ -54,7 +54,7 @@ package struct LockView {
     package var messages: [String: String] = [:]
     /// The names of the editors who use more than one machine.
     package var namesakes: Set<String> = []
-    /// The code of the language of the bars. Diagnostics are English.
+    /// The language code for the bars; diagnostics are always in English.
     package var language = "en"
     /// When a buffer's unsaved text was last kept as a version.
     package var keptAt: Timestamp?
@@ -64,7 +64,10 @@ package struct LockView {
     var file: TrackedFile { buffer.file }
     package var lock: Lock? { file.lock }
     package var isUnprotected: Bool { file.isDaemonAway }
-    /// False while the daemon is away, because nothing could then say why a buffer is read-only.
+    /// Whether somebody else's lock forbids saving the buffer.
+    ///
+    /// It is false while the daemon is unreachable, because nothing could then tell the editor why
+    /// her buffer is read-only.
     package var isHeldByColleague: Bool { file.blockingHolder != nil }
     var isDirty: Bool { buffer.isDirty }
     var now: Timestamp { Timestamp(since1970: file.now.wall) }

@@ -9,6 +9,8 @@ package enum WindowEvent: Sendable {
         case base(Base)
     }
 
+    /// The window is about to load the file.
+    ///
     /// - Parameter isViewOnly: the editor, and not Byline, chose to open the file read-only.
     case willLoad(isViewOnly: Bool)
     case loaded(Source, isReadOnly: Bool, isModified: Bool, isViewOnly: Bool)

@@ -15,9 +15,11 @@ extension ChangeNotice {
     }
 }
 
-/// What has happened to a held file.
+/// The sentences that describe a change to a held file.
 extension Wording {
-    /// - Parameter holder: nil for the reader herself.
+    /// Returns the description of a change, followed by who holds the article.
+    ///
+    /// - Parameter holder: nil if the reader of the message holds the article.
     func text(of change: String, whileHeldBy holder: Holder?) -> String {
         let holding =
             holder.map { t("{name} holds it.", ["name": subject($0)]) } ?? t("You hold it.")

@@ -111,7 +111,7 @@ struct PendingChange: Sendable {
     /// The answer to ``Effect/findName(_:)``, once there is one.
     var newName: NewName??
 
-    /// The ``unexplainedSince`` of a write that replaces this change.
+    /// The value of ``unexplainedSince`` for a later write that replaces this change.
     var firstUnexplainedWrite: Duration? {
         if let unexplainedSince { return unexplainedSince }
         return content == nil ? nil : at

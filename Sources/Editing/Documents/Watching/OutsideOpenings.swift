@@ -10,6 +10,9 @@ package struct OutsideOpenings: Sendable {
 
     package init() {}
 
+    /// Records the markers of a scan, and returns an alert if a new one suggests that somebody else
+    /// has opened the file.
+    ///
     /// - Parameter markers: the file's markers that belong to other users or machines.
     package mutating func alert(about markers: [FolderReport.OpenOutside], isGuest: Bool) -> Alert?
     {

@@ -2,6 +2,8 @@
 package struct ProgramSigns: Hashable, Sendable {
     /// The kind of file that is at the marker's path.
     package enum Marker: Hashable, Sendable {
+        /// The program's own marker.
+        ///
         /// - Parameter documentTime: when Vim last read or wrote the document, in seconds.
         case own(isDirty: Bool, documentTime: UInt32?)
         /// Another program's marker, or one that is being written.
@@ -17,7 +19,8 @@ package struct ProgramSigns: Hashable, Sendable {
     package let program: EditorProgram
     package var marker: Marker?
     package var markerStamp: FileStamp?
-    /// Whether the kernel reports exactly this machine's changes of the marker, as on a share.
+    /// Whether the kernel reports all local changes of the marker and no remote ones, as on a
+    /// share.
     package var tellsLocalChanges = false
     /// Whether the kernel has reported the marker's deletion since the last scan.
     package var wasMarkerDeleted = false

@@ -57,7 +57,7 @@ extension Watcher {
         let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true
         let ignoresLock = isSuspect && change.git != .checkout
         if isHeld, found != nil, mayBeByHolder {
-            // A rename by the holder is announced, and raises no alarm.
+            // A rename by the holder is announced, and raises no alert.
             if notices.markReported(.change(notice.outcome)) { file.emit(.broadcast(notice)) }
         } else if isHeld || ignoresLock {
             raise(notice, under: lock, from: origin, isKept: isKept)
@@ -65,8 +65,10 @@ extension Watcher {
         return .done
     }
 
-    /// Whether to suspect this machine of renaming or deleting the file. If the origin is unknown,
-    /// that needs a holder with a watcher, which would announce her own rename.
+    /// Whether this machine may have renamed or deleted the file.
+    ///
+    /// A change of unknown origin counts only if the file may be read and the holder runs a
+    /// watcher, because that watcher would announce her own rename.
     private func mayBeRemovedHere(_ change: PendingChange) -> Bool {
         switch origin {
         case .local: true

@@ -82,7 +82,7 @@ extension Watcher {
         return facts
     }
 
-    /// Whether a write that the watcher could not see is older than this editor's lock.
+    /// Whether a write that the watcher missed was made before this editor's lock began.
     ///
     /// For example, Ada's laptop cannot reach the share while Grace saves, and then claims the
     /// article. The change that it finds on its return is not Ada's save.
@@ -103,7 +103,8 @@ extension Watcher {
         return before.since.since1970 > written - DocumentLimits.flicker
     }
 
-    /// How long to delay an alarm, because the writer's watcher or program may still report it.
+    /// How long to delay the alert about an overwrite, because the writer's watcher or program may
+    /// still report the write.
     private func alarmDelay(_ facts: WriteFacts) -> Duration {
         if facts.hasReporter { return revisionDelay }
         return facts.origin == .local ? .zero : DocumentLimits.flicker

@@ -6,9 +6,9 @@ struct WatchedLock: Sendable {
     enum Tenure: Equatable {
         case unknown, free
         case colleague(member: String)
-        /// The editor has claimed a free article.
+        /// This editor has claimed the article while it was free.
         case claimed(member: String)
-        /// The lock has come from a colleague, as by a take-over.
+        /// This editor has received the lock from a colleague, for example by a take-over.
         case received(member: String)
 
         var member: String? {
@@ -23,7 +23,7 @@ struct WatchedLock: Sendable {
     enum Shown {
         case nothing
         case held(Lock)
-        /// The lock is over, but its last save has not arrived.
+        /// The colleague's lock has ended, but her last save has not arrived.
         case ended(Lock, since: Duration)
 
         var lock: Lock? {

@@ -14,6 +14,8 @@ struct Watcher: DocumentRole {
     /// Whether the latest scan still needs to be processed.
     private var isScanNew = false
 
+    /// Creates the watcher of a file.
+    ///
     /// - Parameter isNew: whether the file was created while somebody held the article. Its first
     ///   content then counts as a change.
     init(_ file: TrackedFile, isNew: Bool) {
@@ -21,7 +23,7 @@ struct Watcher: DocumentRole {
         phase = isNew ? .watching : .awaitingFile
     }
 
-    // MARK: What the shell reads
+    // MARK: Queries
 
     var isFinished: Bool {
         guard lock == nil, watchedLock.shown.lock == nil else { return false }
@@ -213,7 +215,8 @@ struct Watcher: DocumentRole {
         else { return }
         let isKept = file.keep(file.content, because: .saved)
         let base = own.programs.compactMap(\.signs.storedBase).first { $0 != revision }
-        // She may also have reloaded the last revision unseen, so that text must not be merged.
+        // The editor may also have reloaded the last revision while the watcher was not running,
+        // and removed its changes. Record that, so that a merge does not restore them.
         if let base, let last = lock.lastRevision?.revision, last != base {
             file.emit(.storeUndoneText(revision: last))
         }

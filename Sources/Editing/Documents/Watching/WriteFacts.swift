@@ -1,8 +1,11 @@
 /// Where a change of a file came from.
 enum ChangeOrigin: Hashable, Sendable {
-    /// This machine. On a network file system, inotify reports only local changes.
+    /// The change was made on this machine.
+    ///
+    /// That is known on a network file system, where inotify reports only local changes.
     case local
-    /// Another machine: a sync tool downloaded it, or only polling found it on a network share.
+    /// The change came from another machine: a sync tool downloaded it, or only polling found it on
+    /// a network share.
     case remote
     case unknown
 }
@@ -11,9 +14,9 @@ enum ChangeOrigin: Hashable, Sendable {
 enum WriteAuthor: Hashable, Sendable {
     /// One of the programs in which the editor has the file open.
     case ownProgram
-    /// None of those.
+    /// The editor has the file open, but none of those programs seems to have made the write.
     case otherProgram
-    /// She has it open in no program that the watcher knows.
+    /// The watcher knows of no program in which the editor has the file open.
     case unknown
 }
 
@@ -23,7 +26,8 @@ struct WriteFacts: Hashable, Sendable {
     enum Holder: Sendable {
         case me, colleague, nobody
 
-        /// This editor comes first: her lock may have passed to a colleague right after the write.
+        /// Classifies the holder, preferring this editor, because her lock may have passed to a
+        /// colleague right after the write.
         init(isMe: Bool, isColleague: Bool) {
             if isMe {
                 self = .me
@@ -57,7 +61,7 @@ struct WriteFacts: Hashable, Sendable {
     var predatesHandover = false
     /// A colleague's watcher has reported this content as an overwrite.
     var isReported = false
-    /// Whether the holder's machine records saves. If not, they look like overwrites.
+    /// Whether the holder's machine records her saves, without which they look like overwrites.
     var holderRecordsSaves = true
     /// Whether a local program made the write while colleagues were unreachable, and one of them
     /// held the article at the last contact.
@@ -65,7 +69,8 @@ struct WriteFacts: Hashable, Sendable {
 
     var isSaveByOwnProgram: Bool { verdict == .ownSave && author == .ownProgram }
 
-    /// Whether the file now has the holder's text, new or as she had saved it before.
+    /// Whether the file now has the holder's text: either a new save of hers, or the last recorded
+    /// revision.
     var isHoldersText: Bool {
         let isNewSave = holder == .me && verdict == .ownSave
         return isLastRevision || isNewSave

@@ -36,12 +36,12 @@ extension Watcher {
     /// Whether to delay classifying a write, because a report of a save may still explain it.
     ///
     /// For example, Grace holds the article on a share, and saves. Ada's watcher sees the write
-    /// before the record of that save, so it waits for the record instead of raising an alarm.
+    /// before the record of that save, so it waits for the record instead of raising an alert.
     private func awaitsExplanation(of change: PendingChange, _ facts: WriteFacts) -> Bool {
         let isKnownLocalWrite = facts.origin == .local && !facts.hasReporter
         if facts.verdict == .expected || isKnownLocalWrite { return false }
-        // The watcher follows LibreOffice only while its extension is off, so no report will come.
-        // Colleagues would take the delayed save for an overwrite.
+        // The watcher follows LibreOffice only while Byline's extension is off, so no report of the
+        // save will come. If the save were delayed, colleagues would take it for an overwrite.
         let isOnlyOffice = own.programs.allSatisfy { $0.program == .libreOffice }
         if facts.holder == .me, facts.isSaveByOwnProgram, isOnlyOffice { return false }
         let waited = age(of: startOfWait(for: change))
@@ -108,10 +108,12 @@ extension Watcher {
         queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
     }
 
-    /// Notes the texts from which a save may have been made, instead of from its assumed base.
+    /// Marks the reported overwrites on a share as possibly undone, because this save may have been
+    /// made from one of them instead of from its assumed base.
     ///
     /// For example, Grace adds a sentence on a share in spite of Ada's lock. Ada's script cuts it
-    /// before her watcher has read the file. A merge from the text before both would put it back.
+    /// before her watcher has read the file. A merge based on the text before both writes would put
+    /// the sentence back.
     private mutating func recordMissedOverwrites(besides base: String?) {
         guard !file.setup.isCopy else { return }
         for revision in notices.reportedRevisions where revision != base {
@@ -175,7 +177,8 @@ extension Watcher {
         return isMine ? lock?.claim : change.ownClaim
     }
 
-    /// Notes a write that has put the last revision back over an overwrite.
+    /// Marks an overwrite as undone if a write has replaced it with the last revision, and the
+    /// editor may have loaded the overwrite first.
     ///
     /// For example, Grace adds a sentence in spite of Ada's lock. Ada reloads, cuts it, and saves.
     /// If Ada's program has not reloaded, she has never had that sentence, and a merge may add it.
@@ -240,7 +243,7 @@ extension Watcher {
         // changes. Otherwise nothing is lost, and it may be a formatter.
         facts.hasReporter = if let lock { newsroom.hasReporter && lock.isUnsaved } else { false }
         let isAwaitedSave = file.isKnown(new.revision) && notices.awaitedSave != nil
-        // While the daemon is unreachable, raise no alarm: the program may have recorded this save.
+        // While the daemon is unreachable, raise no alert: the program may have recorded this save.
         let mayBeRecordedUnseen = facts.hasReporter && file.revisions == nil
         facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(stamp)
         facts.predatesHandover = predatesHandover(stamp)
@@ -253,7 +256,8 @@ extension Watcher {
         return file.isHeldByAgent && author == .otherProgram ? .unknown : author
     }
 
-    /// Whether the last write was not a sync tool's download, where every download is recognized.
+    /// Whether the last write is known not to be a sync tool's download, which requires a folder in
+    /// which every download is recognized.
     private var isNoDownload: Bool {
         file.setup.recognizesArrivals && writes.activity.lastWrite == .local
     }
@@ -300,7 +304,8 @@ extension Watcher {
         return stamp.modified < lock.since.since1970
     }
 
-    /// Whether a write without a record cannot be a save by the colleague who holds the lock.
+    /// Whether a save by the colleague who holds the lock would have been recorded, so that an
+    /// unrecorded write cannot be hers.
     private func wouldHaveRecordedSave(holderOf lock: Lock) -> Bool {
         let recordsRevisions = file.setup.isCopy || !lock.savesWithoutRevision
         if newsroom.isHolderWatching, recordsRevisions { return true }

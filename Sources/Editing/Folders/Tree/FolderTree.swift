@@ -4,8 +4,8 @@ internal import Glibc
 
 /// The directories of a folder, kept current through inotify, by polling, or both.
 ///
-/// With inotify it keeps no names of files, so its memory grows mainly with the directories. All
-/// paths are relative to the folder's root.
+/// With inotify, the tree keeps no list of its documents, so its memory grows mainly with the
+/// number of directories. All paths are relative to the folder's root.
 ///
 /// A local disk needs only inotify. A network file system or FUSE is also polled, because the
 /// kernel does not report other machines' changes. So are the directories that cannot be watched
@@ -20,35 +20,40 @@ final class FolderTree {
     private struct Directory {
         var watch: Int32?
         var stamp: FileStamp?
-        /// It changed within the clock's resolution of the last scan, so it is scanned once more.
+        /// Whether the directory changed so close to its last scan that its time may not show a
+        /// further change, so that it must be scanned again.
         var isRacy = false
         var subdirectories: Set<String> = []
         var markers: Set<String> = []
         var conflictFiles: [String] = []
         var fileCount = 0
-        /// The inode of each document, if the kernel reports no moves here.
+        /// The inode of each document by path, kept only if the directory has no inotify watch to
+        /// report moves.
         var inodes: [String: UInt64] = [:]
         var problem: String?
-        /// It has its own `.byline`. It is watched only for the removal of that file.
+        /// Whether the directory has its own `.byline`, in which case it is watched only for the
+        /// removal of that file.
         var isOtherFolder = false
     }
 
     let root: String
     let listings: Listings
     private(set) var recent = RecentFiles()
-    /// Rises whenever a file may have appeared.
+    /// A counter that increases whenever a file may have appeared.
     private(set) var generation = 0
     private(set) var fileCount = 0
-    /// The conflict files of sync tools.
+    /// The paths of the sync tools' conflict files.
     private(set) var conflictFiles: Set<String> = []
-    /// By marker: when its document was last written here while the marker existed, since 1970.
+    /// For each marker's path, when its document was last written on this machine while the marker
+    /// existed, as time since 1970.
     private(set) var writes: [String: Duration] = [:]
     /// The markers whose deletion the kernel has reported in the last update.
     private(set) var deletedMarkers: Set<String> = []
     /// When the kernel last dropped events.
     private(set) var lastOverflow: ContinuousClock.Instant?
 
-    /// Nil unless saves without a marker are followed.
+    /// The collector of the documents' reads and writes; nil unless saves without a marker are
+    /// followed.
     var documentEvents: DocumentEvents?
 
     private let inotify: Inotify?
@@ -85,13 +90,13 @@ final class FolderTree {
         polledMoves = PolledMoves()
     }
 
-    /// Whether other machines change it without the kernel's knowledge.
+    /// Whether other machines can change the folder without this machine's kernel reporting it.
     var isOnNetwork: Bool { listings.mount.isOnNetwork }
 
     /// Whether some changes are found only by polling.
     var isPolled: Bool { isOnNetwork || !unwatched.isEmpty }
 
-    /// What does not work, a sentence each.
+    /// The problems with watching the folder, one sentence each.
     var problems: [String] {
         let limit = inotifyProblem.flatMap { setting in
             unwatched.isEmpty
@@ -103,26 +108,29 @@ final class FolderTree {
             + troubled.sorted().compactMap { directories[$0]?.problem }
     }
 
-    /// Whether documents that the editor can open are not watched. She cannot open those in a
-    /// directory that she may not enter, such as `lost+found`.
+    /// Whether some documents that the editor can open are not watched.
+    ///
+    /// A directory that she may not enter, such as `lost+found`, does not count, because she cannot
+    /// open its documents.
     var hasUnreadParts: Bool { troubled.contains { access(Path.join(root, $0), X_OK) == 0 } }
 
     /// The roots of the folders inside this one.
     var innerFolders: [String] { inner.sorted().map { Path.join(root, $0) } }
 
-    /// Whether a directory belongs to the folder. No symbolic link and no `..` does.
+    /// Whether a directory belongs to the folder, which is never true of a path through a symbolic
+    /// link or `..`.
     func has(directory: String) -> Bool { directories[directory] != nil }
 
     /// Whether the kernel reports this machine's changes in a directory.
     func isWatched(directory: String) -> Bool { directories[directory]?.watch != nil }
 
-    /// Has the kernel also report when the files of a directory are opened.
+    /// Asks the kernel to also report when the files of a directory are opened.
     func reportOpens(in directory: String) {
         guard isWatched(directory: directory) else { return }
         _ = inotify?.add(Path.join(root, directory), opens: true)
     }
 
-    /// Catches up with the disk.
+    /// Applies the pending inotify events to the tree, and polls the disk if that is due.
     ///
     /// - Returns: the markers that may have changed, and what happened to documents and to
     ///   directories.
@@ -151,7 +159,7 @@ final class FolderTree {
         return (exchange(&changedMarkers, with: []), exchange(&activity, with: [:]))
     }
 
-    /// The files that this machine has moved since the last call, alone or with their directory.
+    /// Returns the files that were moved since the last call, alone or with their directory.
     func takeMoves() -> [(old: String, new: String)] {
         func files(_ move: (old: String, new: String)) -> [(old: String, new: String)] {
             guard has(directory: move.new) else { return [move] }
@@ -164,7 +172,8 @@ final class FolderTree {
     /// An existing document's path as the disk spells it, which may be in another normal form.
     func document(at path: String) -> String? {
         let (typed, name) = Path.split(path)
-        // Strings are equal in all normal forms.
+        // The lookup finds any spelling, because Swift strings compare equal across Unicode normal
+        // forms.
         guard FileName.isDocument(name), let index = directories.index(forKey: typed),
             !directories.values[index].isOtherFolder
         else {
@@ -179,7 +188,9 @@ final class FolderTree {
             .map { Path.join(directory, $0) }
     }
 
-    /// Searches all documents. This reads every directory, so it is for rare cases.
+    /// Returns the path of the first document that satisfies a condition.
+    ///
+    /// The search may read every directory, so use it only in rare cases.
     func findDocument(where isWanted: (_ path: String, _ inode: UInt64) -> Bool) -> String? {
         for (directory, known) in directories where !known.isOtherFolder {
             for entry in (try? Files.list(Path.join(root, directory)))?.entries ?? []
@@ -191,7 +202,7 @@ final class FolderTree {
         return nil
     }
 
-    /// Does periodic work, and returns the time from its start to its next turn.
+    /// Runs periodic work, and returns the interval from its start until it should run again.
     private func paced(_ work: () -> Void) -> Duration {
         let duration = ContinuousClock().measure(work)
         let least = DocumentLimits.pollPause - DocumentLimits.busyPause
@@ -214,7 +225,7 @@ final class FolderTree {
         }
     }
 
-    /// Takes one event; gives its directory if that must be scanned at once.
+    /// Applies one inotify event, and returns the directory that must be scanned at once, if any.
     private func take(_ event: Inotify.Event) -> String? {
         guard let directory = paths[event.watch] else { return nil }
         let isStructural = event.has(IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO)
@@ -223,7 +234,7 @@ final class FolderTree {
         }
         let path = Path.join(directory, event.name)
         if FileName.isDocument(event.name), !event.has(IN_ISDIR) { record(event, at: path) }
-        // LibreOffice closes a document like this although it has written nothing.
+        // Ignore IN_CLOSE_WRITE here: LibreOffice causes it even when it has written nothing.
         guard !event.has(IN_CLOSE_WRITE) else { return nil }
         if !event.has(IN_OPEN) { listings.invalidate(Path.join(root, directory)) }
         if event.has(IN_MOVED_FROM) { lastMove = (event.cookie, path) }
@@ -287,11 +298,11 @@ final class FolderTree {
         }
     }
 
-    /// Reads a directory, and those below it that are new.
+    /// Reads a directory, and any new directories below it.
     private func scan(_ path: String, readingTimes: Bool = true) {
         let absolute = Path.join(root, path)
         let old = directories[path] ?? Directory()
-        // The watch comes first, so that nothing changes unseen in between.
+        // Add the watch before listing the directory, so that no change in between is missed.
         var new = Directory(watch: watch(path, replacing: old.watch), stamp: FileStamp(absolute))
         var documents: [String] = []
         listings.invalidate(absolute)
@@ -315,7 +326,7 @@ final class FolderTree {
         }
         conflictFiles.subtract(old.conflictFiles)
         conflictFiles.formUnion(new.conflictFiles)
-        // FAT and some servers keep times to two seconds.
+        // FAT and some servers store times with a resolution of two seconds.
         new.isRacy = new.stamp.map { abs(($0.changed - .wallClock) / .seconds(1)) < 2 } ?? false
         if readingTimes { recent.replace(directory: path, of: root, with: documents) }
         changedMarkers.formUnion(old.markers.union(new.markers).map { Path.join(path, $0) })
@@ -369,7 +380,8 @@ final class FolderTree {
         return watch
     }
 
-    /// A directory that was moved keeps its watch, which may already serve its new path.
+    /// Removes a directory's inotify watch, unless the directory was moved and the watch already
+    /// serves its new path.
     private func unwatch(_ watch: Int32, of path: String) {
         guard paths[watch] == path else { return }
         paths[watch] = nil

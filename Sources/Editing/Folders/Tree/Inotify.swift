@@ -28,7 +28,9 @@ final class Inotify: Sendable {
     private let queue = Queue()
     private let wake: @Sendable () -> Void
 
-    /// Nil with `errno` set if the kernel refuses. `wake` is called when events wait.
+    /// Opens an inotify instance, or returns nil with `errno` set if the kernel refuses.
+    ///
+    /// - Parameter wake: called when events are waiting.
     init?(wake: @escaping @Sendable () -> Void) {
         let descriptor = inotify_init1(Int32(IN_NONBLOCK | IN_CLOEXEC))
         guard descriptor >= 0 else { return nil }
@@ -59,7 +61,7 @@ final class Inotify: Sendable {
 
     func remove(_ watch: Int32) { inotify_rm_watch(descriptor, watch) }
 
-    /// The events up to this moment that were not taken yet.
+    /// Removes and returns all events that the kernel has reported so far.
     func take() -> [Event] {
         Self.read(descriptor, into: queue)
         return queue.events.withLock { exchange(&$0, with: []) }
@@ -69,12 +71,14 @@ final class Inotify: Sendable {
     func hasWaitingEvent(_ flags: Int32) -> Bool {
         Self.read(descriptor, into: queue)
         let waiting = queue.events.withLock { $0 }
-        // The source does not fire for events that were read here.
+        // Wake the watcher explicitly, because the dispatch source does not fire for events that
+        // were read here.
         if !waiting.isEmpty { wake() }
         return waiting.contains { $0.has(flags) }
     }
 
-    /// Reads under the queue's lock, so that two readers cannot reorder events.
+    /// Reads the kernel's events into the queue while holding its lock, so that two readers cannot
+    /// reorder events.
     private static func read(_ descriptor: Int32, into queue: Queue) {
         queue.events.withLock { events in
             withUnsafeTemporaryAllocation(byteCount: 32_768, alignment: 8) { buffer in

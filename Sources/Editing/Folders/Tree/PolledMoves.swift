@@ -3,10 +3,11 @@ internal import DocumentIO
 internal import Documents
 internal import Glibc
 
-/// Infers moves from the names that have gone and come in one round of polling. A file's stamp is
-/// not enough, because the file may have been saved just before it was moved.
+/// Infers moves from the names that have disappeared and appeared in one round of polling.
+///
+/// Comparing stamps is not enough, because a file may have been saved just before it was moved.
 struct PolledMoves {
-    /// Inodes by path.
+    /// The inodes of the documents that have disappeared in this round, by path.
     private var gone: [String: UInt64] = [:]
     private var new: [String: UInt64] = [:]
     private let start = Duration.wallClock
@@ -18,7 +19,7 @@ struct PolledMoves {
         }
     }
 
-    /// Ends the round.
+    /// Returns the moves inferred in this round of polling, and starts a new round.
     mutating func take(in root: String) -> [(old: String, new: String)] {
         defer { self = PolledMoves() }
         let paths = Dictionary(new.map { ($1, $0) }) { first, _ in first }
@@ -30,7 +31,8 @@ struct PolledMoves {
             let path = new.keys.first,
             let stamp = FileStamp(Path.join(root, path))
         else { return moves }
-        // Many programs save into a new inode. A move then changes it later than the last write.
+        // Many programs save into a new inode, so the inodes may not match. A move after such a
+        // save leaves the file's ctime later than its mtime.
         let wasSavedAndMoved =
             stamp.modified >= start - DocumentLimits.flicker && stamp.changed > stamp.modified
             && old.fileExtension == path.fileExtension

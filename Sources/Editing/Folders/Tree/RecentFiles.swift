@@ -3,12 +3,15 @@ internal import Documents
 
 /// The most recently written documents of a folder, for the board.
 struct RecentFiles {
-    /// Modification times by directory and name. Twice the listed number leaves room for deletions.
+    /// The documents' modification times, by directory and name.
+    ///
+    /// Trimming keeps twice as many files as are listed, which leaves room for deletions.
     private var times: [String: [String: Duration]] = [:]
     private var count = 0
-    /// Rises whenever the list may have changed.
+    /// A counter that increases whenever the list may have changed.
     private(set) var version = 0
-    /// Files that are not newer than this have been dropped.
+    /// The modification time at which the list was last trimmed; files that are not newer are left
+    /// out.
     private var floor: Duration?
 
     /// Paths and modification times, the newest first.
@@ -17,7 +20,7 @@ struct RecentFiles {
             .sorted { ($1.1, $0.0) < ($0.1, $1.0) }
     }
 
-    /// Notes a change of one path; `stamp` is nil if it is gone.
+    /// Records a change of one file; `stamp` is nil if the file no longer exists.
     mutating func update(_ path: String, _ stamp: FileStamp?) {
         let (directory, name) = Path.split(path)
         version += 1

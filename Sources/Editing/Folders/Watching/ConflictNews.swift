@@ -6,11 +6,15 @@ internal import Documents
 /// ended.
 struct ConflictNews {
     private var open: Set<String> = []
-    /// By article: the last report of this editor's texts that has been sent.
+    /// The last report about this editor's texts that was sent, by article.
     private var reported: [String: AncestryReport] = [:]
     private var lastExchange: (connection: Int, at: ContinuousClock.Instant)?
 
-    /// - Parameter connection: the number of the connection to the daemon; nil while it is away.
+    /// Sends the conflict messages that are due, applies those of colleagues, and reports the
+    /// conflicts that have ended.
+    ///
+    /// - Parameter connection: the number of the connection to the daemon; nil while the daemon is
+    ///   unreachable.
     nonisolated(nonsending) mutating func update(_ context: WatchContext, connection: Int?) async {
         guard let connection else { return }
         let isRecent = lastExchange.map { $0.at + FolderLimits.resolutionPause > .now } == true

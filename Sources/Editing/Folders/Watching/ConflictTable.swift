@@ -10,7 +10,7 @@ struct ConflictTable {
         let file: ConflictFile
     }
 
-    /// By path.
+    /// The conflict files that have been read, by path.
     private var entries: [String: Entry] = [:]
     private var known: Set<String> = []
     private var newest: [String] = []
@@ -30,8 +30,9 @@ struct ConflictTable {
         written[Path.join(directory, FileName.original(ofConflict: name) ?? name)] = .wallClock
     }
 
-    /// Whether one of a document's texts may be from this machine. Without the kernel's reports,
-    /// that is assumed once for each recent conflict file.
+    /// Whether one of a document's competing texts may have been saved on this machine.
+    ///
+    /// Without the kernel's reports of writes, that is assumed once for each recent conflict file.
     ///
     /// Only a recent text counts. For example, Ada unpacks an archive into the folder. That writes
     /// its old conflict files on her machine, but she has not saved any of their texts.
@@ -56,7 +57,8 @@ struct ConflictTable {
         return Duration.wallClock - time < DocumentLimits.staleness
     }
 
-    /// Reads those that are new or have changed.
+    /// Updates the table to the newest conflict files among `paths`, and reads those that are new
+    /// or have changed.
     mutating func update(_ paths: Set<String>, in folder: Folder, listings: Listings) {
         let earlier = exchange(&entries, with: [:])
         if exchange(&known, with: paths) != paths {

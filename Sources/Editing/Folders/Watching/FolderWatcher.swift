@@ -4,22 +4,25 @@ internal import Documents
 internal import FoundationEssentials
 
 /// Claims the documents that this editor opens in her folders, and shows her colleagues' locks to
-/// her programs. It is a client of the daemon.
+/// her programs.
 ///
-/// All work happens in passes, one at a time. A pass compares the disk and the newsroom with what
-/// should be, so a missed event costs only time.
+/// The watcher is a client of the daemon. All work happens in passes, one at a time. A pass
+/// compares the disk and the newsroom with their desired state, so a missed event only causes a
+/// delay.
 public final class FolderWatcher {
     private let home: HomeLocation
     private let context: WatchContext
     private let wakes: AsyncStream<Void>
     private let endWakes: @Sendable () -> Void
     private var settings: FolderSettings
-    /// The folders inside those that she has added. A file belongs to the nearest `.byline`.
+    /// The folders that are nested inside those that the editor has added.
+    ///
+    /// A file belongs to the folder with the nearest `.byline`.
     private var innerEntries: [FolderSettings.Entry] = []
     private var settingsStamp: FileStamp?
-    /// By path. A folder that has not been available yet has none.
+    /// The watched folders by path, without those that have never been available.
     private var folders: [String: WatchedFolder] = [:]
-    /// By path: why a folder is unavailable.
+    /// The reason why each unavailable folder is unavailable, by path.
     private var outages: [String: RootProbe.Outage] = [:]
     private var probes: [String: RootProbe] = [:]
 
@@ -33,11 +36,11 @@ public final class FolderWatcher {
     private var lastPrune: ContinuousClock.Instant?
     private var sparedContents: Set<String> = []
 
-    /// Reads a home's folders.
+    /// Creates a watcher for the folders in a home's settings.
     ///
     /// - Parameters:
     ///   - clock: the time by which changes settle and reports are due.
-    ///   - log: takes a line about each thing that happens.
+    ///   - log: receives one line for each event worth logging.
     public init(
         home: HomeLocation, clock: @escaping @Sendable () -> ContinuousClock.Instant = { .now },
         log: @escaping @Sendable (String) -> Void
@@ -81,14 +84,18 @@ public final class FolderWatcher {
                 try await Task.sleep(for: pause)
                 wake()
             }
-            // A flood of events is taken in batches.
+            // Pause between passes, so that a flood of events is handled in batches.
             try? await Task.sleep(for: .milliseconds(10))
         }
         timer?.cancel()
         await finish(mirror, session)
     }
 
-    /// The machine may be shutting down right after the editor has saved and quit.
+    /// Runs the last passes until saves and closes are reported, and then removes the watcher's
+    /// markers.
+    ///
+    /// The passes are needed because the machine may be shutting down right after the editor has
+    /// saved and quit.
     func finish(_ mirror: NewsroomMirror, _ session: SessionLink) async {
         let end = context.now + FolderLimits.lastPasses
         repeat {
@@ -118,7 +125,7 @@ public final class FolderWatcher {
     public func cleanUp(_ path: String? = nil) {
         for entry in settings.folders where entry.path == path ?? entry.path && entry.mode == .copy
         {
-            // The name does not matter here, and its file may be gone.
+            // Removing markers does not need the folder's name, and its `.byline` may be gone.
             WatchedFolder(Folder(root: entry.path, name: "-"), entry, context: context)
                 .removeOwnMarkers(isFinal: path != nil)
         }
@@ -188,7 +195,7 @@ public final class FolderWatcher {
         nextReport = context.now
         for (path, folder) in folders {
             let entry = entries.first { $0.path == path }
-            // With other options, the folder is read again and continues its sessions.
+            // If a folder's options have changed, it is read again and continues its sessions.
             if entry == nil { await stopWatching(folder) }
             if entry != folder.entry { folders[path] = nil }
             folder.planter.forgetIgnoreRules()
@@ -198,14 +205,16 @@ public final class FolderWatcher {
     private func findInnerFolders() async {
         var found: [FolderSettings.Entry] = []
         for outer in entries {
-            // While a folder is unavailable, so are those inside it.
+            // While a folder is unavailable, its inner folders cannot be listed, so keep the known
+            // ones.
             let roots =
                 folders[outer.path]?.tree?.innerFolders
                 ?? innerEntries.map(\.path).filter { $0.hasPrefix(outer.path + "/") }
             for root in roots where !(settings.folders + found).contains(where: { $0.path == root })
             {
                 let entry = innerEntries.first { $0.path == root } ?? outer.inherited(by: root)
-                // One name stands for one folder, so a backup of another folder is left alone.
+                // A name identifies one folder, so do not watch a backup that has another folder's
+                // name.
                 if entry.name != nil, !(settings.folders + found).map(\.name).contains(entry.name) {
                     found.append(entry)
                 }
@@ -220,7 +229,8 @@ public final class FolderWatcher {
 
     /// Finds out whether a folder is available, and under which name.
     private func locate(_ entry: FolderSettings.Entry) async {
-        // A share may have been mounted since the last pass.
+        // After an outage other than a hang, create a new probe, because a share may have been
+        // mounted since the last pass.
         let known = outages[entry.path].map(\.isHung) ?? true ? probes[entry.path] : nil
         let probe =
             known
@@ -239,7 +249,8 @@ public final class FolderWatcher {
         }
     }
 
-    /// Commands need a folder's name while its server is away.
+    /// Stores a folder's name in the settings, because commands need it while the folder's server
+    /// is unreachable.
     private func store(name: String, in entry: FolderSettings.Entry) -> FolderSettings.Entry {
         guard entry.name != name, var current = try? FolderSettings.load(from: home),
             current.folders.contains(entry)
@@ -271,7 +282,7 @@ public final class FolderWatcher {
         context.log("no longer watching \(folder.folder.name) at \(folder.folder.root)")
     }
 
-    /// Logs new warnings, and tells the daemon if anything looks different.
+    /// Logs new warnings, and sends the folders' report to the daemon if it has changed.
     private func report(in session: SessionLink) async {
         let connection = session.connection
         guard nextReport <= context.now || connection ?? sent?.connection != sent?.connection else {
@@ -325,7 +336,7 @@ public final class FolderWatcher {
 }
 
 extension FolderReport {
-    /// Shortens its lists, so that it fits into a request.
+    /// Shortens the report's lists, so that the report fits into a request.
     fileprivate mutating func halve() {
         if files.isEmpty { warnings.removeLast(warnings.count / 2) }
         files = Array(files.prefix(files.count / 2))
@@ -334,8 +345,10 @@ extension FolderReport {
 }
 
 extension EmittedAction {
-    /// A watcher's message about a file; nil if it is repeated, or has a text that no watcher
-    /// sends.
+    /// Decodes this action as a watcher's ``ChangeNotice``, and records it in the conflict store.
+    ///
+    /// Returns nil if the notice is malformed, is a repetition, or has a field longer than any
+    /// watcher sends.
     fileprivate func newChangeNotice(recordingIn store: ConflictStore)
         -> (notice: ChangeNotice, by: Holder)?
     {

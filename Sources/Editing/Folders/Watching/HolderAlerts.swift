@@ -5,10 +5,13 @@ internal import Languages
 
 /// Delivers alerts to this machine's editor, or to one of its guests who holds an article.
 final class HolderAlerts {
-    /// They wait while the daemon or the gateway restarts.
+    /// The alerts that have not been delivered yet, for example because the daemon or the gateway
+    /// is restarting.
     private var pending: [(guest: String?, alert: FileAlert)] = []
 
-    /// - Parameter guest: the member id of the guest to tell; nil for this machine's editor.
+    /// Queues an alert for delivery.
+    ///
+    /// - Parameter guest: the member id of the guest to alert; nil for this machine's editor.
     func add(_ alert: FileAlert, forGuest guest: String? = nil) {
         pending = pending.suffix(FolderLimits.pendingAlerts - 1) + [(guest, alert)]
     }
@@ -31,7 +34,8 @@ final class HolderAlerts {
         add(alert, forGuest: lock.holder.isSelf ? nil : lock.holder.member)
     }
 
-    /// Passes a watcher's notice on, if a guest of this machine holds its article.
+    /// Queues an alert about a watcher's notice, if a guest of this machine holds the notice's
+    /// article.
     func add(_ notice: ChangeNotice, by sender: Holder, in newsroom: NewsroomMirror.View) {
         guard notice.replaced == nil, let lock = newsroom.lock(of: notice.article),
             newsroom.isOwnGuest(lock.holder)

@@ -3,39 +3,45 @@ internal import DocumentIO
 internal import Documents
 internal import Glibc
 
-/// Makes the watcher's own markers in a folder match the locks. Each pass states what should
-/// exist, so markers from before a crash need no special case.
+/// Makes the watcher's own markers in a folder match the locks.
 ///
-/// They are the regular files `.~lock.NAME#`, `.NAME.swp` and `.#NAME`, so Vim uses `.NAME.swo`
-/// meanwhile. They stay until the colleague's lock has ended and her last save has arrived, but at
-/// most `DocumentLimits.linger` longer than the lock. They go at once if this editor gets the
-/// article, if the lock can no longer be confirmed, or if the watcher ends or crashes. After a loss
-/// of power, they go at the next login.
+/// Each pass states which markers should exist, so markers from before a crash need no special
+/// case.
+///
+/// The planted markers are the regular files `.~lock.NAME#`, `.NAME.swp` and `.#NAME`, so Vim uses
+/// `.NAME.swo` meanwhile. They stay until the colleague's lock has ended and her last save has
+/// arrived, but at most `DocumentLimits.linger` longer than the lock. They are removed at once if
+/// this editor gets the article, if the lock can no longer be confirmed, or if the watcher ends or
+/// crashes. After a loss of power, they are removed at the next login.
 ///
 /// A planted marker replaces one that a crash has left, unless that is a swap file with unsaved
 /// changes.
 final class MarkerPlanter {
     private let folder: Folder
     private let isConfirmed: Bool
-    /// By directory.
+    /// The cached verdict on each directory, and when it was made.
     private var verdicts: [String: (verdict: PlantingVerdict, at: ContinuousClock.Instant)] = [:]
     /// How often each wanted marker was planted.
     private var plantings: [String: Int] = [:]
     /// The wanted paths that had a marker after the last pass.
     private var occupied: Set<String> = []
-    /// When another program has removed the marker at a wanted path. Nano does that before it
-    /// creates its own, and goes on without any if the name is taken again.
+    /// When another program removed the marker at each wanted path.
+    ///
+    /// Nano removes a marker before it creates its own, and continues without any marker if the
+    /// name is taken again in between.
     private var vacated: [String: ContinuousClock.Instant] = [:]
-    /// What did not work in the last pass.
+    /// The problems with planting or removing markers in the last pass.
     var problems: [String] = []
 
+    /// Creates the planter for a folder.
+    ///
     /// - Parameter isConfirmed: the editor says that an unrecognized sync tool ignores markers.
     init(folder: Folder, isConfirmed: Bool) {
         self.folder = folder
         self.isConfirmed = isConfirmed
     }
 
-    /// Which markers the sync tools of a directory leave alone.
+    /// Returns which markers may be planted in a directory, because its sync tools ignore them.
     func verdict(
         on directory: String, maximumAge: Duration = FolderLimits.ignoreRules
     ) -> PlantingVerdict {
@@ -47,7 +53,7 @@ final class MarkerPlanter {
         return verdict
     }
 
-    /// The rules may have been written just now.
+    /// Clears the cached verdicts, because the sync tools' ignore rules may have just been written.
     func forgetIgnoreRules() { verdicts = [:] }
 
     /// Plants the markers for these files' locks, and removes all other planted ones.
@@ -71,7 +77,8 @@ final class MarkerPlanter {
         place(wanted, in: &table)
     }
 
-    /// Makes the planted markers equal to these, which are by path.
+    /// Creates and removes planted markers until they match `wanted`, whose keys are the markers'
+    /// paths.
     func place(
         _ wanted: [String: PlantedMarker], in table: inout MarkerTable,
         at now: ContinuousClock.Instant = .now
@@ -82,7 +89,8 @@ final class MarkerPlanter {
         defer { occupied = Set(wanted.keys.filter { table.markers[$0] != nil }) }
         for (path, seen) in table.markers
         where seen.marker?.author == .planted && wanted[path]?.bytes != seen.bytes {
-            // It may be the temporary file in which a sync tool receives a colleague's marker.
+            // Briefly spare a new marker that has no document: it may be the temporary file into
+            // which a sync tool downloads a colleague's marker.
             let hasDocument = seen.document.flatMap { FileStamp(folder.absolute($0)) } != nil
             let age = Duration.wallClock - seen.stamp.changed
             if !hasDocument, (.zero..<DocumentLimits.flicker).contains(age) { continue }
@@ -114,13 +122,13 @@ final class MarkerPlanter {
         overwrite(path, with: bytes, in: &table)
     }
 
-    /// Gives LibreOffice its own marker back.
+    /// Restores the original content of a LibreOffice marker that the watcher has replaced.
     func restore(_ path: String, in table: inout MarkerTable) {
         guard case .replaced(let original, _) = table.markers[path]?.marker?.author else { return }
         overwrite(path, with: original, in: &table)
     }
 
-    /// Changes a marker unless a program has done so since it was read.
+    /// Overwrites a marker, unless a program has changed it since it was read.
     private func overwrite(_ path: String, with bytes: [UInt8], in table: inout MarkerTable) {
         let absolute = folder.absolute(path)
         defer { table.refresh(own: path) }
@@ -142,7 +150,8 @@ final class MarkerPlanter {
         }
     }
 
-    /// A marker that the holder's own program has made shows that markers do reach other machines.
+    /// Returns a warning if the holder's own marker has arrived from her machine, which shows that
+    /// the sync tool copies markers.
     private func travelling(to file: WatchedFile, in table: MarkerTable, _ user: LocalUser)
         -> String?
     {
@@ -168,7 +177,8 @@ final class MarkerPlanter {
             try marker.create(at: folder.absolute(path))
             plantings[path, default: 0] += 1
         } catch {
-            // A program of this editor may have been faster, or the directory has just moved.
+            // It is no error if one of this editor's programs created the marker first, or if the
+            // directory has just moved.
             let absolute = folder.absolute(path)
             guard FileStamp(absolute) == nil, !Files.isMissing(Path.split(absolute).directory)
             else { return }
@@ -176,7 +186,7 @@ final class MarkerPlanter {
         }
     }
 
-    /// Removes a marker unless a program has made it its own since it was read.
+    /// Removes a marker, unless a program has changed it since it was read.
     private func remove(_ path: String, from table: inout MarkerTable) {
         let absolute = folder.absolute(path)
         if Marker.bytes(at: absolute) == table.markers[path]?.bytes, unlink(absolute) != 0,

@@ -4,9 +4,11 @@ internal import PrivateFiles
 /// Which markers may be planted in a directory of a copy.
 struct PlantingVerdict {
     private(set) var safe = SyncTool.plantedKinds
-    /// The warning if none may.
+    /// The warning to show if no marker may be planted.
     private(set) var problem: String?
 
+    /// Decides from the ignore rules of the sync tools that carry a directory.
+    ///
     /// - Parameter isConfirmed: the editor says that an unrecognized sync tool ignores markers.
     init(on directory: String, in folder: Folder, isConfirmed: Bool) {
         let tools = SyncTool.carrying(folder.absolute(directory))

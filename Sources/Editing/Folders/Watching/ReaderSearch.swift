@@ -1,30 +1,32 @@
 internal import DocumentIO
 internal import Documents
 
-/// Finds the programs that open a colleague's file without a marker, as a read-only one does.
+/// Finds the programs that open a colleague's file without creating a marker, such as read-only
+/// viewers.
 struct ReaderSearch {
-    /// Programs that open files without their user.
+    /// The names of programs that open files in the background, without an action by the user.
     private static let backgroundPrograms = [
         "byline", "syncthing", "nextcloud", "dropbox", "git", "rsync", "tracker", "localsearch",
         "baloo", "thumbnail", "tumbler", "restic", "borg", "clam",
     ]
 
     private var readers: Set<LocalProcess> = []
-    /// When to look at all processes.
+    /// When the next search through all processes is due; nil if none is scheduled.
     private var due: ContinuousClock.Instant?
     /// Only a program that started after this time, since 1970, is found by its arguments.
     private var since: Duration?
 
     var isPending: Bool { due != nil }
 
-    /// Returns whether a program has the file that did not have it before.
+    /// Returns whether a program has opened the file since the previous search.
     ///
-    /// - Parameter wasOpened: the kernel has reported that something opened it.
+    /// - Parameter wasOpened: whether the kernel has reported that a process opened the file.
     mutating func findsNewReader(
         of file: FolderFile, wasOpened: Bool, in context: WatchContext
     ) -> Bool {
         let notes = context.services.notes
-        // The kernel reports no opening from before the watcher saw the lock.
+        // The kernel reports openings only once the watcher has seen the lock, so search anyway if
+        // the first pass comes late.
         let isLate =
             since == nil && context.gap > DocumentLimits.idlePause + DocumentLimits.pollPause
         let start = since ?? .wallClock - context.gap - FolderLimits.newMarker
@@ -55,10 +57,14 @@ struct ReaderSearch {
         return !readers.isSuperset(of: found)
     }
 
-    /// Leaves out the programs that are running now, because the editor has been warned.
+    /// Stops finding the programs that are already running by their arguments, because the editor
+    /// has been warned of them.
     mutating func skipRunningPrograms() { since = .wallClock }
 
-    /// LibreOffice's launchers name the file too, and at a start it has not registered yet.
+    /// Whether a process reports its documents to Byline itself, or is about to.
+    ///
+    /// LibreOffice's launchers count too, because their arguments also name the file. An installed
+    /// extension is enough, because a LibreOffice that is starting has not registered yet.
     private static func reportsItself(_ process: LocalProcess, _ notes: DocumentNotes) -> Bool {
         notes.isRegistered(process)
             || ["soffice", "oosplash", "libreoffice"].contains(

@@ -4,15 +4,15 @@ internal import Documents
 internal import PrivateFiles
 internal import Synchronization
 
-/// Reads a folder's name, which also shows whether its disk or share is there.
+/// Reads a folder's name, which also shows whether its disk or share is available.
 ///
-/// A file server that has gone can block every call for as long as it is away. A network folder is
-/// therefore asked on a thread of its own, so that the other folders go on.
+/// An unreachable file server can block every call until it returns. A network folder is therefore
+/// read on a thread of its own, so that work on the other folders continues.
 final class RootProbe: Sendable {
     /// Why a folder is unavailable.
     struct Outage: Error {
         let description: String
-        /// Whether calls on it would block.
+        /// Whether file system calls on the folder would block.
         var isHung = false
         /// Whether the folder is there, but its `.byline` is missing or has no valid name.
         var isUnnamed = false
@@ -22,14 +22,20 @@ final class RootProbe: Sendable {
     private let isOnNetwork: Bool
     private let isCopy: Bool
     private let queue = DispatchQueue(label: "byline.probe")
-    /// Since when the server's answer is awaited, and the last answer.
+    /// When the pending call to the server began, if there is one, and the result of the last call.
     private let state = Mutex(
         (pending: ContinuousClock.Instant?.none, result: Result<Folder, Outage>?.none))
-    /// The name is read only when its file changes: on SMB, an open file cannot be replaced.
+    /// The folder as last read, with the stamp of its `.byline`.
+    ///
+    /// That file is read again only when it changes, because on SMB an open file cannot be
+    /// replaced.
     private let known = Mutex<(stamp: FileStamp, folder: Folder)?>(nil)
     private let contact: @Sendable (String) -> Bool
 
-    /// - Parameter contact: a call that no cache answers; false if the server is away.
+    /// Creates a probe for the folder at `root`.
+    ///
+    /// - Parameter contact: makes a call that no cache can answer, and returns false if the server
+    ///   is unreachable.
     init(
         root: String, isOnNetwork: Bool, isCopy: Bool = false,
         contact: @escaping @Sendable (String) -> Bool = Files.askForFreeSpace
@@ -40,7 +46,10 @@ final class RootProbe: Sendable {
         self.contact = contact
     }
 
-    /// A call that is still blocked is not repeated, and not waited for again.
+    /// Returns the folder, or the reason why it is unavailable.
+    ///
+    /// If an earlier call to the server is still blocked, no new call is made, and `limit` counts
+    /// from the start of the earlier one.
     func read(within limit: Duration = FolderLimits.serverAnswer) async -> Result<Folder, Outage> {
         guard isOnNetwork else { return readName() }
         let (since, isNew) = state.withLock { state in
@@ -94,8 +103,9 @@ final class RootProbe: Sendable {
                 + "or run `byline folder add \(root.quotedForShell)`"
             : "\(root) is unavailable or has lost its file .byline, so nothing is claimed there; "
                 + "mount it, or add it again"
-        // Files in a share's local directory may be strays in its mount point. To name that
-        // directory again would show green, while colleagues work on the server.
+        // Files in a share's local directory may be strays in its mount point. If the editor named
+        // that directory again, the folder would look healthy while her colleagues work on the
+        // server.
         let mayBeMountPoint = !isCopy && !isOnNetwork
         return .failure(Outage(description: text, isUnnamed: hasFiles && !mayBeMountPoint))
     }

@@ -3,7 +3,8 @@ internal import DocumentIO
 internal import Documents
 internal import Synchronization
 
-/// Reports a file server that has gone in the middle of a pass, which it then blocks.
+/// Reports a folder as unavailable if its file server stops answering during a pass, and so blocks
+/// that pass.
 final class StallMonitor: Sendable {
     private struct State {
         var current: (path: String, probe: RootProbe, since: ContinuousClock.Instant)?
@@ -13,17 +14,18 @@ final class StallMonitor: Sendable {
 
     private let state = Mutex(State())
 
-    /// A pass begins to work on a folder.
+    /// Records that a pass has begun to work on a folder.
     ///
     /// - Parameter request: the watcher's last report.
     func begin(_ path: String, _ probe: RootProbe, request: FoldersRequest?) {
         state.withLock { $0 = State(current: (path, probe, .now), request: request) }
     }
 
-    /// - Returns: whether the watcher's report was replaced meanwhile.
+    /// Records that the pass has finished with the folder, and returns whether the monitor replaced
+    /// the watcher's report in the meantime.
     func end() -> Bool { state.withLock { exchange(&$0, with: State()).hasReported } }
 
-    /// Watches until the task is cancelled.
+    /// Checks periodically for a blocked pass, until the task is cancelled.
     func run(reportingTo client: DaemonClient) async {
         while (try? await Task.sleep(for: FolderLimits.serverAnswer)) != nil {
             let seen = state.withLock { $0 }

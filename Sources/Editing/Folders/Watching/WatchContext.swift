@@ -13,13 +13,13 @@ final class WatchContext {
     var newsroom = NewsroomMirror.View()
     /// Whether a version was kept since the store was last pruned.
     var hasCopied = true
-    /// Whether such a version is so large that the store must be pruned at once.
+    /// Whether a newly kept version is so large that the store must be pruned at once.
     var hasCopiedMuch = false
     /// Whether the messages about replaced texts must be compared with the daemon's.
     var needsExchange = false
     /// How soon the next pass is needed.
     private(set) var pause = DocumentLimits.idlePause
-    /// The time since the pass before this one.
+    /// The time between the start of the previous pass and the start of this one.
     private(set) var gap = Duration.zero
     private var lastPass: ContinuousClock.Instant?
     private var readConflicts = (stamp: FileStamp?.none, all: [ConflictStore.Entry]())
@@ -45,7 +45,8 @@ final class WatchContext {
     /// The open conflicts, the newest first. They are read again only after a change.
     var conflicts: [ConflictStore.Entry] {
         let stamp = services.conflicts.stamp
-        // Two changes in a row may leave the same stamp.
+        // Read a recently changed store again, because two changes in a row may leave the same
+        // stamp.
         let isRecent = stamp.map { .wallClock - $0.changed < DocumentLimits.idlePause * 2 } == true
         if stamp != readConflicts.stamp || isRecent {
             readConflicts = (stamp, services.conflicts.all)
@@ -83,7 +84,8 @@ final class WatchContext {
             .overwritten(revision: text.revision, keptAt: save.at, by: sender), about: text.article)
     }
 
-    /// A restarted watcher derives the same id, and so continues the session.
+    /// Returns a session id that is the same after a restart, so that a restarted watcher continues
+    /// the session.
     func sessionID(for purpose: String) -> String {
         "byline folder\n\(client.socketPath)\n\(purpose)".shortHash
     }

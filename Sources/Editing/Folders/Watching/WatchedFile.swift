@@ -2,25 +2,30 @@ internal import BylineClient
 internal import DocumentIO
 internal import Documents
 
-/// A file that is open on this machine, held by anybody, or in conflict. It collects the signs for
-/// the model, which makes every decision.
+/// A file that is open on this machine, held by anybody, or in conflict.
+///
+/// This class only collects observations for the file's ``Document``, which makes every decision.
 final class WatchedFile {
-    /// Its path in the folder.
+    /// The file's path, relative to the folder's root.
     let path: String
     let runner: DocumentRunner
-    /// This editor's programs that have it open.
+    /// The probes of this editor's programs that have the file open.
     var probes: [ProgramProbe] = []
-    /// What the kernel has reported since the last pass.
+    /// What the kernel has reported about the file since the last pass.
     var activity = FileActivity()
     var wasOpened = false
     private unowned let folder: WatchedFolder
     private var readers = ReaderSearch()
     private var outside: (tenure: Timestamp, openings: OutsideOpenings)?
-    /// Where the kernel has seen it go, while it is missing. Its stamp does not find a file that
-    /// was saved just before the move.
+    /// The path to which the file was seen to move, while it is missing from its own path.
+    ///
+    /// A search by stamp would not find a file that was saved just before the move.
     private(set) var movedTo: String?
 
-    /// - Parameter isNew: the file has appeared during a tenure, so its content counts as a change.
+    /// Starts tracking the file of an article.
+    ///
+    /// - Parameter isNew: whether the file appeared while somebody held the article, so that its
+    ///   content counts as a change.
     init(_ article: String, at path: String, in folder: WatchedFolder, isNew: Bool) {
         self.path = path
         self.folder = folder
@@ -39,7 +44,7 @@ final class WatchedFile {
     var document: Document { runner.document }
     var absolutePath: String { folder.folder.absolute(path) }
 
-    /// The marker paths of the programs that have it open.
+    /// The marker paths of the running programs that have the file open.
     var runningMarkers: [String] {
         let open = document.programs.filter(\.isOpen).map(\.id)
         return probes.filter { open.contains($0.id) && $0.process.isRunning }.map(\.markerPath)
@@ -49,7 +54,8 @@ final class WatchedFile {
         if old == path || old == movedTo { movedTo = new }
     }
 
-    /// One pass.
+    /// Runs one pass for this file: gives its document the colleagues' notices and a new scan, and
+    /// performs the effects.
     func update(reports: [(notice: ChangeNotice, by: Holder)]) async {
         let context = folder.context
         let wasShown = document.shownLock != nil
@@ -73,7 +79,7 @@ final class WatchedFile {
     private func scan() -> Scan {
         let newsroom = folder.context.newsroom
         var scan = Scan(newsroom.view(of: document.article, in: folder.folder), nil)
-        // A process's output must be counted before its file is looked at.
+        // Count the bytes that each process has written before reading the file's metadata.
         scan.programs = probes.map { $0.signs(at: path, in: folder) }
         scan.holdsFormerArticle =
             document.formerArticle.flatMap(newsroom.lock)?.holder.isSelf == true

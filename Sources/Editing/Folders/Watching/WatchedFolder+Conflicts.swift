@@ -3,10 +3,11 @@ internal import Documents
 
 /// Keeps the stored conflicts in line with the folder's files.
 extension WatchedFolder {
-    /// Gives a moved file its versions and its conflict.
+    /// Copies a moved file's versions to its new article, and moves its conflict there.
     func moveVersionsAndConflict(from old: String, to new: String) {
         context.versions.copyVersions(from: folder.article(of: old), to: folder.article(of: new))
-        // Programs move a document aside while they save it.
+        // Move the conflict only if the file has really left its old path, because programs move a
+        // document aside while they save it.
         guard Files.isMissing(folder.absolute(old)), !Files.isMissing(folder.absolute(new)) else {
             return
         }
@@ -23,7 +24,8 @@ extension WatchedFolder {
                 strayConflicts[article] = tree.generation
                 if searched[article] != tree.generation, findFile(of: entry, in: tree) { continue }
             }
-            // A directory that cannot be read lists nothing.
+            // Check the disk as well as the tree, because a directory that cannot be read lists no
+            // files.
             let isGone = { (path: String) in
                 Path.relative(path, to: self.folder.root).map(tree.conflictFiles.contains) == false
                     && Files.isMissing(path)

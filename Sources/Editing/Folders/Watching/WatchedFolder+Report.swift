@@ -4,7 +4,7 @@ internal import Documents
 internal import Glibc
 
 extension WatchedFolder {
-    /// The folder for `byline folder list` and the board.
+    /// The folder's report for `byline folder list` and the board.
     var report: FolderReport {
         var report = FolderReport(name: folder.name, path: folder.root, mode: entry.mode)
         guard let tree else { return report }
@@ -64,7 +64,10 @@ extension WatchedFolder {
             .filter { $0.article == folder.article(of: path) }
     }
 
-    /// The documents that a marker may show as open. If a guest holds one, it is taken for hers.
+    /// Returns the documents that a marker may show as open.
+    ///
+    /// If a guest holds one of them, the marker is assumed to be hers, and only the guests'
+    /// documents are returned.
     private func openings(of seen: SeenMarker) -> [FolderReport.OpenOutside] {
         let all = seen.documents.compactMap { seen.openOutside($0, in: folder, user: context.user) }
         let guests = all.filter {
@@ -74,7 +77,8 @@ extension WatchedFolder {
         return guests.isEmpty ? all : guests
     }
 
-    /// LibreOffice can be set to write Word's owner file together with its own marker.
+    /// Whether a marker is the Word owner file that LibreOffice can be set to write together with
+    /// its own marker.
     private func isCompanion(_ seen: SeenMarker) -> Bool {
         seen.name.kind == .microsoftOffice
             && table.markers.values.contains {
@@ -87,7 +91,8 @@ extension WatchedFolder {
     private var foreignMarkers: [SeenMarker] {
         guard mode == .share else { return [] }
         let own = Set(probes.map(\.markerPath))
-        // A colleague's claim takes a moment.
+        // Ignore a marker that has only just appeared, because a colleague's claim takes a moment
+        // to arrive.
         return table.markers.filter { !own.contains($0.key) }.values
             .filter {
                 $0.seen.duration(to: context.now) > DocumentLimits.flicker && !isReaders($0)
@@ -95,16 +100,21 @@ extension WatchedFolder {
             }
     }
 
-    /// An unchanged window with the extension has a marker, and gives it up for a claim.
+    /// Whether a LibreOffice marker belongs to a colleague who is only viewing the document.
+    ///
+    /// A window with Byline's extension has a marker even while it is unchanged, and gives it up
+    /// when somebody claims the article.
     private func isReaders(_ seen: SeenMarker) -> Bool {
         guard seen.name.kind == .libreOffice, let path = seen.document else { return false }
         return !context.newsroom.snapshot.viewers(of: folder.article(of: path)).isEmpty
     }
 
-    /// The always-on member has no editor, whose programs would need to write markers.
+    /// Whether the editor's programs cannot write markers in the folder.
+    ///
+    /// It is false on the always-on member, which has no editor.
     private var isReadOnly: Bool { !context.isUnattended && access(folder.root, W_OK) != 0 }
 
-    /// What does not work in an available folder, a sentence each.
+    /// The problems of an available folder, one sentence each.
     var warnings: [String] {
         guard let tree else { return [] }
         var all = tree.problems + planter.problems + markerProblems
@@ -123,7 +133,7 @@ extension WatchedFolder {
         }
         all += files.values.compactMap(\.runner.problem)
         all += files.values.flatMap(\.document.warnings).map(\.withoutControls)
-        // Many old conflicts must not hide the other warnings.
+        // List the conflicts last, so that many old ones cannot hide the other warnings.
         return Array((Set(all).sorted() + openConflicts.map(\.text)).prefix(FolderLimits.warnings))
     }
 

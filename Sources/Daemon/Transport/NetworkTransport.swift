@@ -113,7 +113,7 @@ public final class NetworkTransport: Sendable {
         onLinks { $0.links.close(link, reason: reason) }
     }
 
-    /// Passes pairing links to `admit`, which must close them.
+    /// Starts accepting pairing links, and passes each to `admit`, which must close it.
     package func openDoor(_ admit: @escaping @Sendable (PairingLink) -> Void) {
         onLinks { $0.openDoor(admit) }
     }

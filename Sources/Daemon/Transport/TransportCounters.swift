@@ -13,7 +13,7 @@ public struct TransportCounters: Equatable, Sendable {
         }
     }
 
-    /// Datagrams sent: one for each interface and address family.
+    /// Datagrams sent, counted once for each interface that sends them.
     public internal(set) var multicastSent = Traffic()
     /// Datagrams received, including this node's own looped-back datagrams.
     public internal(set) var multicastReceived = Traffic()

@@ -28,8 +28,8 @@ public enum TransportEvent: Equatable, Sendable {
     /// The interfaces in use or their addresses have changed. The names are sorted.
     case interfacesChanged([String])
 
-    /// The machine's connected cards: at the start, and after a carrier was lost or an address or a
-    /// default route changed.
+    /// The machine's connected network interfaces, reported at the start, and after a carrier was
+    /// lost or an address or a default route changed.
     case cardsChanged([NetworkCard])
     /// The machine is on another network, because a gateway's link-layer address changed.
     case networkChanged

@@ -40,9 +40,11 @@ public enum TransportLimits {
     /// maximum size keeps the owner supplied with work.
     static let pendingBytesPerLink = NewsroomLimits.frameBytes
 
-    /// The owner's work on the events of all links, after which they pause: about 30 claims.
+    /// The time that the owner may spend on the events of all links before the links pause, which
+    /// is enough for about 30 claims.
     static let linkWorkAtOnce: TimeAmount = .milliseconds(10)
-    /// The pause in which the owner's loop ends its other tasks, and reads its sockets.
+    /// How long the links pause, so that the owner's loop can finish its other tasks and read its
+    /// sockets.
     static let linkPause: TimeAmount = .milliseconds(2)
 
     /// The maximum number of connections that the kernel queues before they are accepted.

@@ -29,8 +29,12 @@ struct DefaultGateway: Hashable {
         return Array(gateways.prefix(TransportLimits.gateways))
     }
 
-    /// Returns the default routes of the main table or else, under policy routing, of another. A
-    /// VPN may have replaced them with a route to its server, which leads through the same router.
+    /// Returns the default routes of the main table or, if it has none, those of the policy routing
+    /// tables.
+    ///
+    /// If there are none at all and the interface is no tunnel, it returns the host routes, because
+    /// a VPN may have replaced the default route with a route to its server through the same
+    /// router.
     private static func defaultRoutes(
         among routes: [KernelRoute], of interface: NetworkInterface
     ) -> [KernelRoute] {
@@ -82,7 +86,7 @@ struct DefaultGateway: Hashable {
 public struct LocalNetwork: Hashable, Sendable {
     /// The subnet, such as `10.0.0.0/24`.
     public let subnet: String
-    /// The link-layer address of its default gateway, such as `aa:bb:cc:dd:ee:ff`.
+    /// The link-layer address of the network's default gateway, such as `aa:bb:cc:dd:ee:ff`.
     public let gateway: String
 
     /// Creates a value from its fields.

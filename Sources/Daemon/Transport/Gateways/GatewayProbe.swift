@@ -45,12 +45,14 @@ public final class GatewayProbe: Sendable {
         let probes = DefaultGateway.all(on: probed).map {
             ($0, ProbeDatagram.send(to: $0.address, on: $0.interface))
         }
-        // The kernel still confirms such a gateway by ARP, which no IP firewall stops.
+        // Exclude the gateways that this machine cannot send to. The kernel would still confirm
+        // them by ARP, which no IP firewall stops.
         let blocked = probes.filter { $0.1 == nil || !canMulticast(beside: $0.0, on: probed) }.map(
             \.0)
         meanwhile()
         let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
-        // Read again: the machine may have lost its carrier, or slept, in the meantime.
+        // Read the gateways again: the machine may have lost its carrier, or slept, in the
+        // meantime.
         let gateways = DefaultGateway.all(on: interfaces)
         let neighbours = Neighbour.all()
         let now = SuspendingClock.now
@@ -60,7 +62,8 @@ public final class GatewayProbe: Sendable {
             for gateway in gateways where !blocked.contains(gateway) {
                 guard let entry = gateway.entry(among: neighbours) else { continue }
                 let network = gateway.network(with: entry)
-                // A laptop may be on one network by cable and by Wi-Fi.
+                // Report each network once: a laptop may be on the same network by cable and by
+                // Wi-Fi.
                 guard !answers.contains(where: { $0.network == network }) else { continue }
                 let proof = history.record(
                     network, probedAt: sent, isAnswered: answered.contains(gateway),
@@ -71,10 +74,12 @@ public final class GatewayProbe: Sendable {
         }
     }
 
-    /// A kill switch may pass packets to the gateway, but to nobody else on its network.
+    /// Whether this machine may send multicast on a gateway's interface.
+    ///
+    /// A VPN's kill switch may allow packets to the gateway, but to no other host on its network.
     private func canMulticast(beside gateway: DefaultGateway, on probed: [NetworkInterface]) -> Bool
     {
-        // A tunnel carries no multicast.
+        // Skip the test on a tunnel, which carries no multicast.
         if probed.contains(where: { $0.index == gateway.interface && NetworkMap.isTunnel($0) }) {
             return true
         }

@@ -1,13 +1,14 @@
 /// The results of earlier probes, used to find the newest proof that a gateway is reachable.
 struct ProbeHistory {
-    /// This clock stops while the machine sleeps, like the ages in the neighbour table.
+    /// An instant on the clock that stops while the machine sleeps, as the ages in the neighbour
+    /// table do.
     typealias Instant = SuspendingClock.Instant
 
     /// A gateway that has answered a probe by ICMP.
     private struct Responsive {
         var answered: Instant
         var misses = 0
-        /// When its consecutive misses reached `TransportLimits.missedProbes`.
+        /// When the gateway's consecutive misses reached `TransportLimits.missedProbes`.
         var failed: Instant?
     }
 

@@ -11,7 +11,7 @@ enum RouteNetlink {
 
     /// One table entry: a `struct rtmsg` or `struct ndmsg`, and its attributes by type.
     struct Entry {
-        /// Both structures have this size.
+        /// The size of both `struct rtmsg` and `struct ndmsg`.
         static let headerBytes = 12
 
         let header: [UInt8]

@@ -7,13 +7,13 @@ struct NetworkInterface: Equatable, Sendable {
     let index: UInt32
     let isLoopback: Bool
     let canMulticast: Bool
-    /// Its first IPv4 address.
+    /// The interface's first IPv4 address.
     var ipv4: String?
-    /// Whether it has an IPv6 address to send from.
+    /// Whether the interface has an IPv6 address to send from.
     var hasIPv6 = false
     /// The interface's connectivity, according to the kernel.
     var reach = Reach.linkLocal
-    /// Its default gateway, in the notation of `/proc/net/route`.
+    /// The interface's default gateway, in the notation of `/proc/net/route`.
     var gateway: String?
 }
 
@@ -41,7 +41,7 @@ extension NetworkInterface {
         let flags = Int(entry.ifa_flags)
         guard flags & IFF_UP != 0 else { return }
         let name = String(cString: entry.ifa_name)
-        // Zero if the interface has disappeared since it was listed.
+        // The index is zero if the interface has disappeared since it was listed.
         let index = if_nametoindex(name)
         guard index != 0 else { return }
         var interface =

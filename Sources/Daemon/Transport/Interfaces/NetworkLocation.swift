@@ -22,7 +22,8 @@ struct NetworkLocation: Equatable {
     init(of interfaces: [NetworkInterface]) {
         let connected = interfaces.filter { !$0.isLoopback && $0.reach < .noCarrier }
         let uplinks = connected.filter { $0.reach == .uplink }
-        // On a laptop, a container's bridge or a tunnel has its address while the Wi-Fi has none.
+        // On a machine with a hardware interface, only an uplink counts as usable. For example, a
+        // container's bridge or a tunnel keeps its address while a laptop's Wi-Fi has none.
         let hasHardware = interfaces.contains { Reach.isHardware($0.name) }
         let usable: [Reach] = hasHardware ? [.uplink] : [.uplink, .routable]
         connections = (uplinks.isEmpty ? connected : uplinks).map {

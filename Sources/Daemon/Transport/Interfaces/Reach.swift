@@ -4,17 +4,16 @@ internal import Glibc
 /// An interface's connectivity, ordered from most to least likely to reach peers. A machine with
 /// many containers has hundreds of interfaces, and only one of them leads to the newsroom.
 enum Reach: Int, Comparable {
-    /// It has a routable address, and is a hardware device or has a default gateway.
+    /// The interface has a routable address, and is a hardware device or has a default gateway.
     case uplink
-    /// It has a routable address.
+    /// The interface has a routable address.
     case routable
-    /// Its addresses are link-local, or it has none.
+    /// The interface has only link-local addresses, or none.
     case linkLocal
-    /// It connects to a single machine, like a tunnel.
+    /// The interface connects to a single machine, like a tunnel.
     case pointToPoint
-    /// It has no carrier.
     case noCarrier
-    /// It is a port of a bridge. Traffic uses the bridge's own interface.
+    /// The interface is a port of a bridge, so traffic uses the bridge's own interface.
     case bridged
 
     static func < (left: Reach, right: Reach) -> Bool { left.rawValue < right.rawValue }

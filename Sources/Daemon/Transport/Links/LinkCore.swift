@@ -9,7 +9,8 @@ final class LinkCore {
     let listener: Listener
     private let configuration: TransportConfiguration
 
-    /// Throws if the configured key cannot be used.
+    /// Creates the links, the dialler and the listener, or throws if the configured key cannot be
+    /// used.
     init(
         configuration: TransportConfiguration, eventLoop: any EventLoop, sink: EventSink,
         logger: Logger
@@ -27,7 +28,7 @@ final class LinkCore {
     func listen() -> EventLoopFuture<UInt16> { listener.start(port: configuration.port) }
 
     func openDoor(_ admit: @escaping (PairingLink) -> Void) {
-        // The same key has already made the links' contexts.
+        // Ignore the error: the same key has already produced the links' TLS contexts.
         let identity = try? TLSIdentity(
             key: configuration.identity,
             protocols: [TLSIdentity.applicationProtocol, TLSIdentity.pairingProtocol])

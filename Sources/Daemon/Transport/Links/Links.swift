@@ -23,7 +23,9 @@ final class Links {
     /// The strangers' links that are waiting for the rate limit.
     private var waiting: [Link] = []
     private var isServing = false
-    /// Set while pairing links are accepted. Otherwise a handshake does not offer their protocol.
+    /// The TLS context and the handler for pairing links, set only while such links are accepted.
+    ///
+    /// While it is nil, a handshake does not offer the pairing protocol.
     var door: (context: NIOSSLContext, admit: (PairingLink) -> Void)?
 
     init(eventLoop: any EventLoop, identity: TLSIdentity, sink: EventSink, logger: Logger) {

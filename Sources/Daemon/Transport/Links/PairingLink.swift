@@ -7,12 +7,14 @@ internal import NIOTLS
 package import NewsroomValues
 package import Replication
 
-/// A link for joining by six digits. It shares the members' port, TLS and framing, but has an ALPN
-/// of its own, and never reaches the node.
+/// A link over which a machine joins a newsroom with a six-digit code.
+///
+/// It uses the same port, TLS and framing as members' links, but has its own ALPN protocol, and its
+/// frames never reach the node.
 package struct PairingLink: Sendable, Hashable {
-    /// The key that the other side has proved.
+    /// The key that the other side has proved that it owns.
     package let peer: MemberID
-    /// Ends with the connection.
+    /// The received frames, as a stream that ends when the connection closes.
     package let frames: AsyncStream<[UInt8]>
     private let channel: any Channel
 
@@ -27,7 +29,9 @@ package struct PairingLink: Sendable, Hashable {
         try pipeline.addHandler(FrameReader(continuation), position: .after(decoder))
     }
 
-    /// Connects with a new key, which it also returns. Throws unless a door is open there.
+    /// Connects with a newly generated key, and returns the link and the public key.
+    ///
+    /// Throws unless the daemon at `endpoint` currently accepts pairing links.
     package static func dial(_ endpoint: Endpoint) async throws -> (link: Self, key: [UInt8]) {
         guard let address = try endpoint.literalAddress() else { throw ChannelError.eof }
         let key = Curve25519.Signing.PrivateKey()
@@ -49,7 +53,8 @@ package struct PairingLink: Sendable, Hashable {
     package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(channel)) }
 }
 
-/// Passes a few small frames on, and closes the connection at any other.
+/// Forwards a pairing link's frames, and closes the connection if a frame is too large or there are
+/// too many.
 private final class FrameReader: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -78,7 +83,7 @@ private final class FrameReader: ChannelInboundHandler {
     func handlerRemoved(context: ChannelHandlerContext) { frames.finish() }
 }
 
-/// The dialling side's handshake.
+/// The TLS handshake of a pairing link, on the dialling side.
 private final class Handshake: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 

@@ -41,7 +41,10 @@ struct TLSIdentity {
         }
     }
 
-    /// Accepts any Ed25519 key, and reports it. It is proved only once the handshake completes.
+    /// Returns a certificate verification callback that accepts any Ed25519 key, and passes it to
+    /// `report`.
+    ///
+    /// The peer has proved that it owns the key only once the handshake completes.
     static func verification(_ report: @escaping (MemberID?) -> Void)
         -> NIOSSLCustomVerificationCallback
     {

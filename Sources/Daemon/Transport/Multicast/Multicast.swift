@@ -35,7 +35,9 @@ final class Multicast {
     /// The channel for kernel notifications, or nil while it is not open.
     private var changes: EventLoopFuture<any Channel>?
 
-    /// `interfacesChanged` receives the interfaces in use whenever they change.
+    /// Creates the multicast component without starting it.
+    ///
+    /// - Parameter interfacesChanged: receives the interfaces in use whenever they change.
     init(
         configuration: TransportConfiguration, eventLoop: any EventLoop, sink: EventSink,
         logger: Logger, interfacesChanged: @escaping ([NetworkInterface]) -> Void
@@ -69,7 +71,8 @@ final class Multicast {
             do {
                 try member.socket.repeatMembershipReport()
             } catch {
-                // The next interface scan opens a new socket.
+                // Close the socket, which may no longer receive. The next interface scan opens a
+                // new one.
                 logger.debug("cannot report the multicast membership, \(path): \(error)")
                 members[path] = nil
                 _ = Self.close(member.channel)

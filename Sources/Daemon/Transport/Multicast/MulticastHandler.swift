@@ -7,7 +7,7 @@ final class MulticastHandler: ChannelInboundHandler {
     private let sink: EventSink
     private let closed: () -> Void
 
-    /// `closed` is called when the socket's channel closes for any reason.
+    /// Creates a handler that calls `closed` when the socket's channel closes for any reason.
     init(sink: EventSink, closed: @escaping () -> Void) {
         self.sink = sink
         self.closed = closed

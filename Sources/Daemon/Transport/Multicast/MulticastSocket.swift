@@ -87,7 +87,8 @@ final class MulticastSocket {
     /// - Throws: if the socket may no longer receive. The caller must replace it.
     func repeatMembershipReport() throws(TransportError) {
         let level = group.protocol == .inet ? CInt(IPPROTO_IP) : CInt(IPPROTO_IPV6)
-        // An empty list of included sources would leave the group, so name one that nobody has.
+        // An empty list of included sources would leave the group, so include the unspecified
+        // address, which no sender has.
         let nobody = sourceFilter(MCAST_INCLUDE, unspecifiedSources: 1)
         let everybody = sourceFilter(MCAST_EXCLUDE, unspecifiedSources: 0)
         try descriptor.setOption(level, MCAST_MSFILTER, to: nobody)

@@ -12,11 +12,11 @@ public struct GroupProbe: Sendable {
         case open, inputBlocked, outputBlocked
     }
 
-    /// The start of a datagram.
+    /// The sender and the first bytes of a received datagram.
     public struct Datagram: Hashable, Sendable {
         /// The sender's address.
         public let host: String
-        /// The first bytes.
+        /// The datagram's first bytes.
         public let header: [UInt8]
     }
 
@@ -40,8 +40,10 @@ public struct GroupProbe: Sendable {
     /// The group's UDP port.
     public let port: UInt16
 
-    /// Blocks for `time`. Test datagrams are sent in its second half, and only on interfaces where
-    /// no program's own datagram has come back by then.
+    /// Listens to the group on these interfaces, and blocks for `time`.
+    ///
+    /// Test datagrams are sent in the second half of that time, and only on interfaces where no
+    /// datagram from a program on this machine has looped back by then.
     public func listen(on interfaces: [String], for time: Duration) -> Result {
         let chosen = ((try? NetworkInterface.scan()) ?? []).filter { interfaces.contains($0.name) }
         let sockets = MulticastPath.paths(on: chosen).compactMap { try? GroupSocket($0, of: self) }
@@ -75,7 +77,7 @@ public struct GroupProbe: Sendable {
         return result
     }
 
-    /// Whether another program has the port over IPv4, and does not share it.
+    /// Whether another program has bound the group's port over IPv4, and does not share it.
     var isPortTaken: Bool {
         guard let group = try? Endpoint(host: ipv4, port: port).literalAddress() else {
             return false

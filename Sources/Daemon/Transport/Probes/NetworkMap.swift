@@ -13,7 +13,7 @@ public struct NetworkMap: Sendable {
         public let subnet: String
     }
 
-    /// The way that packets to a host take.
+    /// The route that packets to a host take.
     public enum Route: Hashable, Sendable {
         /// The host is this machine.
         case own
@@ -47,7 +47,8 @@ public struct NetworkMap: Sendable {
         let connected = interfaces.filter { !$0.isLoopback && $0.reach < .noCarrier }
         let tunnels = connected.filter(Self.isTunnel).map(\.name)
         self.tunnels = tunnels
-        // Every virtual cable has a link-local IPv6 address, so those are the last resort.
+        // Use interfaces that have only a link-local IPv6 address as a last resort, because every
+        // virtual cable has such an address.
         let addressed = connected.filter { $0.ipv4 != nil || $0.reach < .linkLocal }
         let lans = (addressed.isEmpty ? connected : addressed).filter { interface in
             !tunnels.contains(interface.name)
@@ -91,7 +92,8 @@ public struct NetworkMap: Sendable {
             var address = addressBytes(network.address), address.count == 4,
             range.prefixLength <= 30
         else { return nil }
-        // A host's address ends in the bits 01 or 10, unlike that of the subnet or its broadcast.
+        // Choose another address that ends in the bits 01 or 10, so that it is neither the subnet's
+        // own address nor its broadcast address.
         address[3] = address[3] & ~3 | (address[3] & 3 == 1 ? 2 : 1)
         return route(to: address.map(String.init).joined(separator: "."))
     }

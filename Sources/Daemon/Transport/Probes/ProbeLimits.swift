@@ -8,6 +8,7 @@ enum ProbeLimits {
     static let datagramInterval: Duration = .milliseconds(500)
     /// The bytes kept of a multicast datagram: enough for its header.
     static let headerBytes = 64
-    /// The number of datagrams kept from one listening, so that a flood cannot use up the memory.
+    /// The maximum number of datagrams that one group probe keeps, so that a flood cannot exhaust
+    /// the memory.
     static let datagrams = 16_384
 }

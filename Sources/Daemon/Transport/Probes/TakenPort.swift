@@ -1,16 +1,17 @@
 internal import FoundationEssentials
 internal import Glibc
 
-/// A UDP port that another program has for itself, so that Byline cannot share it.
+/// A UDP port that another program has bound exclusively, so that Byline cannot share it.
 public struct TakenPort: Hashable, Sendable {
     /// The port.
     public let number: UInt16
-    /// The program's name and process; nil if it belongs to another user, who hides it.
+    /// The program's name and process id; nil if the process is hidden because it belongs to
+    /// another user.
     public let program: String?
     /// Whether the program is avahi-daemon, through which Byline can announce itself.
     public var isAvahi = false
 
-    /// The fact as a clause, such as "nc (process 41) has UDP port 7947".
+    /// A clause that names the program and the port, such as "nc (process 41) has UDP port 7947".
     public var clause: String { "\(program ?? "another program") has UDP port \(number)" }
 }
 
@@ -20,7 +21,8 @@ extension GroupProbe {
         isPortTaken ? Self.owner(of: port) : nil
     }
 
-    /// Finds a socket on the port in proc(5), and then a process that has it open.
+    /// Finds the program that has bound a UDP port, by looking up the port's sockets in proc(5) and
+    /// then a process that has one open.
     private static func owner(of port: UInt16) -> TakenPort {
         func text(_ path: String) -> String {
             (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
@@ -42,7 +44,7 @@ extension GroupProbe {
                 return target.map(sockets.contains) ?? false
             }
             let name = hasSocket ? text("/proc/\(process)/comm").dropLast() : ""
-            // Byline may have the same port in the other address family.
+            // Skip Byline's own daemon, which may have the same port in the other address family.
             if !name.isEmpty, name != "bylined" {
                 return TakenPort(
                     number: port, program: "\(name) (process \(process))",

@@ -12,7 +12,7 @@ final class EventSink: Sendable {
         var callDepth = 0
         /// The time spent on the links' events since their last pause.
         var linkWork = TimeAmount.zero
-        /// The `taken` of each link that waits for the end of the pause.
+        /// The callbacks that resume the paused links.
         var pausedLinks: [() -> Void] = []
         var endOfPause: Scheduled<Void>?
     }
@@ -46,8 +46,9 @@ final class EventSink: Sendable {
     /// Queues `event` behind the events queued earlier, and calls `taken` on the owner's loop after
     /// the owner has handled it.
     ///
-    /// A loop reads its sockets only when it has no task, and two busy links always leave it one.
-    /// So all links pause together after some work, or requests and beacons would wait for them.
+    /// An event loop reads its sockets only when it has no task, and two busy links always leave it
+    /// one. All links therefore pause together after some work, because requests and beacons would
+    /// otherwise wait for them.
     func enqueue(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
         eventLoop.execute { [self] in
             let start = eventLoop.now

@@ -27,7 +27,7 @@ struct ArrivedText: Sendable {
 
 /// A document that a process on this machine has read or saved, and so may have open.
 struct FollowedFile: Sendable {
-    /// A write on this machine whose text the next look finds.
+    /// A write on this machine whose text the next look at the file will find.
     enum PendingWrite {
         /// The editor's own save, after which no window shows an earlier text.
         case save
@@ -37,10 +37,11 @@ struct FollowedFile: Sendable {
 
     /// The latest kept saves, with no other text between them.
     private struct Run {
-        /// When the latest save that stays was kept.
+        /// When the latest save that will not be replaced was kept as a version.
         var anchor: Duration
         var lastRevision: String
-        /// Whether the last save came so soon after the anchor that the next one replaces it.
+        /// Whether the last save came so soon after `anchor` that the next save replaces it as a
+        /// version.
         var isLastThin: Bool
     }
 
@@ -86,7 +87,8 @@ struct FollowedFile: Sendable {
         mayBeRead = true
     }
 
-    /// Records that the reads so far were not of a text that a later look finds.
+    /// Records that the reads so far concern the current text, and not a text that a later look
+    /// finds.
     mutating func closeReads() { mayBeRead = false }
 
     /// Records that a look has found the file unchanged.
@@ -111,7 +113,7 @@ struct FollowedFile: Sendable {
         hasDroppedPhrases = true
     }
 
-    /// Has the next look read the file, even if it is unchanged.
+    /// Makes the next look read the file, even if it is unchanged.
     mutating func forgetStamp() { stamp = nil }
 
     mutating func see(_ new: FollowedFiles.Reading, at now: ClockReading) {

@@ -205,7 +205,8 @@ package struct FollowedFiles: Sendable {
         return exchange(&due, with: []).sorted().map(Effect.look)
     }
 
-    /// Decides which text each read was of, or has a look decide that.
+    /// Attributes each read since the last pass to the file's known text, or schedules a look that
+    /// decides which text was read.
     ///
     /// Where every change comes as an event, a look could only mislead. For example, Syncthing
     /// reads the old text, and its download is in place before the look.

@@ -45,7 +45,10 @@ struct FollowedSet: Sendable {
         files = files.filter { !$0.key.hasPrefix(directory + "/") }
     }
 
-    /// Stops following the documents beyond the limit. Those that a burst may take back evict none.
+    /// Stops following the least needed documents beyond the limit.
+    ///
+    /// Newly read documents do not count towards the limit, because a burst of reads may remove
+    /// them again.
     mutating func evict(at now: Duration) {
         newlyRead = newlyRead.filter { now - $0.value < DocumentLimits.quietSave }
         guard files.count > DocumentLimits.followedFiles else { return }
@@ -62,8 +65,11 @@ struct FollowedSet: Sendable {
         }
     }
 
-    /// A document without a base was read only by an indexer or a sync tool, so no window has it.
-    /// One that was just read may be about to get its base.
+    /// The paths of the followed documents, in the order in which to evict them.
+    ///
+    /// A document without a base comes first: only an indexer or a sync tool has read it, so no
+    /// window has it open. One that was just read is an exception, because it may be about to get
+    /// its base.
     private var leastNeededFirst: [String] {
         func rank(_ path: String, _ file: FollowedFile) -> (Int, Duration, String) {
             (file.hasBase || newlyRead[path] != nil ? 1 : 0, file.lastUse, path)

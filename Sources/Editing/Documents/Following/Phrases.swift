@@ -6,7 +6,8 @@ package struct Phrases: Hashable, Sendable {
     /// Sorted, and without repetitions.
     private let hashes: [UInt64]
 
-    /// Nil for a text without words: a large file, a binary one or a PDF.
+    /// Collects the phrases of a text, or returns nil for a file without words: a large file, a
+    /// binary one or a PDF.
     package init?(_ bytes: [UInt8]) {
         guard bytes.count <= DocumentLimits.comparedBytes, !bytes.contains(0),
             !bytes.starts(with: "%PDF".utf8)

@@ -124,7 +124,8 @@ package struct MarkedProgram: Hashable, Sendable {
         if signs.isWriting || new.isWriting { lastSeenWriting = now }
         signs = new
         if isMarkerLost, hasOwnMarker {
-            // The program writes its marker only at a first change, which is news again.
+            // The program writes its marker only at a first change, so a marker that returns counts
+            // as a new first change.
             isDirty = false
             if rules.changes == .presence { markerReturned = now }
         }
@@ -139,6 +140,8 @@ package struct MarkedProgram: Hashable, Sendable {
         }
     }
 
+    /// What has become of the program's marker, given the latest scan.
+    ///
     /// On a share, programs delete each other's markers. For example, Grace's nano replaces the
     /// swap file of Ada's nano, and deletes it on exit, while Ada still has unsaved text.
     private var fateOfMarker: MarkerFate {
@@ -346,7 +349,10 @@ package struct MarkedProgram: Hashable, Sendable {
         return file.changed - becameClean < DocumentLimits.formatting
     }
 
-    /// After a save, Emacs would have deleted its marker. Vim and nano may be changed again unseen.
+    /// Clears the unsaved changes of a program that has saved after its marker was lost.
+    ///
+    /// Emacs would have deleted its marker at that save, so the marker counts as deleted. The
+    /// markers of Vim and nano stay lost, because their text may change again unseen.
     private mutating func forgetLostChanges() {
         isDirty = false
         if rules.changes == .presence { markerFate = .deleted }

@@ -61,7 +61,7 @@ struct OwnDocument: Sendable {
         if scan.newsroom.hasReporter { wasReportedOn = true }
         if !scan.holdsFormerArticle { formerArticle = nil }
         for var signs in scan.programs {
-            // Her own program may have deleted its marker while no events came.
+            // The editor's own program may have deleted its marker while events were being missed.
             if let activity = scan.file?.activity, activity.hasGap {
                 signs.tellsLocalChanges = false
             }

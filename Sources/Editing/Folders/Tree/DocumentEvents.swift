@@ -38,7 +38,10 @@ struct DocumentEvents {
         paths[handle] = directory
     }
 
-    /// A directory that was moved keeps its handle, which may already serve its new path.
+    /// Stops attributing reads to a directory's path.
+    ///
+    /// A directory that was moved keeps its handle, so the handle is kept if it already serves the
+    /// new path.
     mutating func forget(_ directory: String) {
         refused.remove(directory)
         guard let handle = handles.removeValue(forKey: directory), paths[handle] == directory else {

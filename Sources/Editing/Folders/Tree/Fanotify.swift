@@ -72,7 +72,9 @@ final class Fanotify: Sendable {
     private let queue = Queue()
     private let clock: @Sendable () -> ContinuousClock.Instant
 
-    /// Nil if the kernel refuses. `wake` is called when reads wait.
+    /// Opens a fanotify group, or returns nil if the kernel refuses.
+    ///
+    /// - Parameter wake: called when reads are waiting.
     init?(
         clock: @escaping @Sendable () -> ContinuousClock.Instant = { .now },
         wake: @escaping @Sendable () -> Void
@@ -120,8 +122,10 @@ final class Fanotify: Sendable {
     /// Whether reads wait for the next pass, instead of causing one.
     func setMuted(_ isMuted: Bool) { queue.isMuted.store(isMuted, ordering: .relaxed) }
 
-    /// The reads up to this moment that were not taken yet. They stay if `isReady` returns false,
-    /// which is called once they are collected.
+    /// Removes and returns the reads that the kernel has reported so far.
+    ///
+    /// `isReady` is called once the reads are collected. If it returns false, they stay queued and
+    /// the result is nil.
     func take(if isReady: () -> Bool) -> Report? {
         queue.collected.withLock { collected in
             _ = Self.read(descriptor, into: &collected, at: clock())

@@ -10,7 +10,8 @@ final class ProgramProbe {
     private let program: EditorProgram
     let process: LocalProcess
     private let readsMarker: Bool
-    /// To the cifs client, another spelling of a directory is another directory.
+    /// Whether inotify misses the program's saves, because the program spells the directory
+    /// differently, which to the cifs client is another directory.
     private let bypassesWatch: Bool
     private var openFile: FileStamp.Identity?
     private var wasSaving = false

@@ -53,8 +53,10 @@ extension WatchedFolder {
         return nil
     }
 
-    /// A listing's stamp may be from before the last read, so this asks for the file itself. It is
-    /// nil for a file that is too large to keep, and for a sync tool's conflict file.
+    /// Returns the current stamp of a followed file; nil for a file that is too large to keep, and
+    /// for a sync tool's conflict file.
+    ///
+    /// It bypasses the cached listing, whose stamp may be from before the last read.
     private func stamp(ofFollowed path: String) -> FileStamp? {
         guard let stamp = FileStamp(folder.absolute(path)), stamp.isFile,
             stamp.size >> 20 < context.versions.limits.fileMiB,
@@ -63,7 +65,10 @@ extension WatchedFolder {
         return stamp
     }
 
-    /// The stamp is from before the read, so that the next look finds a change during it.
+    /// Reads a followed file's hash and phrases.
+    ///
+    /// The stamp is taken before the read, so that the next look detects a change made during the
+    /// read.
     private func read(_ path: String) -> FollowedFiles.Reading? {
         guard let before = stamp(ofFollowed: path),
             let (digest, bytes) = VersionStore.bytes(

@@ -12,7 +12,9 @@ final class WatchedFolder {
     private(set) var tree: FolderTree?
     var table: MarkerTable
     private(set) var conflicts = ConflictTable()
-    /// It outlasts the tree, so that a stalled share forgets no open document.
+    /// The documents whose saves without a marker are followed.
+    ///
+    /// This state outlasts the tree, so that no open document is forgotten when a share stalls.
     lazy var followed = FollowedFiles(
         isPolled: entry.mode == .share, isCarriedByGit: isCarriedByGit)
     /// Why the tree does not follow saves without a marker.
@@ -26,7 +28,7 @@ final class WatchedFolder {
     /// search.
     var strayConflicts: [String: Int] = [:]
 
-    /// Those of the last tree, which outlast it.
+    /// The directory listings of the latest tree, which are kept while the folder is unavailable.
     private(set) var listings = Listings(on: Mount())
     private var isHung = false
     private var probeCount = 0
@@ -50,7 +52,10 @@ final class WatchedFolder {
 
     /// Whether documents and markers may be opened at any time.
     var isSafeToRead: Bool { listings.mount.isSafeToRead }
-    /// A copy needs its files' hashes and its markers' signatures.
+    /// The folder's effective mode.
+    ///
+    /// A folder whose files must not be read counts as a share, because a copy needs its files'
+    /// hashes and its markers' signatures.
     var mode: FolderMode { isSafeToRead ? entry.mode : .share }
     var isAvailable: Bool { tree != nil }
     /// Whether the folder is a copy whose tools' writes can be told from this editor's.
@@ -231,7 +236,8 @@ final class WatchedFolder {
         }
     }
 
-    /// After a crash, LibreOffice uses its old marker again without writing it.
+    /// Whether LibreOffice may have just opened the document of an old marker, which after a crash
+    /// it reuses without writing it.
     private func mayBeReused(_ seen: SeenMarker, opened: Set<String>) -> Bool {
         guard let marker = seen.marker, marker.program == .libreOffice, marker.author == .editor,
             marker.host.map(context.user.isOn) != false, let document = seen.document

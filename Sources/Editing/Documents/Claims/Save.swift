@@ -32,6 +32,13 @@ enum SavePlacement: Equatable {
 
 /// Records saves, whether made under the lock, just after it ended, or without it.
 extension TrackedFile {
+    /// Queues the report that the file has returned to an earlier text, without a lock.
+    mutating func queueRevert(to revision: String, from base: String) {
+        forgetRestart()
+        queueSave(of: revision, from: base, under: nil, isKept: false, isByProgram: false)
+        claim.save?.isRevert = true
+    }
+
     /// Queues a save to be reported to the daemon, in place of any save that is already queued.
     ///
     /// - Parameter claimID: the claim under which the save was made; nil if there was none.
@@ -49,7 +56,7 @@ extension TrackedFile {
             claim.save?.isAnnounced = earlier.isAnnounced
             if earlier.isStored { storeSave() }
         }
-        if isByProgram, newsroom.obstacle == nil { claim.request() }
+        if isByProgram, newsroom.obstacle == nil { requestClaim() }
     }
 
     /// Queues a save that another process stored and could not report.
@@ -137,7 +144,7 @@ extension TrackedFile {
         notice.byEditor = true
         notice.base = base
         emit(.broadcast(notice))
-        claim.setNeeded(false)
+        setClaimNeeded(false)
         forgetSave()
         return .broadcast(notice)
     }

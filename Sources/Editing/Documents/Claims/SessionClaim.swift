@@ -87,15 +87,6 @@ package struct SessionClaim: Sendable {
     /// Why the last claim failed.
     package var problem: String? { failure?.cause }
 
-    /// Requests a claim, because the editor has opened the file or begun to type.
-    mutating func request() { intent = .explicit }
-
-    /// Sets whether the programs need the lock, without downgrading an explicit request.
-    mutating func setNeeded(_ isNeeded: Bool) {
-        guard isNeeded else { return intent = .none }
-        if intent != .explicit { intent = .automatic }
-    }
-
     /// Downgrades an explicit request, so that later claims count as automatic.
     fileprivate mutating func spendRequest() { if intent == .explicit { intent = .automatic } }
 
@@ -113,8 +104,6 @@ package struct SessionClaim: Sendable {
         owesYieldAnswer = false
     }
 
-    mutating func markLost() { interruption = .lost }
-
     mutating func end(_ ended: Interruption) { if interruption == ended { interruption = .none } }
 }
 
@@ -130,6 +119,23 @@ enum ClaimChange {
 }
 
 extension TrackedFile {
+    /// Requests a claim, because the editor has opened the file or begun to type.
+    mutating func requestClaim() { claim.intent = .explicit }
+
+    /// Sets whether the programs need the lock, without downgrading an explicit request.
+    mutating func setClaimNeeded(_ isNeeded: Bool) {
+        guard isNeeded else { return claim.intent = .none }
+        if claim.intent != .explicit { claim.intent = .automatic }
+    }
+
+    mutating func setLockLost(_ isLost: Bool) {
+        if isLost { claim.interruption = .lost } else { claim.end(.lost) }
+    }
+
+    mutating func setOwesYieldAnswer(_ isOwed: Bool) { claim.owesYieldAnswer = isOwed }
+
+    mutating func forgetClaimFailure() { claim.failure = nil }
+
     mutating func openSession() {
         guard claim.session == .none else { return }
         claim.session = .connecting
@@ -217,7 +223,7 @@ extension TrackedFile {
             // The editor has regained the lock by other means, such as `byline undo`.
             if lock.since != claim.endedTenure, claim.isLost {
                 claim.end(.lost)
-                claim.setNeeded(true)
+                setClaimNeeded(true)
             }
         }
         guard newsroom.obstacle != nil else {
@@ -238,7 +244,7 @@ extension TrackedFile {
             guard !hasArticle else { return nil }
             // The session expired while disconnected. Claim the article again if it was held.
             if claim.isHeld {
-                claim.setNeeded(true)
+                setClaimNeeded(true)
                 claim.interruption = .lapsed
             }
             claim.drop()
@@ -277,7 +283,7 @@ extension TrackedFile {
         case .takeOver(let answer, let rival):
             claim.unreachableClaim = answer.refusal == .cutOff ? rival : nil
             handleChoice(.answer(answer))
-        case .edit: claim.request()
+        case .edit: requestClaim()
         case .leaveLine: claim.leaveLine()
         case .release: claim.intent = .none
         }
@@ -326,7 +332,7 @@ extension TrackedFile {
         claim.interruption = .none
         claim.spendRequest()
         if !claim.isPending {
-            newsroom.lock = lock
+            update(lock)
             claim.failure = nil
         }
         return true

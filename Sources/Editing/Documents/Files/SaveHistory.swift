@@ -13,6 +13,11 @@ struct SaveHistory: Sendable {
 }
 
 extension TrackedFile {
+    /// Makes the next lookup ask the daemon again.
+    mutating func invalidateHistory() { history.isCurrent = false }
+
+    mutating func forgetRestart() { history.restart = nil }
+
     var revisions: RevisionList? { history.records?.revisions }
 
     var lastSave: Revision? { revisions?.last }

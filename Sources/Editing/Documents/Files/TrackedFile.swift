@@ -1,6 +1,7 @@
 internal import BylineClient
 
 /// What every role of a ``Document`` knows of its file and its lock, and the effects to perform.
+/// The roles read its fields, and change them only through its methods.
 struct TrackedFile: Sendable {
     /// The kind of read or search whose result the document is waiting for.
     enum Question: Hashable, Sendable {
@@ -9,25 +10,25 @@ struct TrackedFile: Sendable {
 
     let article: String
     let setup: Document.Setup
-    var now = ClockReading(monotonic: .zero, wall: .zero)
-    var newsroom = ArticleView()
+    private(set) var now = ClockReading(monotonic: .zero, wall: .zero)
+    private(set) var newsroom = ArticleView()
     var claim = SessionClaim()
     var history = SaveHistory()
 
     /// The file's metadata and markers at the last scan; nil while the folder is unavailable.
-    var signs: FileSigns?
+    private(set) var signs: FileSigns?
     /// The file's metadata after the last processed change; nil if the file did not exist.
-    var stamp: FileStamp?
+    private(set) var stamp: FileStamp?
     /// The result of the last read; nil if the file is missing, unreadable, or must not be opened.
-    var content: FileContent?
+    private(set) var content: FileContent?
     /// When a change of the file was last detected.
-    var written: Duration?
+    private(set) var written: Duration?
 
     /// How soon the next scan is needed.
     private(set) var pause = DocumentLimits.idlePause
-    var question: Question?
+    private(set) var question: Question?
     /// The request to the daemon whose answer the document is waiting for.
-    var request: Request?
+    private(set) var request: Request?
     private var effects: [Effect] = []
 
     init(article: String, setup: Document.Setup) {
@@ -68,6 +69,27 @@ struct TrackedFile: Sendable {
         }
         return nil
     }
+
+    mutating func advanceClock(to time: ClockReading) { now = time }
+
+    /// Takes the status that comes with a program's event, between two scans.
+    mutating func update(_ signs: FileSigns?) { self.signs = signs }
+
+    /// Takes the lock from the daemon's answer to a claim, before its event arrives.
+    mutating func update(_ lock: Lock) { newsroom.lock = lock }
+
+    /// Sets the state against which the next change of the file is detected.
+    mutating func setKnown(_ stamp: FileStamp?, content: FileContent?) {
+        self.stamp = stamp
+        self.content = content
+    }
+
+    mutating func forgetWriteTime() { written = nil }
+
+    /// Resumes the steps after a result that the role has handled itself.
+    mutating func endQuestion() { question = nil }
+
+    mutating func endRequest() { request = nil }
 
     // MARK: The file and the lock
 

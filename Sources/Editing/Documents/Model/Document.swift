@@ -87,7 +87,7 @@ package struct Document: Sendable {
             effects = buffer.reduce(observation, at: time)
             state = buffer.isFinished ? .noBuffer(buffer.file) : .buffer(buffer)
         case .noBuffer(var file):
-            file.now = time
+            file.advanceClock(to: time)
             file.apply(observation)
             effects = file.takeEffects()
             state = .noBuffer(file)

@@ -16,7 +16,7 @@ protocol DocumentRole: Sendable {
 
 extension DocumentRole {
     mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
-        file.now = time
+        file.advanceClock(to: time)
         apply(observation)
         if file.question == nil { advance() }
         return file.takeEffects()

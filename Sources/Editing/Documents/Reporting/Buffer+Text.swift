@@ -19,9 +19,9 @@ extension Buffer {
         }
         new.lease = lease.afterOpening(text)
         self = new
-        file.written = nil
-        file.claim.setNeeded(isDirty)
-        file.claim.end(.lost)
+        file.forgetWriteTime()
+        file.setClaimNeeded(isDirty)
+        file.setLockLost(false)
     }
 
     /// The hash of the file's text; nil if it cannot be compared with a buffer's.
@@ -49,11 +49,11 @@ extension Buffer {
         } else {
             isDirty = text.id == nil || text.id != base.text
         }
-        file.claim.setNeeded(isDirty || file.claim.save != nil)
-        if isDirty, !wasDirty { file.claim.request() }
+        file.setClaimNeeded(isDirty || file.claim.save != nil)
+        if isDirty, !wasDirty { file.requestClaim() }
         guard !isDirty else { return }
         if base.revision == revision, file.othersSave(of: revision) != nil { endangered = nil }
-        if wasDirty || oldBase != base.revision { file.claim.end(.lost) }
+        if wasDirty || oldBase != base.revision { file.setLockLost(false) }
     }
 
     /// Handles a reload, which never counts as an edit.
@@ -65,8 +65,8 @@ extension Buffer {
         if isOutdated { base.revision = loaded }
         formerBase = nil
         endangered = nil
-        file.claim.setNeeded(file.claim.save != nil)
-        file.claim.end(.lost)
+        file.setClaimNeeded(file.claim.save != nil)
+        file.setLockLost(false)
     }
 
     mutating func followFile() {
@@ -119,7 +119,7 @@ extension Buffer {
         let isNew = savedBase != content.revision && file.lastSave?.revision != content.revision
         let isWrittenUnderClaim = file.claim.isHeld && isRecent(file.written)
         guard isNew || isWrittenUnderClaim else {
-            return file.claim.setNeeded(file.claim.save != nil)
+            return file.setClaimNeeded(file.claim.save != nil)
         }
         if let replaced, replaced.revision != knownBase {
             file.reportStaleSave(over: replaced, from: knownBase)

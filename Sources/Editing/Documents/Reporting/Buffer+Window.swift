@@ -84,7 +84,7 @@ extension Buffer {
         case .modified(let isModified): modify(&window, isModified)
         case .willSave:
             window.saving = .asked(since: now.monotonic)
-            if refusal == nil { file.claim.request() }
+            if refusal == nil { file.requestClaim() }
         case .saved(let isWritten):
             if isWritten { recordSave(of: &window, from: base.revision) }
             if isWritten || window.saving == .permitted { window.saving = .idle }
@@ -93,7 +93,7 @@ extension Buffer {
             recordSave(of: &window, from: nil)
         case .yielded(let result):
             window.yield = .answered(result, at: now.monotonic)
-            file.claim.owesYieldAnswer = file.claim.isHeld && isDirty
+            file.setOwesYieldAnswer(file.claim.isHeld && isDirty)
         }
         self.window = window
     }
@@ -109,17 +109,17 @@ extension Buffer {
 
     private mutating func modify(_ window: inout Window, _ isModified: Bool) {
         if isModified {
-            if !isDirty { file.claim.request() }
+            if !isDirty { file.requestClaim() }
             // The text saved or copied for the hand-over lacks this edit, so yield again.
             if case .answered = window.yield, file.claim.isHeld { window.yield = .none }
         } else {
-            file.claim.end(.lost)
+            file.setLockLost(false)
             if case .answered(let result, _) = window.yield, result != .saved {
                 window.yield = .none
             }
         }
         isDirty = isModified
-        file.claim.setNeeded(isModified || file.claim.save != nil)
+        file.setClaimNeeded(isModified || file.claim.save != nil)
     }
 
     mutating func recordSave(of window: inout Window, from savedBase: String?) {

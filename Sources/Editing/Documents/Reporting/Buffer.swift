@@ -75,7 +75,7 @@ package struct Buffer: DocumentRole {
 
     mutating func apply(_ observation: Observation) {
         if case .buffer(let event, let new, let signs) = observation {
-            file.signs = signs
+            file.update(signs)
             text = new
             due = event
         }
@@ -89,7 +89,7 @@ package struct Buffer: DocumentRole {
         case .yield(let heir):
             // Byline cannot make this program save, so it keeps the unsaved text and warns the
             // editor.
-            file.claim.owesYieldAnswer = true
+            file.setOwesYieldAnswer(true)
             if keepUnsavedText() { file.alert(.yielding(to: heir)) }
         case .lapsed: lose(because: "it ended while the daemon was not running")
         case .lost(let cause): lose(because: cause)
@@ -99,7 +99,7 @@ package struct Buffer: DocumentRole {
 
     private mutating func lose(because cause: String) {
         let isCleanWindow = window != nil && !isDirty
-        if isCleanWindow { file.claim.end(.lost) } else { file.claim.markLost() }
+        file.setLockLost(!isCleanWindow)
         keepUnsavedText()
         file.alert(.lost(cause: cause))
     }
@@ -162,7 +162,7 @@ package struct Buffer: DocumentRole {
 
     /// Ends the session. The lock stays if another program has the article open.
     private mutating func finish(closedAt time: Duration, isDiscarded: Bool) {
-        file.claim.setNeeded(false)
+        file.setClaimNeeded(false)
         if isDiscarded { isDirty = false }
         // The editor may have saved and quit before the claim was made or acknowledged.
         if file.claim.save != nil, newsroom.obstacle == nil, age(of: time) < DocumentLimits.lastSave

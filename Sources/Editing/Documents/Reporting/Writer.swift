@@ -45,13 +45,13 @@ struct Writer: DocumentRole {
     mutating func apply(_ observation: Observation) {
         switch observation {
         case .writer(let event, let signs):
-            file.signs = signs
-            file.history.isCurrent = false
+            file.update(signs)
+            file.invalidateHistory()
             due = event
             hasRead = false
             check = nil
         case .checked(let outcome):
-            file.request = nil
+            file.endRequest()
             check = outcome
         default: file.apply(observation)
         }
@@ -74,7 +74,7 @@ struct Writer: DocumentRole {
         case .saved:
             file.keep(file.content, because: .saved)
             takeCopy()
-            file.history.restart = nil
+            file.forgetRestart()
         case .commandStarts:
             file.keep(file.content, because: .opened)
             takeCopy()
@@ -93,8 +93,7 @@ struct Writer: DocumentRole {
 
     private mutating func read(for event: WriterEvent) -> Progress {
         guard !exchange(&hasRead, with: true) else { return .done }
-        file.stamp = file.signs?.stamp
-        file.content = nil
+        file.setKnown(file.signs?.stamp, content: nil)
         let isIdle =
             switch event {
             case .claimed, .asksToWrite, .hookAsks, .inherits: false

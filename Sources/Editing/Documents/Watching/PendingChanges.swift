@@ -54,7 +54,7 @@ extension Watcher {
         } else {
             // The content is unchanged, so update only the metadata. A save may still be in
             // progress.
-            file.stamp = content.stamp
+            file.setKnown(content.stamp, content: file.content)
             writes.conclude()
         }
     }
@@ -80,8 +80,7 @@ extension Watcher {
             $0.resetSignsOfSave(
                 new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
-        file.stamp = writes.change?.stamp
-        file.content = new
+        file.setKnown(writes.change?.stamp, content: new)
         writes.conclude()
         // The file exists again, so a later deletion or rename must be reported again.
         if file.stamp != nil { notices.forget(.change(ChangeNotice.nothing)) }

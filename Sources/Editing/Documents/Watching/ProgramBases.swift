@@ -13,8 +13,7 @@ extension Watcher {
         guard hasFirstText,
             let index = own.programs.firstIndex(where: \.signs.hasWritten)
         else { return }
-        file.stamp = nil
-        file.content = nil
+        file.setKnown(nil, content: nil)
         writes.judgeFirstText()
         own[index].beginSaveAs()
     }
@@ -61,10 +60,7 @@ extension Watcher {
         guard let revision, let last = file.lastSave, last.revision != revision,
             file.history.records?.lock == nil, file.history.records?.revert == file.stamp
         else { return .done }
-        file.history.restart = nil
-        file.queueSave(
-            of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
-        file.claim.save?.isRevert = true
+        file.queueRevert(to: revision, from: last.revision)
         file.scanAgain(within: DocumentLimits.busyPause)
         return .done
     }

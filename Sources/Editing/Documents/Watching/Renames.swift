@@ -127,7 +127,7 @@ extension Watcher {
         }
         guard let former = transfer.formerArticle, former != file.article else { return }
         own.mirror(former)
-        file.claim.request()
+        file.requestClaim()
     }
 
     /// Warns the editor if her save has recreated a renamed file under its old name.

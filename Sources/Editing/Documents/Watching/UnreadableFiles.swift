@@ -115,7 +115,7 @@ extension Watcher {
     mutating func acceptPredecessorsSave() {
         guard !file.isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
         if signs.stamp?.size != file.stamp?.size { markUnreadWrite(isMissed: true) }
-        file.stamp = signs.stamp
+        file.setKnown(signs.stamp, content: file.content)
         writes.skipChange(at: now.monotonic)
     }
 

@@ -105,7 +105,7 @@ extension Watcher {
         }
         guard !isMine else { return file.emit(.unblockSave(program: program.id)) }
         // The file is unchanged and the colleague has released it, so claim it to unblock saving.
-        file.claim.setNeeded(true)
+        file.setClaimNeeded(true)
         file.scanAgain(within: DocumentLimits.busyPause)
     }
 

@@ -65,16 +65,16 @@ struct Watcher: DocumentRole {
         case .received(let transfer): receive(transfer)
         case .unwatched: phase = .abandoned
         case .read(let content) where file.question == .change:
-            file.question = nil
+            file.endQuestion()
             attachToPendingChange(content)
         case .read(let content) where file.question == .lastSave:
-            file.question = nil
+            file.endQuestion()
             keepAndQueueLastSave(content)
         case .foundName(let name):
-            file.question = nil
+            file.endQuestion()
             writes.updateChange(newName: name)
         case .askedGit(let isCommitted):
-            file.question = nil
+            file.endQuestion()
             writes.updateChange(isCheckout: isCommitted)
         default: if let change = file.apply(observation) { react(to: change) }
         }
@@ -142,13 +142,13 @@ struct Watcher: DocumentRole {
     private mutating func takePrograms() {
         for index in own.programs.indices {
             if own[index].takeFirstChange() {
-                file.claim.request()
+                file.requestClaim()
                 if newsroom.obstacle != nil { notices.schedule(.holder) }
             }
             guard own[index].takeOpening() else { continue }
             own[index].findBase(at: file.signs?.stamp, file)
             file.keep(file.content, because: .opened)
-            file.claim.request()
+            file.requestClaim()
             notices.schedule(.holder, .staleCopy)
         }
         own.advance()

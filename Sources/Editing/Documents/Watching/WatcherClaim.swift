@@ -37,7 +37,7 @@ extension Watcher {
         if newsroom.colleaguesLock != nil, !file.claim.isHeld {
             watchedLock.markOpenWithoutLock()
             // An editor who is only reading must not get the lock when the colleague releases it.
-            if demand.changes != .unsaved { file.claim.setNeeded(false) }
+            if demand.changes != .unsaved { file.setClaimNeeded(false) }
         }
         watchedLock.restartReservation()
         guard file.hold(demand) == .done else { return .waiting }
@@ -58,8 +58,8 @@ extension Watcher {
 
     /// Ends the session once no program, place in line or button needs it.
     private mutating func endIdleSession() -> Progress {
-        file.claim.setNeeded(false)
-        file.claim.failure = nil
+        file.setClaimNeeded(false)
+        file.forgetClaimFailure()
         notices.forget(.failingClaim)
         guard file.claim.session != .none else { return .done }
         if !file.claim.isHeld,

@@ -23,4 +23,14 @@ import Testing
         for await step in steps.prefix(3) { order.append(step) }
         #expect(order == ["task", "busy link", "other link"])
     }
+
+    @Test(arguments: [(0, 10), (1, 13), (4, nil)] as [(Int64, Int?)])
+    func `links pause only if their events follow closely`(gap: Int64, pausing event: Int?) {
+        var pause = LinkPause()
+        let first = (1...1_000).first { number in
+            let start = NIODeadline.uptimeNanoseconds(0) + .milliseconds(Int64(number) * (1 + gap))
+            return pause.countWork(from: start, to: start + .milliseconds(1))
+        }
+        #expect(first == event)
+    }
 }

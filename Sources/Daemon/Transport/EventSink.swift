@@ -10,11 +10,7 @@ final class EventSink: Sendable {
     private struct Owner {
         var handler: ((TransportEvent) -> Void)?
         var callDepth = 0
-        /// The time spent on the links' events since their last pause.
-        var linkWork = TimeAmount.zero
-        /// The callbacks that resume the paused links.
-        var pausedLinks: [() -> Void] = []
-        var endOfPause: Scheduled<Void>?
+        var pause = LinkPause()
     }
 
     private let eventLoop: any EventLoop
@@ -44,31 +40,19 @@ final class EventSink: Sendable {
     }
 
     /// Queues `event` behind the events queued earlier, and calls `taken` on the owner's loop after
-    /// the owner has handled it.
-    ///
-    /// An event loop reads its sockets only when it has no task, and two busy links always leave it
-    /// one. All links therefore pause together after some work, because requests and beacons would
-    /// otherwise wait for them.
+    /// the owner has handled it. During a ``LinkPause``, that call waits for the pause's end.
     func enqueue(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
         eventLoop.execute { [self] in
             let start = eventLoop.now
             deliver(event)
             // After a stop, the loop that `taken` continues on may have shut down.
             guard owner.value.handler != nil else { return }
-            owner.value.linkWork += eventLoop.now - start
-            guard owner.value.linkWork >= TransportLimits.linkWorkAtOnce else { return taken() }
-            owner.value.pausedLinks.append(taken)
-            // The pause counts from the last event that was already queued.
-            owner.value.endOfPause?.cancel()
-            owner.value.endOfPause = eventLoop.scheduleTask(in: TransportLimits.linkPause) {
-                self.resumeLinks()
+            guard owner.value.pause.countWork(from: start, to: eventLoop.now) else { return taken() }
+            let end = eventLoop.scheduleTask(in: TransportLimits.linkPause) {
+                for resume in self.owner.value.pause.finish() { resume() }
             }
+            owner.value.pause.add(resuming: taken, until: end)
         }
-    }
-
-    private func resumeLinks() {
-        owner.value.linkWork = .zero
-        for taken in exchange(&owner.value.pausedLinks, with: []) { taken() }
     }
 
     func drop(_ drop: TransportDrop) {
@@ -83,7 +67,7 @@ final class EventSink: Sendable {
     /// Stops delivering events permanently.
     func stopDelivering() {
         owner.value.handler = nil
-        owner.value.pausedLinks = []
+        _ = owner.value.pause.finish()
     }
 
     private func deliver(_ event: TransportEvent) {

@@ -43,6 +43,9 @@ public enum TransportLimits {
     /// The time that the owner may spend on the events of all links before the links pause, which
     /// is enough for about 30 claims.
     static let linkWorkAtOnce: TimeAmount = .milliseconds(10)
+    /// That work decays by the time between two events, divided by this number. So links that use
+    /// less than a fifth of the loop's time never pause.
+    static let linkWorkDecayDivisor: Int64 = 4
     /// How long the links pause, so that the owner's loop can finish its other tasks and read its
     /// sockets.
     static let linkPause: TimeAmount = .milliseconds(2)

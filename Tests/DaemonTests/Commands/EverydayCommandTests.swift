@@ -44,6 +44,9 @@ import Testing
         let lock = try #require(try claim.decoded(LockAnswer.self).lock)
         #expect(Array(lock.article.utf8) == Array("\u{E9}".utf8))
         #expect([lock.desk, lock.title, lock.note] == ["d", "t", "n"])
+        let again = try await ada.command("claim", "\u{E9}", "--json")
+        #expect(again.status == 0)
+        #expect(try again.decoded(LockAnswer.self).lock?.token == lock.token)
         let release = try await ada.command("release", "\u{E9}")
         #expect(release.status == 0)
         #expect(release.output == "You released \u{E9}; it is free.\n")
@@ -55,6 +58,10 @@ import Testing
         let refused = try await ada.command("claim", "mayor", "--json")
         #expect(refused.status == 3)
         #expect(try refused.decoded(LockAnswer.self).outcome == .refused)
+        #expect(try refused.decoded(LockAnswer.self).lock?.holder.editor == "Grace")
+        let unclaimed = try await ada.command("release", "never claimed", "--json")
+        #expect(unclaimed.status == 3)
+        #expect(try unclaimed.decoded(LockAnswer.self).outcome == .free)
     }
 
     @Test func `answer takes exactly one of --give, --decline and --in`() async throws {

@@ -90,11 +90,24 @@ import Testing
 
     @Test(arguments: ["", "a\nb", "a\u{7F}", String(repeating: "a", count: 257)])
     func `a bad article id exits with 64`(article: String) async throws {
-        for command in ["claim", "release"] {
+        for command in ["claim", "release", "take"] {
             let result = try await Command.run([command, article], home: "/nowhere")
             #expect(result.status == 64)
             #expect(result.errors.contains("article id"))
         }
+    }
+
+    @Test(arguments: [String(repeating: "a", count: 256), "straße/50% & more?"])
+    func `a long or unusual article id is accepted`(article: String) async throws {
+        let (ada, _) = try await TestOffice.pair()
+        let claim = try await ada.command("claim", article, "--json")
+        #expect(try claim.decoded(LockAnswer.self).lock?.article == article)
+    }
+
+    @Test(arguments: ["--no-such-flag", "claim", "join"])
+    func `an unknown option or a missing argument exits with 64`(word: String) async throws {
+        let result = try await Command.run([word], home: "/nowhere")
+        #expect(result.status == 64 && !result.errors.isEmpty)
     }
 
     @Test func `bytes that are not UTF-8 exit with 64 and name the argument`() async throws {

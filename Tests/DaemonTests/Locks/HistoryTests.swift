@@ -81,6 +81,7 @@ extension PastTenure.Change {
         }
         let past = try await ada.json("history --at '2020-01-01 15:00'", as: History.self)
         #expect(past.tenures.isEmpty && past.begins != nil)
+        #expect(try await ada.history("--until 2020-01-01").isEmpty)
         #expect(try await ada.byline("history story --csv").ranges(of: "\r\n").count == 3)
         try await ada.byline("history --editor Eve", exits: 1, saying: "Ada, Grace")
         try await ada.byline("history --desk sport", exits: 1, saying: "politics, sports")

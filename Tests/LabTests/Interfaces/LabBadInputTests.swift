@@ -4,28 +4,6 @@ import Testing
 
 extension LabSuite {
     @Suite struct BadInput {
-        @Test("an article id of 0 or 257 bytes, with a newline, or not UTF-8 is a usage error")
-        func articleIDs() async throws {
-            try await Lab.withNewsroom(of: ["Ada"]) { lab in
-                let before = try lab[1].status().stateDigest
-                for article in ["", String(repeating: "a", count: 257), "a\nb", "a\u{7f}"] {
-                    for command in ["claim", "release", "take"] {
-                        let outcome = try lab[1].byline(command, article)
-                        #expect(
-                            outcome.status == 64,
-                            "\(command) \(article.debugDescription): \(outcome)")
-                        #expect(!outcome.errors.isEmpty)
-                    }
-                }
-                let notText = try lab[1].run("bash", "-c", #"byline claim $'caf\xe9'"#)
-                #expect(notText.status == 64, "\(notText)")
-                #expect(try lab[1].locks().isEmpty)
-                #expect(try lab[1].status().stateDigest == before)
-                #expect(try lab[1].claim(String(repeating: "a", count: 256)).outcome == "held")
-                #expect(try lab[1].claim("straße/50% & more?").outcome == "held")
-            }
-        }
-
         @Test("a home that is not writable, or too long for a socket, is a clear error")
         func badHome() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in

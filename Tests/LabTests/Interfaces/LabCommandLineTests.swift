@@ -4,62 +4,6 @@ import Testing
 
 extension LabSuite {
     @Suite struct CommandLine {
-        @Test("without a daemon, commands exit with 5 and explain how to start one")
-        func noDaemon() async throws {
-            try await Lab.with(hosts: 1) { lab in
-                for question in [["who"], ["locks"], ["status"], ["claim", "a"], ["watch"]] {
-                    let outcome = try Command.lab(lab.name, ["exec", "1", "byline"] + question)
-                    #expect(outcome.status == 5, "\(question): \(outcome)")
-                    #expect(outcome.errors.contains("bylined"), "\(question): \(outcome)")
-                }
-            }
-        }
-
-        @Test("a usage error exits with 64")
-        func wrongUsage() async throws {
-            try await Lab.with(hosts: 1) { lab in
-                for wrong in [["--no-such-flag"], ["claim"], ["no-such-command"], ["join"]] {
-                    let outcome = try Command.lab(lab.name, ["exec", "1", "byline"] + wrong)
-                    #expect(outcome.status == 64, "\(wrong): \(outcome)")
-                    #expect(!outcome.errors.isEmpty)
-                }
-                #expect(try await lab[1].startInVain("--no-such-flag").status == 64)
-            }
-        }
-
-        @Test("exit codes report the outcome of a claim and a release")
-        func exitCodes() async throws {
-            try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
-                let first = try lab[1].succeed("claim", "a", "--json").decoded(as: LockAnswer.self)
-                let again = try lab[1].succeed("claim", "a", "--json").decoded(as: LockAnswer.self)
-                #expect(first.outcome == "held" && again.outcome == "held")
-                #expect(
-                    first.lock?.token == again.lock?.token, "claiming what I hold changes nothing")
-                _ = try await lab.agreeOnLock(of: "a", within: .promptly)
-
-                try expect(lab[2], "claim", "a", exit: 3, outcome: "refused", holder: "Ada")
-                try expect(lab[2], "release", "a", exit: 3, outcome: "refused", holder: "Ada")
-                try expect(
-                    lab[2], "release", "never claimed", exit: 3, outcome: "free", holder: nil)
-                try expect(lab[1], "release", "a", exit: 0, outcome: "released", holder: nil)
-                try await eventually("it is free for Grace", within: .promptly) {
-                    try lab[2].lock("a") == nil
-                }
-                try expect(lab[2], "claim", "a", exit: 0, outcome: "held", holder: "Grace")
-            }
-        }
-
-        private func expect(
-            _ host: Host, _ command: String, _ article: String, exit status: Int32, outcome: String,
-            holder: String?
-        ) throws {
-            let said = try host.byline(command, article, "--json")
-            let answer: LockAnswer = try said.decoded()
-            #expect(said.status == status, "\(command) \(article): \(said)")
-            #expect(answer.outcome == outcome)
-            #expect(answer.lock?.holder.editor == holder)
-        }
-
         @Test("init, invite, join and members work as documented")
         func founding() async throws {
             try await Lab.with(hosts: 2) { lab in
@@ -68,6 +12,7 @@ extension LabSuite {
                         .contains("bylined"))
                 #expect(try lab[1].byline("init", "Again", "--name", "Ada").status != 0)
                 #expect(try lab[1].byline("invite").status == 5)
+                #expect(try await lab[1].startInVain("--no-such-flag").status == 64)
                 try await lab[1].start()
                 let code = try lab[1].succeed("invite").lastWord
                 try lab[2].succeed("join", code, "--name", "Grace")

@@ -76,10 +76,10 @@ import Testing
         case .given(_, by: .some)?:
             return (.given(claim, by: nil), "you waited for budget, and it is your turn")
         case .given?:
-            let wish = WaitEntry(
+            let waitRequest = WaitEntry(
                 article: article, lamport: claim.id.lamport, member: claim.member, ask: ask)
             return (
-                .asked(wish),
+                .asked(waitRequest),
                 "\(holder) asks you for budget, \"deadline\"; if you stay idle and don't answer "
                     + "within 10 min, the lock passes to them"
             )

@@ -147,7 +147,9 @@ import Wire
     }
 
     private func questions(_ pair: Pair) -> [WaitEntry] {
-        pair.told[0].compactMap { if case .asked(let wish) = $0 { wish } else { nil } }
+        pair.told[0].compactMap {
+            if case .asked(let waitRequest) = $0 { waitRequest } else { nil }
+        }
     }
 
     @Test
@@ -182,11 +184,12 @@ import Wire
         let message = try Text("please", limit: NewsroomLimits.messageBytes)
         var pair = asked(message)
         #expect(pair.asker.state.locking.allOpenAsks.isEmpty, "it is not the asker's to answer")
-        let wish = try #require(pair.holder.state.locking.allOpenAsks.first)
-        #expect(wish.ask?.message == message && pair.holder.state.locking.allOpenAsks.count == 1)
-        #expect(pair.holder.state.locking.timeLeft(for: wish) == .seconds(130))
+        let waitRequest = try #require(pair.holder.state.locking.allOpenAsks.first)
+        #expect(
+            waitRequest.ask?.message == message && pair.holder.state.locking.allOpenAsks.count == 1)
+        #expect(pair.holder.state.locking.timeLeft(for: waitRequest) == .seconds(130))
         pair.pass(from: 3_200, until: 4_400)
-        #expect(pair.holder.state.locking.timeLeft(for: wish) == .milliseconds(128_600))
+        #expect(pair.holder.state.locking.timeLeft(for: waitRequest) == .milliseconds(128_600))
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 4_500)
         #expect(pair.holder.state.locking.allOpenAsks.isEmpty)
     }
@@ -207,8 +210,10 @@ import Wire
         throws
     {
         var pair = asked(within: .seconds(1))
-        let wish = try #require(pair.holder.state.locking.allOpenAsks.first)
-        #expect(pair.holder.state.locking.timeLeft(for: wish) == NewsroomLimits.minimumAskTimeout)
+        let waitRequest = try #require(pair.holder.state.locking.allOpenAsks.first)
+        #expect(
+            pair.holder.state.locking.timeLeft(for: waitRequest) == NewsroomLimits.minimumAskTimeout
+        )
         pair.pass(from: 3_200, until: 32_800)
         #expect(isHolder(0, pair) && words(pair).isEmpty)
         pair.pass(from: 33_000, until: 34_000)

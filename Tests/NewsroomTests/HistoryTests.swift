@@ -90,19 +90,20 @@ private func end(
     @Test func `a release with an offer is recorded as a gift, even if nobody accepts it`() {
         var pen = Pen()
         let first = pen.claim(0, stamp: 5, term: 1, since: 100)
-        let heir = pen.founding.identities[1].member
+        let recipient = pen.founding.identities[1].member
         let second = pen.claim(2, stamp: 20, term: 2, naming: [first], since: 900)
         pen.write(first, learned: 101)
-        pen.write(first, .released, at: 7, leftTo: Offer(to: heir, wish: nil), learned: 201)
+        pen.write(
+            first, .released, at: 7, leftTo: Offer(to: recipient, waitRequest: nil), learned: 201)
         // Nobody claimed the gift, so it was withdrawn.
         pen.write(first, .released, at: 9, learned: 501)
         pen.write(second, learned: 901)
         let wanted = PastTenure.End(
             .given, by: nil, at: WallTime(millisecondsSinceEpoch: 201),
-            learned: WallTime(millisecondsSinceEpoch: 201), heir: heir)
+            learned: WallTime(millisecondsSinceEpoch: 201), recipient: recipient)
         #expect(pen.tenures().map(\.end) == [wanted, nil])
         let others = History.tenures(of: pen.entries.reversed(), under: LockPolicy.advisory.rules)
-        #expect(others.map(\.end?.way) == [.given, nil] && others[0].end?.heir == heir)
+        #expect(others.map(\.end?.way) == [.given, nil] && others[0].end?.recipient == recipient)
     }
 
     @Test func `a saved revision is shown only for the tenure that saved it`() throws {

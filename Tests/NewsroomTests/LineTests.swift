@@ -85,10 +85,10 @@ import Wire
         entry(place, .presence(Presence(base: Version(1))), .presence, version: 1, stamp: 2)
     }
 
-    private func wish(_ place: Int, stamp: UInt64, version: UInt64 = 2) -> NewsroomEntry {
-        let wish = WaitEntry(
+    private func waitRequest(_ place: Int, stamp: UInt64, version: UInt64 = 2) -> NewsroomEntry {
+        let waitRequest = WaitEntry(
             article: article, lamport: LamportStamp(clamping: stamp), member: member(place))
-        return entry(place, .wish(wish), .wish(article), version: version, stamp: stamp)
+        return entry(place, .wish(waitRequest), .wish(article), version: version, stamp: stamp)
     }
 
     private func claim(
@@ -125,8 +125,9 @@ import Wire
     @Test(.long)
     func `the line is the same in whatever order its entries arrive`() throws {
         let entries = [
-            wish(1, stamp: 30), wish(2, stamp: 20), wish(3, stamp: 20),
-            wish(4, stamp: 5), entry(4, .withdrawnWish, .wish(article), version: 3, stamp: 40),
+            waitRequest(1, stamp: 30), waitRequest(2, stamp: 20), waitRequest(3, stamp: 20),
+            waitRequest(4, stamp: 5),
+            entry(4, .withdrawnWish, .wish(article), version: 3, stamp: 40),
         ]
         let tied = [member(2), member(3)].sorted()
         for order in permutations(of: entries) {
@@ -153,16 +154,16 @@ import Wire
     @Test func `a release reserves the article for the first in line, but allows a take-over`() {
         hear((1..<LineTests.members).map(presence), at: 10)
         ask(.claim(article, ClaimDetails(), offline: false), at: 20)
-        hear(wish(1, stamp: 30), wish(2, stamp: 25), at: 30)
+        hear(waitRequest(1, stamp: 30), waitRequest(2, stamp: 25), at: 30)
         let released = ask(.release(article), at: 40)
-        let offer = Offer(to: member(2), wish: LamportStamp(clamping: 25))
+        let offer = Offer(to: member(2), waitRequest: LamportStamp(clamping: 25))
         #expect(claims(released).map(\.offer) == [offer])
         #expect(claims(released).allSatisfy { !$0.isHeld })
         #expect(
             announcements(released).contains {
                 if case .offered(_, member(2)) = $0 { true } else { false }
             })
-        #expect(store.state.locking.heir(of: article) == member(2))
+        #expect(store.state.locking.recipient(of: article) == member(2))
         #expect(
             reply(ask(.claim(article, ClaimDetails(), offline: false), at: 50))
                 == .kept(for: member(2)))
@@ -176,19 +177,19 @@ import Wire
     @Test
     func `if its recipient does not claim an article, each in line gets a turn, then anybody`() {
         heldByAnother(at: 10)
-        hear(wish(2, stamp: 20), wish(3, stamp: 30), at: 20)
-        let offer = Offer(to: member(4), wish: nil)
+        hear(waitRequest(2, stamp: 20), waitRequest(3, stamp: 30), at: 20)
+        let offer = Offer(to: member(4), waitRequest: nil)
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 1_000)
         let turn = NewsroomLimits.offerTurn.milliseconds
-        var heirs: [MemberID?] = []
+        var recipients: [MemberID?] = []
         for milliseconds in stride(from: 1_000, through: 1_000 + 3 * turn, by: 200) {
             dispatch(.tick, at: milliseconds)
-            let heir = store.state.locking.heir(of: article)
-            if heirs.last != heir { heirs.append(heir) }
+            let recipient = store.state.locking.recipient(of: article)
+            if recipients.last != recipient { recipients.append(recipient) }
         }
-        #expect(heirs == [member(4), member(2), member(3), nil])
+        #expect(recipients == [member(4), member(2), member(3), nil])
         guard
             case .held? = reply(
                 ask(.claim(article, ClaimDetails(), offline: false), at: 1_100 + 3 * turn))
@@ -200,22 +201,22 @@ import Wire
 
     @Test func `an offer to a member who has left the line passes to the next`() {
         heldByAnother(at: 10)
-        hear(wish(2, stamp: 20), wish(3, stamp: 30), at: 20)
+        hear(waitRequest(2, stamp: 20), waitRequest(3, stamp: 30), at: 20)
         hear(entry(2, .withdrawnWish, .wish(article), version: 3, stamp: 35), at: 30)
-        let offer = Offer(to: member(2), wish: LamportStamp(clamping: 20))
+        let offer = Offer(to: member(2), waitRequest: LamportStamp(clamping: 20))
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 40)
-        #expect(store.state.locking.heir(of: article) == member(3))
+        #expect(store.state.locking.recipient(of: article) == member(3))
     }
 
     @Test func `an offer reserves the article even if the recipient's wait has not arrived`() {
         heldByAnother(at: 10)
-        let offer = Offer(to: member(2), wish: LamportStamp(clamping: 20))
+        let offer = Offer(to: member(2), waitRequest: LamportStamp(clamping: 20))
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 40)
-        #expect(store.state.locking.heir(of: article) == member(2))
+        #expect(store.state.locking.recipient(of: article) == member(2))
         #expect(
             reply(ask(.claim(article, ClaimDetails(), offline: false), at: 50))
                 == .kept(for: member(2)))
@@ -228,15 +229,15 @@ import Wire
             metadata: ClaimMetadata(note: try Text("my turn", limit: NewsroomLimits.noteBytes)))
         let waiting = ask(.wait(article, details, isLasting: false), at: 20)
         #expect(reply(waiting) == .waiting(article, place: 1))
-        let stamp = try #require(store.state.locking.waitQueue.waits[article]?.wish.lamport)
+        let stamp = try #require(store.state.locking.waitQueue.waits[article]?.waitRequest.lamport)
         let again = ask(.wait(article, details, isLasting: false), at: 30)
         #expect(reply(again) == .waiting(article, place: 1))
         #expect(
-            store.state.locking.waitQueue.waits[article]?.wish.lamport == stamp,
+            store.state.locking.waitQueue.waits[article]?.waitRequest.lamport == stamp,
             "its place stays its own")
         #expect(again.count == 1, "nothing to write or to say")
 
-        let offer = Offer(to: member(0), wish: stamp)
+        let offer = Offer(to: member(0), waitRequest: stamp)
         let taken = hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 1_000)
@@ -268,7 +269,7 @@ import Wire
     @Test func `a gift is claimed automatically, and an unclaimed gift is withdrawn`() throws {
         store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
-        let offer = Offer(to: member(0), wish: nil)
+        let offer = Offer(to: member(0), waitRequest: nil)
         let taken = hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 1_000)
@@ -284,14 +285,14 @@ import Wire
             digestHint: 0)
         dispatch(.message(LinkID(1), .hello(hello)), at: 1_020)
         let given = ask(.give(article, member(1)), at: 1_030)
-        #expect(claims(given).map(\.offer) == [Offer(to: member(1), wish: nil)])
-        #expect(store.state.locking.heir(of: article) == member(1))
+        #expect(claims(given).map(\.offer) == [Offer(to: member(1), waitRequest: nil)])
+        #expect(store.state.locking.recipient(of: article) == member(1))
         var last: [Claim] = []
         for milliseconds in stride(from: Int64(1_200), through: 21_200, by: 200) {
             last += claims(dispatch(.tick, at: milliseconds))
         }
         #expect(last.map(\.offer) == [nil] && last.allSatisfy { !$0.isHeld })
-        #expect(store.state.locking.heir(of: article) == nil)
+        #expect(store.state.locking.recipient(of: article) == nil)
     }
 
     @Test func `waiting for more articles than allowed is refused, and nothing is sent`() throws {

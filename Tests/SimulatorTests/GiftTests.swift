@@ -63,7 +63,7 @@ import Wire
     /// Signs gifts of these articles with a member's key, ignoring the limit that an honest daemon
     /// applies.
     private func shower(
-        _ cluster: Cluster, _ heir: Int, by giver: Node, _ articles: ArraySlice<ArticleID>,
+        _ cluster: Cluster, _ recipient: Int, by giver: Node, _ articles: ArraySlice<ArticleID>,
         from clock: LamportStamp
     ) {
         let instance = Instance(start: clock, nonce: 1)
@@ -75,13 +75,13 @@ import Wire
             let claim = Claim(
                 article: article, id: StampID(lamport: stamp, member: giver.member),
                 term: Term(clamping: 1), status: .released,
-                offer: Offer(to: cluster[heir].member, wish: nil))
+                offer: Offer(to: cluster[recipient].member, waitRequest: nil))
             return giver.signer.sign(
                 .claim(claim), key: .claim(article), instance: instance,
                 version: Version(UInt64(place) + 2), lamport: stamp)
         }
         let endpoint = Endpoint(host: "10.9.9.9", port: 9)
-        cluster.dispatch(.datagram(.entries([base] + gifts), from: endpoint), to: heir)
+        cluster.dispatch(.datagram(.entries([base] + gifts), from: endpoint), to: recipient)
         cluster.run(.seconds(40))
     }
 

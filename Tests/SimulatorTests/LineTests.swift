@@ -139,11 +139,11 @@ import Wire
         cluster[0].release(article)
         cluster.run(.seconds(10))
         #expect(holder(cluster[0]) == nil)
-        guard case .kept(let heir)? = cluster[3].claim(article) else {
+        guard case .kept(let recipient)? = cluster[3].claim(article) else {
             Issue.record("not kept")
             return
         }
-        #expect(heir == cluster[1].member)
+        #expect(recipient == cluster[1].member)
         cluster.run(.seconds(12))
         #expect(holder(cluster[0]) == cluster[2].member)
         cluster.heal()

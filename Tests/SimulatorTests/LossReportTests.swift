@@ -42,9 +42,10 @@ import Wire
         cluster.run(.seconds(124))
         let holder = cluster[1]
         let held = try #require(holder.lock(article)?.claim)
-        let wish = try #require(holder.state.locking.openAsks(about: article).first)
+        let waitRequest = try #require(holder.state.locking.openAsks(about: article).first)
         let due =
-            holder.state.now.monotonic + (try #require(holder.state.locking.timeLeft(for: wish)))
+            holder.state.now.monotonic
+            + (try #require(holder.state.locking.timeLeft(for: waitRequest)))
         // The rival arrives after the ask has timed out, and before the next tick.
         cluster.run(due - holder.host.clock.time(at: cluster.simulation.now).monotonic)
         cluster.run(.milliseconds(1))

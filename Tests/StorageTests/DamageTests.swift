@@ -18,9 +18,9 @@ import Wire
         for stamp in UInt64(1)...24 {
             let claim = try claim("article \(stamp)", stamp: stamp, by: home.member)
             records.append(.ownClaim(claim, written: .unknown))
-            let wish = WaitEntry(
+            let waitRequest = WaitEntry(
                 article: claim.article, lamport: claim.id.lamport, member: home.member)
-            records.append(.ownWish(Wait(wish: wish, session: nil, isLasting: true)))
+            records.append(.ownWish(Wait(waitRequest: waitRequest, session: nil, isLasting: true)))
             let answer = Answer(
                 article: claim.article, asker: home.member, ask: claim.id.lamport, word: .busy,
                 message: nil)

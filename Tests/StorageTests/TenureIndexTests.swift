@@ -53,7 +53,8 @@ import Wire
                             winnerSince: before?.since)
                     }
                     claim.handoverNote = pick(2) == 0 ? try Text("note", limit: 9) : nil
-                    claim.offer = pick(3) == 0 ? Offer(to: editors[pick(3)].member, wish: nil) : nil
+                    claim.offer =
+                        pick(3) == 0 ? Offer(to: editors[pick(3)].member, waitRequest: nil) : nil
                 }
                 let stamp = 10 * step + stage * pick(60)
                 let entry = Signer(identity: editor, newsroom: home.founded.newsroom).sign(

@@ -79,7 +79,8 @@ struct House {
             version: Version(version), lamport: LamportStamp(clamping: 9_001))
     }
 
-    func wish(_ article: ArticleID? = nil, by index: Int = 0, at stamp: UInt64 = 8_000) throws
+    func waitRequest(_ article: ArticleID? = nil, by index: Int = 0, at stamp: UInt64 = 8_000)
+        throws
         -> WaitEntry
     {
         WaitEntry(
@@ -106,7 +107,7 @@ struct House {
     }
 
     func entry(
-        _ body: EntryBody, wishing article: ArticleID, version: UInt64 = 1, by index: Int = 0
+        _ body: EntryBody, requesting article: ArticleID, version: UInt64 = 1, by index: Int = 0
     ) -> NewsroomEntry {
         signer(index).sign(
             body, key: .wish(article), instance: instance, version: Version(version),
@@ -216,8 +217,8 @@ struct House {
             .entries([
                 try entry(.action(action()), slot: 999, version: 5),
                 try entry(.expiredAction, slot: 258, version: 6),
-                entry(.wish(try wish()), wishing: article, version: 7),
-                entry(.withdrawnWish, wishing: article, version: 8),
+                entry(.wish(try waitRequest()), requesting: article, version: 7),
+                entry(.withdrawnWish, requesting: article, version: 8),
                 entry(
                     answer(.later(.seconds(600)), message: try Text("soon", limit: 9)), version: 9),
             ]),

@@ -37,7 +37,7 @@ import Testing
             $0.answer = AnswerCodec.field(house.answer(.declined))
             $0.answer.word = .UNRECOGNIZED(9)
         }
-        let wish = try entry(key: Array("w".utf8) + name) {
+        let waitRequest = try entry(key: Array("w".utf8) + name) {
             $0.wish = try Byline_V1_Wish(wireBytes: laterField)
         }
         let action = try entry(key: Array("a".utf8) + [0, 7]) {
@@ -49,7 +49,7 @@ import Testing
             (try entry(key: Array("d".utf8), laterBody), .devices, .unknown),
             (try entry(key: Array("z".utf8), laterBody), .other(Array("z".utf8)), .unknown),
             (try entry(key: Array("a".utf8), laterBody), .other(Array("a".utf8)), .unknown),
-            (wish, .wish(article), .withdrawnWish),
+            (waitRequest, .wish(article), .withdrawnWish),
             (action, .action(try #require(ActionSlot(7))), .expiredAction),
         ]
     }

@@ -20,7 +20,7 @@ struct ProgressCheck {
         let hosts = simulation.newsroomHosts
         guard hosts.count >= 3, ProgressCheck.isWhole(hosts),
             let holder = hosts.randomElement(using: &random),
-            let heir = hosts.filter({ $0 !== holder }).randomElement(using: &random)
+            let recipient = hosts.filter({ $0 !== holder }).randomElement(using: &random)
         else { return }
         simulation.rates.isMulticastOn = false
         simulation.ask(.claim(article, ClaimDetails(), offline: false), holder)
@@ -31,9 +31,9 @@ struct ProgressCheck {
         expectHolder(holder, among: hosts)
         simulation.crash(holder)
         simulation.run(ProgressCheck.orphaned)
-        simulation.ask(.claim(article, ClaimDetails(), offline: false), heir)
+        simulation.ask(.claim(article, ClaimDetails(), offline: false), recipient)
         simulation.run(.seconds(5))
-        expectHolder(heir, among: hosts.filter { $0 !== holder })
+        expectHolder(recipient, among: hosts.filter { $0 !== holder })
     }
 
     /// The time until a lock is orphaned: 5 s until the holder is gone plus 15 s of grace. The

@@ -30,8 +30,8 @@ final class Browser {
             try Self.ask(host, "GET", "/status", Nothing(), for: Ready.self).ready
         }
         let profile = host.directory.appendingPathComponent("browser-\(UUID())")
-        let wish = NewSession(arguments: Self.options + ["--user-data-dir=\(profile.path)"])
-        session = try Self.ask(host, "POST", "/session", wish, for: Started.self).sessionId
+        let request = NewSession(arguments: Self.options + ["--user-data-dir=\(profile.path)"])
+        session = try Self.ask(host, "POST", "/session", request, for: Started.self).sessionId
     }
 
     /// Quits the browser and its driver.

@@ -97,9 +97,9 @@ extension WatchEvent: Codable {
         case .given(let change, let by):
             try Self.encode(change, in: &container)
             try container.encode(by, forKey: .by)
-        case .offered(let change, let heir):
+        case .offered(let change, let recipient):
             try Self.encode(change, in: &container)
-            try container.encode(heir, forKey: .to)
+            try container.encode(recipient, forKey: .to)
         case .asked(let asking), .answered(let asking): try asking.encode(to: encoder)
         case .line(let change):
             try container.encode(change.article, forKey: .article)

@@ -48,11 +48,11 @@ struct GiveCommand: AsyncParsableCommand {
 
     func run() async throws {
         if all {
-            let heir = article
+            let recipient = article
             return try await AllHeldArticles.perform(
                 .give,
                 LockRequest {
-                    $0.to = heir
+                    $0.to = recipient
                     $0.note = note
                 }, through: daemon)
         }

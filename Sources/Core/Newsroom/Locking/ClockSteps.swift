@@ -55,7 +55,7 @@ extension LockLayer {
         own.updateWaiters { waiter in
             if !waiter.isRestored { waiter.deadline = waiter.deadline?.deadline(after: step) }
         }
-        if let ask = own.wish.ask, let deadline = own.askDeadline,
+        if let ask = own.waitRequest.ask, let deadline = own.askDeadline,
             thisRun.contains(deadline.deadline(after: ask.lifetime * -1))
         {
             own.askDeadline = deadline.deadline(after: step)

@@ -16,11 +16,11 @@ extension LockLayer {
     {
         if changed.contains(.status) { indexStatus(of: member) }
         for case .wish(let article) in changed {
-            var wish: WaitEntry?
+            var waitRequest: WaitEntry?
             if case .wish(let held) = log.replica.entry(member, .wish(article))?.payload.body {
-                wish = held
+                waitRequest = held
             }
-            waitQueue.setEntry(wish, of: member, for: article)
+            waitQueue.setEntry(waitRequest, of: member, for: article)
             out.touched.insert(article)
         }
         mutableClaims.index(changed, of: member, &out)

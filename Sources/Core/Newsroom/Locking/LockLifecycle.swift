@@ -30,7 +30,7 @@ extension LockLayer {
         }
         if isOut { out.write(boot.ownClaims.map { .forgetOwnClaim($0.article) }) }
         out.write(
-            boot.waits.map { .forgetOwnWish($0.wish.article) }
+            boot.waits.map { .forgetOwnWish($0.waitRequest.article) }
                 + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
         return isOut ? [] : mutableClaims.expire(kept, absentSince: left, &out)
     }
@@ -122,8 +122,8 @@ extension LockLayer {
             }
         }
         // order-free: the result is a set
-        for (article, wishes) in waitQueue.lines
-        where changes.lapsed.contains(where: { wishes[$0] != nil }) {
+        for (article, waitRequests) in waitQueue.lines
+        where changes.lapsed.contains(where: { waitRequests[$0] != nil }) {
             out.touched.insert(article)
         }
     }

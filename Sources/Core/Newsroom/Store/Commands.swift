@@ -69,8 +69,8 @@ extension NewsroomState {
         case .wait(let article, let details, let isLasting):
             locking.wait(for: article, attributed(details), isLasting: isLasting, &out)
         case .unwait(let article, let session): locking.unwait(article, in: session, &out)
-        case .give(let article, let heir, let note):
-            locking.give(article, to: heir, note: note, &out)
+        case .give(let article, let recipient, let note):
+            locking.give(article, to: recipient, note: note, &out)
         case .ask(let article, let question): locking.ask(article, question, &out)
         case .answer(let article, let asker, let word, let message):
             locking.answer(article, to: asker, word, message, &out)

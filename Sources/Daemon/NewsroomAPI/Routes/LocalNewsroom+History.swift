@@ -166,7 +166,7 @@ struct HistoryAnswer {
                 var shown = BylineClient.PastTenure.End(
                     way: .init(end.way),
                     by: end.by.map { views.holder(of: $0) }
-                        ?? end.heir.map { views.holder($0) },
+                        ?? end.recipient.map { views.holder($0) },
                     at: end.at.map(views.timestamp), learned: end.learned.map(views.timestamp),
                     revision: end.revision?.description)
                 let unknown = Handover(from: claim.id, changes: nil, note: nil)

@@ -35,21 +35,21 @@ extension LocalNewsroom {
     private func give(
         _ article: String, _ request: LockRequest
     ) async throws(APIError) -> LockAnswer {
-        guard let heir = request.to else {
+        guard let recipient = request.to else {
             throw APIError.badRequest("`to` is missing; specify the recipient")
         }
         var answer = try await perform(
             .give(
-                try id(article), try await member(called: heir, as: .recipient),
+                try id(article), try await member(called: recipient, as: .recipient),
                 note: try note(request.note)))
         let others = await node.read { state in
             let people = Views(state: state).people
-            let members = people.passedOver(by: heir.normalFormC).filter { $0 != state.member }
+            let members = people.passedOver(by: recipient.normalFormC).filter { $0 != state.member }
             return Set(members.compactMap(people.editor)).sorted()
         }
         if !others.isEmpty, answer.warning == nil {
             answer.warning =
-                "\"\(heir)\" could also mean \(others.joined(separator: " or ")); to choose such "
+                "\"\(recipient)\" could also mean \(others.joined(separator: " or ")); to choose such "
                 + "a name, type its accents"
         }
         return answer

@@ -163,9 +163,9 @@ extension Views {
             ? "; your unsaved changes are only on this machine" : ""
         switch command {
         case .give, .answer:
-            let heir = next.map { " to \($0)" } ?? ""
+            let recipient = next.map { " to \($0)" } ?? ""
             return LockAnswer(
-                .given, "you gave \(article)\(heir)\(unsaved)", lock: lock, next: next)
+                .given, "you gave \(article)\(recipient)\(unsaved)", lock: lock, next: next)
         default:
             let text =
                 lock.map { "you withdrew your claim of \(article), which \($0.holder) holds" }
@@ -209,16 +209,18 @@ extension Views {
     private func asked(_ claim: Claim) -> LockAnswer {
         let article = claim.article
         let lock = lock(claim)
-        let wish = state.ownWait(for: article)
-        let seconds = wish?.ask.map { Int($0.within.milliseconds / 1_000) }
+        let waitRequest = state.ownWait(for: article)
+        let seconds = waitRequest?.ask.map { Int($0.within.milliseconds / 1_000) }
         let time = seconds.map(Wording.terminal.length(seconds:)) ?? "some time"
-        let outlook = wish.map(self.outlook)
+        let outlook = waitRequest.map(self.outlook)
         var answer = LockAnswer(
             .asked,
             "you asked \(lock.holder) for \(article); they have \(time) to answer; "
                 + Wording.terminal.outlook(forAsker: outlook),
             lock: lock, place: state.locking.place(of: state.member, for: article),
-            question: wish?.ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
+            question: waitRequest?.ask.map {
+                "\(StampID(lamport: $0.lamport, member: state.member))"
+            },
             seconds: seconds)
         answer.ifUnanswered = outlook
         return answer
@@ -290,21 +292,21 @@ extension Views {
             return refusal(
                 .nothingToUndo,
                 "you have not lost \(article) in the last 10 minutes; claim it, or take it over")
-        case .kept(let heir):
-            let heir = holder(heir)
+        case .kept(let recipient):
+            let recipient = holder(recipient)
             let text =
-                "\(article) is reserved for \(heir), who is next in line; wait in line, or "
+                "\(article) is reserved for \(recipient), who is next in line; wait in line, or "
                 + "take it over"
-            return refusal(.keptForOther, text, next: heir)
-        case .absent(let heir):
+            return refusal(.keptForOther, text, next: recipient)
+        case .absent(let recipient):
             return refusal(
                 .absent,
-                "\(holder(heir)) is not here to take \(article); release it, or give it to "
+                "\(holder(recipient)) is not here to take \(article); release it, or give it to "
                     + "someone else")
-        case .enoughGifts(let heir):
+        case .enoughGifts(let recipient):
             return refusal(
                 .absent,
-                "\(holder(heir)) still has \(NewsroomLimits.openGifts) articles from you, "
+                "\(holder(recipient)) still has \(NewsroomLimits.openGifts) articles from you, "
                     + "which is the limit; release \(article), and ask them to claim it")
         case .noMember:
             return refusal(

@@ -23,7 +23,7 @@ extension Views {
             return Event(.refreshed, "the lock of \(claim.article) has new details") {
                 $0.locks = locks(of: claim.article)
             }
-        case .yield(let claim, let heir): return yield(claim, to: heir)
+        case .yield(let claim, let recipient): return yield(claim, to: recipient)
         case .blocked(let claim): return blocked(by: claim)
         case .unverified(let claim): return unverified(claim)
         case .revisionForked(let fork): return notice(of: fork)
@@ -42,12 +42,12 @@ extension Views {
                 "\(holder(of: claim)) took \(claim.article) \(direction(of: claim))"
                 + saying(claim.reason)
             return event(.taken, text, of: claim)
-        case .offered(let claim, let heir):
-            let heir = holder(heir)
-            let text = "\(claim.article) was released, and goes to \(heir)"
-            return event(.offered, text, of: claim) { $0.to = heir }
+        case .offered(let claim, let recipient):
+            let recipient = holder(recipient)
+            let text = "\(claim.article) was released, and goes to \(recipient)"
+            return event(.offered, text, of: claim) { $0.to = recipient }
         case .given(let claim, let giver): return gift(claim, by: giver)
-        case .asked(let wish): return question(wish)
+        case .asked(let waitRequest): return question(waitRequest)
         case .answered(let heard): return answer(heard)
         case .line(let article): return line(article)
         case .lost(let notice): return loss(notice)
@@ -209,35 +209,37 @@ extension Views {
     // MARK: Asks
 
     /// What happens if nobody answers an ask. The asker and the holder are both told this.
-    func outlook(for wish: WaitEntry) -> AskOutlook {
-        guard let claim = state.locking.claims.lock(of: wish.article)?.claim else {
+    func outlook(for waitRequest: WaitEntry) -> AskOutlook {
+        guard let claim = state.locking.claims.lock(of: waitRequest.article)?.claim else {
             return .passesIfIdle
         }
-        if state.locking.yieldsToPerson(wish) { return .passes }
+        if state.locking.yieldsToPerson(waitRequest) { return .passes }
         // Only the holder's machine knows how a claim was made. Others go by its context, which
         // Byline's programs for files and for agents add.
         let isAgentProgram =
             claim.member != state.member && claim.agent != nil && claim.context != nil
-        if isAgentProgram, !state.locking.isAgentRequest(wish) { return .passes }
+        if isAgentProgram, !state.locking.isAgentRequest(waitRequest) { return .passes }
         let isByHand =
             claim.member == state.member
-            ? state.locking.isFileClaimedByHand(claim, askedBy: wish.member)
+            ? state.locking.isFileClaimedByHand(claim, askedBy: waitRequest.member)
             : claim.context == nil
-                && state.locking.isFile(claim.article, watchedBy: claim.member, wish.member)
-        if !state.locking.isAgentClaim(claim), isByHand || state.locking.isAgentRequest(wish) {
+                && state.locking.isFile(claim.article, watchedBy: claim.member, waitRequest.member)
+        if !state.locking.isAgentClaim(claim), isByHand || state.locking.isAgentRequest(waitRequest)
+        {
             return .kept
         }
         return claim.isUnsaved ? .keptWhileUnsaved : .passesIfIdle
     }
 
-    private func question(_ wish: WaitEntry) -> Event {
-        let asker = holder(wish.member, agent: wish.agent?.description)
-        let isYielded = state.locking.yieldsToPerson(wish)
-        let time = isYielded ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: wish)
+    private func question(_ waitRequest: WaitEntry) -> Event {
+        let asker = holder(waitRequest.member, agent: waitRequest.agent?.description)
+        let isYielded = state.locking.yieldsToPerson(waitRequest)
+        let time =
+            isYielded ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: waitRequest)
         let seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
         let within = seconds.map { " within \(Wording.terminal.length(seconds: $0))" } ?? ""
-        let request = "for \(wish.article)\(quoted(wish.ask?.message))"
-        let outlook = outlook(for: wish)
+        let request = "for \(waitRequest.article)\(quoted(waitRequest.ask?.message))"
+        let outlook = outlook(for: waitRequest)
         let text =
             if isYielded {
                 "\(asker) asks your agent \(request); the lock passes to them\(within)"
@@ -250,12 +252,12 @@ extension Views {
                 "\(asker) asks you \(request); if you stay idle and don't answer\(within), the "
                     + "lock passes to them"
             }
-        return Event(.asked, text, of: "\(wish.article)") {
+        return Event(.asked, text, of: "\(waitRequest.article)") {
             $0.by = asker
             $0.ifUnanswered = outlook
-            $0.message = wish.ask?.message?.description
+            $0.message = waitRequest.ask?.message?.description
             $0.seconds = seconds
-            $0.lock = lock(of: wish.article)
+            $0.lock = lock(of: waitRequest.article)
         }
     }
 

@@ -71,7 +71,7 @@ extension Views {
     }
 
     private func vacancy(of article: ArticleID) -> [String] {
-        let heir = state.locking.heir(of: article).map {
+        let recipient = state.locking.recipient(of: article).map {
             "it is reserved for \(holder($0)), who is next in line"
         }
         let saved = state.locking.claims.lastRevision(of: article).map {
@@ -81,7 +81,7 @@ extension Views {
         let note = state.locking.claims.lastClaim(of: article).flatMap { last in
             last.handoverNote.map { "\(holder(of: last)) left a note: \"\($0)\"" }
         }
-        return ["nobody holds \(article)"] + [heir, saved, note].compactMap(\.self)
+        return ["nobody holds \(article)"] + [recipient, saved, note].compactMap(\.self)
     }
 
     private func reason(_ decision: Decision, for claim: Claim) -> String {

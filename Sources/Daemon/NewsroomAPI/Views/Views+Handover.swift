@@ -88,11 +88,11 @@ extension Views {
 
     // MARK: Events
 
-    func yield(_ lock: Claim, to heir: MemberID) -> Event {
+    func yield(_ lock: Claim, to recipient: MemberID) -> Event {
         let seconds = Int(NewsroomLimits.yieldDeadline.milliseconds / 1_000)
-        let text = "save \(lock.article) now: it goes to \(holder(heir)) within \(seconds) s"
+        let text = "save \(lock.article) now: it goes to \(holder(recipient)) within \(seconds) s"
         return Event(.yield, text, of: "\(lock.article)") {
-            $0.to = holder(heir)
+            $0.to = holder(recipient)
             $0.seconds = seconds
             $0.lock = self.lock(of: lock.article)
             $0.sessions = state.owners(of: lock.article)?.sessions.map(\.description) ?? []

@@ -63,12 +63,12 @@ struct Views {
 
     /// Returns the members waiting for the article, in queue order.
     func line(of article: ArticleID) -> [Waiter] {
-        state.locking.line(of: article).map { wish in
+        state.locking.line(of: article).map { waitRequest in
             var waiter = Waiter(
-                who: holder(wish.member, agent: wish.agent?.description),
-                note: wish.note?.description, asks: wish.ask != nil)
-            if [wish.member, state.heldClaim(of: article)?.member].contains(state.member) {
-                waiter.message = wish.ask?.message?.description
+                who: holder(waitRequest.member, agent: waitRequest.agent?.description),
+                note: waitRequest.note?.description, asks: waitRequest.ask != nil)
+            if [waitRequest.member, state.heldClaim(of: article)?.member].contains(state.member) {
+                waiter.message = waitRequest.ask?.message?.description
             }
             return waiter
         }

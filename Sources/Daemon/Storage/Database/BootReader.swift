@@ -116,17 +116,18 @@ struct BootReader {
     private func waits() throws -> [Wait] {
         try rows("own_wishes", "ORDER BY article").map { cells in
             let article = try cells.article("article")
-            let wish = try cells.decoding("wish", of: "the wait request for \(article)") {
+            let waitRequest = try cells.decoding("wish", of: "the wait request for \(article)") {
                 try WaitEntryCodec.decode(try cells.bytes("wish"), member: member)
             }
-            guard wish.article == article else {
+            guard waitRequest.article == article else {
                 throw cells.damage("wish", "it is for an article other than \(article)")
             }
             let session = try cells.optionalString("session")
             let id = session.flatMap { SessionID($0) }
             guard (id == nil) == (session == nil) else { throw cells.damage("session") }
             return Wait(
-                wish: wish, session: id, isLasting: try cells.number("lasting") as Int64 == 1,
+                waitRequest: waitRequest, session: id,
+                isLasting: try cells.number("lasting") as Int64 == 1,
                 deadline: try cells.time("deadline"), askDeadline: try cells.time("ask_deadline"))
         }
     }

@@ -220,7 +220,7 @@ struct RecordWriter {
             VALUES (?, ?, ?, ?, ?, ?)
             """,
             [
-                wait.wish.article.data, Data(WaitEntryCodec.encode(wait.wish)),
+                wait.waitRequest.article.data, Data(WaitEntryCodec.encode(wait.waitRequest)),
                 wait.session?.description, wait.isLasting, wait.deadline?.millisecondsSinceEpoch,
                 wait.askDeadline?.millisecondsSinceEpoch,
             ])

@@ -21,7 +21,7 @@ extension TenureIndex {
         ]
         let ending: [(any DatabaseValueConvertible)?] = [
             end?.way.rawValue, end?.learned?.millisecondsSinceEpoch, end?.by?.member.key.data,
-            end?.by.map { Data(ClaimCodec.encode($0)) }, end?.heir?.key.data,
+            end?.by.map { Data(ClaimCodec.encode($0)) }, end?.recipient?.key.data,
             end?.revision?.description, end?.handover.map { Data($0.storedBytes) },
         ]
         let marks = databaseQuestionMarks(count: start.count + ending.count)
@@ -58,7 +58,7 @@ extension TenureIndex {
         var end = try PastTenure.End(
             way, by: member("successor").map { try claim("successor_claim", by: $0, cells) },
             at: time?.millisecondsSinceEpoch == .max ? nil : time,
-            learned: cells.time("end_learned"), heir: member("heir"),
+            learned: cells.time("end_learned"), recipient: member("heir"),
             revision: cells.optionalString("revision").map {
                 try Text($0, limit: NewsroomLimits.revisionBytes)
             })

@@ -10,7 +10,7 @@ enum EntryCodec {
         static let action = UInt8(ascii: "a")
         static let devices = UInt8(ascii: "d")
         static let status = UInt8(ascii: "s")
-        static let wish = UInt8(ascii: "w")
+        static let waitRequest = UInt8(ascii: "w")
         static let answer = UInt8(ascii: "n")
     }
 
@@ -41,8 +41,8 @@ enum EntryCodec {
                 $0.devices.members = members.map(\.key.field)
             case .status(let status):
                 $0.status = status.field
-            case .wish(let wish):
-                $0.wish = WaitEntryCodec.field(wish)
+            case .wish(let waitRequest):
+                $0.wish = WaitEntryCodec.field(waitRequest)
             case .withdrawnWish:
                 $0.wish = Byline_V1_Wish()
             case .answer(let answer):
@@ -87,7 +87,7 @@ enum EntryCodec {
             [Kind.action, UInt8(slot.number >> 8), UInt8(truncatingIfNeeded: slot.number)]
         case .devices: [Kind.devices]
         case .status: [Kind.status]
-        case .wish(let article): [Kind.wish] + article.text.utf8
+        case .wish(let article): [Kind.waitRequest] + article.text.utf8
         case .answer(let article, let asker):
             [Kind.answer] + asker.key.bytes + article.text.utf8
         case .other(let bytes): bytes
@@ -106,7 +106,7 @@ enum EntryCodec {
             case Kind.devices where bytes.count == 1: .devices
             case Kind.status where bytes.count == 1: .status
             case Kind.claim: article(from: 1).map { .claim($0) }
-            case Kind.wish: article(from: 1).map { .wish($0) }
+            case Kind.waitRequest: article(from: 1).map { .wish($0) }
             case Kind.action where bytes.count == 3:
                 ActionSlot(UInt16(bytes[1]) << 8 | UInt16(bytes[2])).map { .action($0) }
             case Kind.answer:
@@ -149,11 +149,11 @@ enum EntryCodec {
         case .status(let status):
             key = .status
             body = .status(MemberStatus(field: status, written: field.lamport))
-        case .wish(let wish):
+        case .wish(let waitRequest):
             let article = try ArticleID(
                 field: String(decoding: bytes.dropFirst(), as: UTF8.self))
             key = .wish(article)
-            body = try self.body(of: wish, field, article, member)
+            body = try self.body(of: waitRequest, field, article, member)
         case .answer(let answer):
             do {
                 let answer = try AnswerCodec.value(of: answer)
@@ -187,13 +187,15 @@ enum EntryCodec {
     }
 
     private static func body(
-        of wish: Byline_V1_Wish, _ field: Byline_V1_Entry, _ article: ArticleID, _ member: MemberID
+        of waitRequest: Byline_V1_Wish, _ field: Byline_V1_Entry, _ article: ArticleID,
+        _ member: MemberID
     ) throws(WireError) -> EntryBody {
-        guard !wish.isBlank else { return .withdrawnWish }
-        let wish = try WaitEntryCodec.value(of: wish, member: member)
-        let stamp = wish.ask.map { max($0.lamport, wish.lamport) } ?? wish.lamport
-        guard wish.article == article, stamp.value <= field.lamport else { throw .malformed }
-        return .wish(wish)
+        guard !waitRequest.isBlank else { return .withdrawnWish }
+        let waitRequest = try WaitEntryCodec.value(of: waitRequest, member: member)
+        let stamp =
+            waitRequest.ask.map { max($0.lamport, waitRequest.lamport) } ?? waitRequest.lamport
+        guard waitRequest.article == article, stamp.value <= field.lamport else { throw .malformed }
+        return .wish(waitRequest)
     }
 
     /// Decodes a presence. It may refer only to earlier writes, and its own version must be above

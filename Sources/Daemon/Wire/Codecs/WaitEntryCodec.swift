@@ -5,8 +5,8 @@ public import Replication
 /// Encodes and decodes wait requests, for storage and inside entries.
 public enum WaitEntryCodec {
     /// Encodes a wait request. The encoding does not include the waiting member.
-    public static func encode(_ wish: WaitEntry) -> [UInt8] {
-        field(wish).wireBytes
+    public static func encode(_ waitRequest: WaitEntry) -> [UInt8] {
+        field(waitRequest).wireBytes
     }
 
     /// Decodes a wait request made by `member`.
@@ -16,14 +16,14 @@ public enum WaitEntryCodec {
         try value(of: Byline_V1_Wish(wireBytes: bytes), member: member)
     }
 
-    static func field(_ wish: WaitEntry) -> Byline_V1_Wish {
+    static func field(_ waitRequest: WaitEntry) -> Byline_V1_Wish {
         .filled {
-            $0.article = wish.article.description
-            $0.lamport = wish.lamport.value
-            $0.set(wish.metadata)
-            $0.asked = wish.ask?.lamport.value ?? 0
-            $0.message = wish.ask?.message?.description ?? ""
-            $0.within = UInt32(clamping: wish.ask?.within.milliseconds ?? 0)
+            $0.article = waitRequest.article.description
+            $0.lamport = waitRequest.lamport.value
+            $0.set(waitRequest.metadata)
+            $0.asked = waitRequest.ask?.lamport.value ?? 0
+            $0.message = waitRequest.ask?.message?.description ?? ""
+            $0.within = UInt32(clamping: waitRequest.ask?.within.milliseconds ?? 0)
         }
     }
 

@@ -253,7 +253,7 @@ extension TrackedFile {
         case .disconnected:
             claim.session = .connecting
             return nil
-        case .yield(let heir): return .yield(to: heir)
+        case .yield(let recipient): return .yield(to: recipient)
         case .lost(let token, let cause):
             // The daemon repeats old loss events after a reconnect, so ignore those of earlier
             // claims.

@@ -83,8 +83,8 @@ extension Wording {
         case .conflict(let conflict):
             return [conflict.description(self), t("Merge or compare them.")]
         case .yielding(nil): return [t("{article} is being handed over.")]
-        case .yielding(let heir):
-            return [t("{article} is being handed over to {name}.", ["name": name(heir)])]
+        case .yielding(let recipient):
+            return [t("{article} is being handed over to {name}.", ["name": name(recipient)])]
         case .lost(let cause) where isForTerminal: return [cause]
         case .lost, .released: return [t("You no longer hold {article}.")]
         }

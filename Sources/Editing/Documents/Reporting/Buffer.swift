@@ -86,11 +86,11 @@ package struct Buffer: DocumentRole {
     private mutating func react(to change: ClaimChange) {
         switch change {
         case .yield where window != nil: yieldWindow()
-        case .yield(let heir):
+        case .yield(let recipient):
             // Byline cannot make this program save, so it keeps the unsaved text and warns the
             // editor.
             file.setOwesYieldAnswer(true)
-            if keepUnsavedText() { file.alert(.yielding(to: heir)) }
+            if keepUnsavedText() { file.alert(.yielding(to: recipient)) }
         case .lapsed: lose(because: "it ended while the daemon was not running")
         case .lost(let cause): lose(because: cause)
         case .released: if keepUnsavedText() { file.alert(.released) }

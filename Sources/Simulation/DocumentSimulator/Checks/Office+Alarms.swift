@@ -48,7 +48,7 @@ extension Office {
             case .unprotected:
                 machine.lock(of: name).map { !$0.isEditorsOwn || $0.state != .held } ?? true
             case .note(let handover): self.machine(of: handover.from)?.acts.contains(.give) == true
-            case .yielding(let heir): heir.flatMap(self.machine)?.hasTaken == true
+            case .yielding(let recipient): recipient.flatMap(self.machine)?.hasTaken == true
             case .lost: machine.lastLoss != nil || machine.lastDisturbance != nil
             case .released:
                 !machine.acts.isDisjoint(with: [.release, .give]) || machine.hasTaken

@@ -81,11 +81,11 @@ extension Machine {
     }
 
     private func give() {
-        let heir = office.machines[(index + 1) % office.machines.count]
-        guard let article = try? ArticleID(Directory.article), let member = heir.state?.member,
+        let recipient = office.machines[(index + 1) % office.machines.count]
+        guard let article = try? ArticleID(Directory.article), let member = recipient.state?.member,
             lock(of: Directory.article)?.isEditorsOwn == true
         else { return }
-        heir.hasTaken = true
+        recipient.hasTaken = true
         program?.isUnprotectedByChoice = true
         send(.give(article, member, note: SimulatedClient.text("check the quotes")))
     }

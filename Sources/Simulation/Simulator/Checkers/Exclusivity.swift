@@ -42,7 +42,8 @@ final class Exclusivity: Checker {
 
     private func sharedWait(_ state: NewsroomState, before: [ArticleID: Wait]) -> String? {
         let shared = state.locking.waitQueue.waits.filter { article, wait in
-            guard let last = before[article], last.wish.lamport == wait.wish.lamport else {
+            guard let last = before[article], last.waitRequest.lamport == wait.waitRequest.lamport
+            else {
                 return wait.isLasting && isExclusive(wait.session)
             }
             return last.session != wait.session && isExclusive(last.session, wait.session)
@@ -77,8 +78,8 @@ final class Exclusivity: Checker {
         for case .write(_, let records) in effects {
             for case .ownClaim(let claim, _) in records
             where claim.loss?.reason == .unanswered && claim.agent == nil {
-                guard claim.loss?.at == state.now.wall, let heir = claim.offer?.member,
-                    let ask = state.locking.waitQueue.lines[claim.article]?[heir]?.ask,
+                guard claim.loss?.at == state.now.wall, let recipient = claim.offer?.member,
+                    let ask = state.locking.waitQueue.lines[claim.article]?[recipient]?.ask,
                     ask.message == AgentWorkload.message
                 else { continue }
                 return "gave a person's lock on \(claim.article) to an agent that asked"

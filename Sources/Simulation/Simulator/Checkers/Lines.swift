@@ -48,7 +48,8 @@ final class Lines: Checker {
     private func start(_ host: Host, _ boot: Boot) {
         forget(host)
         for wait in boot.waits {
-            waits[host.index, default: [:]][wait.wish.article] = Wait(stamp: wait.wish.lamport)
+            waits[host.index, default: [:]][wait.waitRequest.article] = Wait(
+                stamp: wait.waitRequest.lamport)
         }
     }
 
@@ -81,7 +82,7 @@ final class Lines: Checker {
     private func trackWaitsAndOffers(_ host: Host, _ process: Process) {
         if !process.state.locking.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
             waits[host.index] = process.state.locking.waitQueue.waits.mapValues {
-                Wait(stamp: $0.wish.lamport)
+                Wait(stamp: $0.waitRequest.lamport)
             }
         }
         let known = offered[host.index] ?? [:]
@@ -171,11 +172,11 @@ final class Lines: Checker {
             other.isHonest, !other.isTainted, other.isRunning, let theirs = other.process?.state,
             !state.membership.isOutsider, !simulation.isRemoved(other)
         else { return false }
-        guard let stamp = offer.wish else { return true }
+        guard let stamp = offer.waitRequest else { return true }
         // The recipient withdrew its request, but a crash before the write restored it.
         let written = state.log.replica.entry(offer.member, .wish(article))?.payload.body
         if written == .withdrawnWish { return false }
-        return theirs.locking.waitQueue.waits[article]?.wish.lamport == stamp
+        return theirs.locking.waitQueue.waits[article]?.waitRequest.lamport == stamp
     }
 
     /// Slightly less than a successor's turn, to allow for one tick and for clock drift.
@@ -201,7 +202,7 @@ final class Lines: Checker {
         at other: Host, _ wait: Newsroom.Wait, of host: Host, _ simulation: Simulation
     ) {
         guard let state = other.process?.state, let own = host.process?.state else { return }
-        let article = wait.wish.article
+        let article = wait.waitRequest.article
         let line = state.locking.line(of: article).map(\.member)
         if !line.contains(host.member) {
             simulation.fail(

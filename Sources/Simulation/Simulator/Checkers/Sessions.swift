@@ -73,7 +73,9 @@ final class Sessions: Checker {
             run.owned[claim.article] = Owned(
                 sessions: Set(owners.sessions), isLasting: owners.isLasting, since: claim.since)
         }
-        for wait in boot.waits where wait.session != nil { run.waits[wait.wish.article] = wait }
+        for wait in boot.waits where wait.session != nil {
+            run.waits[wait.waitRequest.article] = wait
+        }
         runs[host.index] = run
     }
 
@@ -233,8 +235,8 @@ final class Sessions: Checker {
     /// Returns whether an agent's exclusive claim went to a person whose ask was due.
     private func isGranted(_ released: Claim, _ owned: Owned, _ run: Run, at now: Moment) -> Bool {
         guard !owned.isLasting, owned.sessions.isDisjoint(with: run.sharing),
-            let offer = released.offer, let wish = offer.wish,
-            let asked = owned.asks[StampID(lamport: wish, member: offer.member)]
+            let offer = released.offer, let waitRequest = offer.waitRequest,
+            let asked = owned.asks[StampID(lamport: waitRequest, member: offer.member)]
         else { return false }
         return now - asked >= NewsroomLimits.yieldDeadline
     }
@@ -248,8 +250,9 @@ final class Sessions: Checker {
             let since = runs[host.index]?.owned[article]?.since
             runs[host.index]?.owned[article]?.wasHeld = own?.isHeld == true && own?.since == since
             guard own?.agent != nil else { continue }
-            for wish in state.locking.openAsks(about: article) where wish.agent == nil {
-                let id = StampID(lamport: wish.lamport, member: wish.member)
+            for waitRequest in state.locking.openAsks(about: article) where waitRequest.agent == nil
+            {
+                let id = StampID(lamport: waitRequest.lamport, member: waitRequest.member)
                 let asked = runs[host.index]?.owned[article]?.asks[id] ?? state.now.monotonic
                 runs[host.index]?.owned[article]?.asks[id] = asked
             }

@@ -135,12 +135,12 @@ final class WorkingYear {
     }
 
     private func recover() {
-        guard let heir = hire(), let state = heir.process?.state,
+        guard let recipient = hire(), let state = recipient.process?.state,
             let grant = try? Founding.recovery(
-                code: simulation.founded.recovery, .grant(Grant(member: heir.member)),
-                in: heir.newsroom, lamport: state.node.clock.now.advanced())
+                code: simulation.founded.recovery, .grant(Grant(member: recipient.member)),
+                in: recipient.newsroom, lamport: state.node.clock.now.advanced())
         else { return }
-        order(.adopt(grant), by: heir)
+        order(.adopt(grant), by: recipient)
     }
 
     /// Every third year, one machine is backed up and later restored.

@@ -29,8 +29,8 @@ final class WaitLineWorkload: Workload {
         case 55..<65: runner.act(.unwait, host, article)
         case 65..<80:
             let held = someArticle(heldBy: host)
-            let heir = runner.simulation.hosts.randomElement(using: &random)
-            runner.act(.give, host, held, heir.map(Step.Word.host))
+            let recipient = runner.simulation.hosts.randomElement(using: &random)
+            runner.act(.give, host, held, recipient.map(Step.Word.host))
         default:
             let held = someArticle(heldBy: host)
             let answers: [Step.Word?] = [.flag(.declined), .flag(.later), nil]
@@ -50,13 +50,13 @@ final class WaitLineWorkload: Workload {
 extension WaitLineWorkload: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
-        case .performs(let host, .notify(.offered(let claim, let heir))):
-            guard heir != host.member, Bool.random(using: &random) else { return }
+        case .performs(let host, .notify(.offered(let claim, let recipient))):
+            guard recipient != host.member, Bool.random(using: &random) else { return }
             runner.later(0, self) { $0.runner.act(.claim, host, claim.article) }
         case .starts(let host, let boot):
             for wait in boot.waits where Bool.random(using: &random) {
                 runner.later(.random(in: 1...300, using: &random), self) {
-                    $0.runner.act(.wait, host, wait.wish.article, .flag(.lasting))
+                    $0.runner.act(.wait, host, wait.waitRequest.article, .flag(.lasting))
                 }
             }
         default: return

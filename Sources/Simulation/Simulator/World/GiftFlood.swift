@@ -15,7 +15,7 @@ extension Simulation {
             else { return }
             defer { host.misconduct?.random = random }
             let others = state.roster.orderedIDs.filter { $0 != host.member }
-            guard let heir = others.randomElement(using: &random) else { return }
+            guard let recipient = others.randomElement(using: &random) else { return }
             let stamp = state.node.clock.now.advanced()
             let version = state.log.version.number + .random(in: 1_000...1_000_000, using: &random)
             let gifts = (0..<3 * NewsroomLimits.openGifts).compactMap { place -> NewsroomEntry? in
@@ -24,7 +24,8 @@ extension Simulation {
                 }
                 let claim = Claim(
                     article: article, id: StampID(lamport: stamp, member: host.member),
-                    term: Term(clamping: 1), status: .released, offer: Offer(to: heir, wish: nil))
+                    term: Term(clamping: 1), status: .released,
+                    offer: Offer(to: recipient, waitRequest: nil))
                 return host.signer.sign(
                     .claim(claim), key: .claim(article), instance: state.node.instance,
                     version: Version(version + UInt64(place)), lamport: stamp)
@@ -48,7 +49,7 @@ extension Simulation {
             for (giver, contender) in contest.contenders {
                 // The first recipient may have passed the article on to this node.
                 guard let offer = contender.claim.offer, offer.member == state.member,
-                    offer.wish == nil
+                    offer.waitRequest == nil
                 else { continue }
                 counts[giver, default: 0] += 1
             }

@@ -13,12 +13,13 @@ enum TraceText {
 
     static func name(_ claim: Claim) -> String {
         let word = claim.isHeld ? "" : " released"
-        let heir = claim.offer.map { " to \(short($0.member))" } ?? ""
+        let recipient = claim.offer.map { " to \(short($0.member))" } ?? ""
         let seal =
             claim.isEstablished
             ? " established"
             : claim.certificate == nil ? "" : claim.past == nil ? " certified" : " past"
-        return "\(claim.article)[\(name(claim.id)) term \(claim.term.number)\(word)\(heir)\(seal)]"
+        return
+            "\(claim.article)[\(name(claim.id)) term \(claim.term.number)\(word)\(recipient)\(seal)]"
     }
 
     static func name(_ claim: StampID) -> String { "\(claim.lamport.value)@\(short(claim.member))" }

@@ -100,14 +100,14 @@ public struct LockTable: Hashable, Sendable {
         } ?? false
     }
 
-    /// Returns the number of unrequested articles that `member` gave to `heir` and that nobody
+    /// Returns the number of unrequested articles that `member` gave to `recipient` and that nobody
     /// else has claimed since.
-    package func openGifts(from member: MemberID, to heir: MemberID) -> Int {
+    package func openGifts(from member: MemberID, to recipient: MemberID) -> Int {
         contests.values.count { contest in
-            guard contest.contenders[member]?.claim.offer?.isGift(to: heir) == true,
+            guard contest.contenders[member]?.claim.offer?.isGift(to: recipient) == true,
                 let last = contest.deciding?.claim
             else { return false }
-            return last.member == (last.isHeld ? heir : member)
+            return last.member == (last.isHeld ? recipient : member)
         }
     }
 }

@@ -160,14 +160,14 @@ extension ClaimLayer {
 
     /// Releases a claim that this member has lost, and notifies the editor.
     package mutating func lose(
-        _ mine: Claim, to winner: Claim?, _ reason: LossReason, leavingTo heir: Offer? = nil,
+        _ mine: Claim, to winner: Claim?, _ reason: LossReason, leavingTo recipient: Offer? = nil,
         _ out: inout Outbox
     ) {
         let isContinued = winner.map { isSameEditor(member, $0.member) } ?? false
         let reason = isContinued ? .continued : reason
         var lost = mine
         lost.loss = Claim.Loss(reason: reason, at: now.wall, winnerSince: winner?.since)
-        let released = withdraw(lost, leavingTo: heir, &out)
+        let released = withdraw(lost, leavingTo: recipient, &out)
         log.publish(
             [released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
         reportLoss(of: mine, to: winner, reason, &out)
@@ -175,10 +175,10 @@ extension ClaimLayer {
 
     /// Ends a tenure, and writes its release. The caller publishes it.
     package mutating func withdraw(
-        _ mine: Claim, leavingTo heir: Offer? = nil, _ out: inout Outbox
+        _ mine: Claim, leavingTo recipient: Offer? = nil, _ out: inout Outbox
     ) -> (claim: Claim, entry: NewsroomEntry) {
         var released = mine.released(at: now.wall)
-        released.offer = heir
+        released.offer = recipient
         tombstones.add(mine.article, at: moment)
         endTenure(of: mine.article)
         return (released, write(released, &out))

@@ -137,8 +137,8 @@ struct ArticleHistory {
         }
         let at = min(release.learned, next?.claim.began ?? release.learned)
         return PastTenure.End(
-            last.heir == nil ? .released : .given, by: nil, at: max(at, since),
-            learned: release.learned, heir: last.heir, revision: saved?.name)
+            last.recipient == nil ? .released : .given, by: nil, at: max(at, since),
+            learned: release.learned, recipient: last.recipient, revision: saved?.name)
     }
 
     private func ending(_ last: JournaledClaim, won winner: JournaledClaim) -> PastTenure.End {

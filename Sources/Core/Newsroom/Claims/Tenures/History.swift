@@ -46,7 +46,7 @@ struct JournaledClaim {
     private(set) var release: JournalEntry?
     /// The member that the release gave the article to. It is kept even if the release was
     /// rewritten without a recipient because nobody took the article.
-    private(set) var heir: MemberID?
+    private(set) var recipient: MemberID?
     private(set) var changes: [JournalEntry] = []
     let learned: WallTime
     /// The journal index of the claim's first entry.
@@ -74,7 +74,7 @@ struct JournaledClaim {
         claim.clockCorrection = entry.claim.clockCorrection ?? claim.clockCorrection
         isCertified = isCertified || entry.isCertified
         if !entry.claim.isHeld { release = release ?? entry }
-        heir = entry.claim.offer?.member ?? heir
+        recipient = entry.claim.offer?.member ?? recipient
     }
 
     var contender: Contender { Contender(claim: claim, isEstablished: isCertified) }

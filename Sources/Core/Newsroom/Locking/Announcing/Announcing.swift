@@ -48,8 +48,8 @@ extension LockLayer {
         if claims.lockTable.pendingClaim(lock.article, of: lock.member)?.since == lock.since {
             return .uncertified(lock)
         }
-        let heir = claims.lockTable.contests[lock.article]?.deciding?.claim.offer?.member
-        return heir.map { .offered(lock, to: $0) } ?? .released(lock)
+        let recipient = claims.lockTable.contests[lock.article]?.deciding?.claim.offer?.member
+        return recipient.map { .offered(lock, to: $0) } ?? .released(lock)
     }
 
     /// Returns whether to announce a lock as orphaned. A node that is cut off declares nobody gone,

@@ -90,12 +90,12 @@ extension LockLayer {
 
     /// Asks this member's programs to save, unless a yield is already in progress.
     mutating func beginYield(
-        of lock: Claim, to heir: MemberID, then move: Handovers.Move?, _ out: inout Outbox
+        of lock: Claim, to recipient: MemberID, then move: Handovers.Move?, _ out: inout Outbox
     ) {
         if handovers.yields[lock.article] == nil {
             handovers.yields[lock.article] = Handovers.Yield(started: moment)
             handovers.trackers[lock.article]?.beginYield()
-            out.add(.notify(.yield(lock, to: heir)))
+            out.add(.notify(.yield(lock, to: recipient)))
         }
         if let move { handovers.yields[lock.article]?.moves.append(move) }
     }
@@ -137,11 +137,11 @@ extension LockLayer {
         handovers.yields[article] = nil
         for move in yield.moves {
             switch move {
-            case .gift(let request, let heir, let note):
+            case .gift(let request, let recipient, let note):
                 out.request = request
-                give(article, to: heir, note: note, hasYielded: true, &out)
+                give(article, to: recipient, note: note, hasYielded: true, &out)
                 out.request = nil
-            case .unansweredAsk(let wish): concludeAsk(wish, &out)
+            case .unansweredAsk(let waitRequest): concludeAsk(waitRequest, &out)
             }
         }
     }

@@ -168,6 +168,6 @@ extension LockLayer {
             return .refused(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
         if let rival = claims.pendingRival(of: article) { return .refused(rival, .pendingOther) }
-        return heir(of: article).flatMap { $0 == member ? nil : .kept(for: $0) } ?? .free
+        return recipient(of: article).flatMap { $0 == member ? nil : .kept(for: $0) } ?? .free
     }
 }

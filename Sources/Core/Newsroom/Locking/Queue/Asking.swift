@@ -13,18 +13,18 @@ extension LockLayer {
         switch availability(of: article, offline: false) {
         case .free: return out.answer(.free)
         case .mine(let lock): return out.answer(.mine(lock))
-        case .kept(let heir): return out.answer(.kept(for: heir))
+        case .kept(let recipient): return out.answer(.kept(for: recipient))
         case .held(let held, .cutOff): return out.answer(.refused(held, .cutOff))
         case .held(let held, .unsaved): return out.answer(.refused(held, .unsaved))
         case .held(let held, _): lock = held
         }
-        guard waitQueue.hasRoom(forWish: article) else {
+        guard waitQueue.hasRoom(forWaitRequest: article) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         let agent = sessionTable.attributed(question.requester).agent
         let kept = keptPlace(for: article, by: question.requester)
         // The holder would take an ask in a person's wait request for the person's own.
-        if let kept, kept.wish.agent == nil, agent != nil {
+        if let kept, kept.waitRequest.agent == nil, agent != nil {
             return out.answer(.awaitedHere)
         }
         let stamp = node.clock.tick()
@@ -33,10 +33,10 @@ extension LockLayer {
         var own =
             kept
             ?? OwnPlace(
-                wish: WaitEntry(
+                waitRequest: WaitEntry(
                     article: article, lamport: stamp, member: member,
                     metadata: ClaimMetadata(agent: agent)), waiters: [])
-        own.wish.ask = ask
+        own.waitRequest.ask = ask
         own.askDeadline = deadline
         var asker =
             own[question.session]
@@ -53,7 +53,7 @@ extension LockLayer {
     /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
     /// leaves it after a refusal, but stays if the holder names a later time.
     mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
-        guard var own = waitQueue.ownPlace(for: article), let ask = own.wish.ask,
+        guard var own = waitQueue.ownPlace(for: article), let ask = own.waitRequest.ask,
             let holder = claims.lockTable.lock(of: article)?.member,
             let answerBody = log.replica.entry(holder, .answer(article, member))?.payload.body,
             case .answer(let answer) = answerBody, answer.ask == ask.lamport
@@ -91,27 +91,27 @@ extension LockLayer {
         guard let lock = ownLock(of: article, &out) else { return }
         let open = openAsks(about: article)
         let named = open.filter { asker == nil || $0.member == asker }
-        guard let wish = named.first, let ask = wish.ask else {
+        guard let waitRequest = named.first, let ask = waitRequest.ask else {
             return out.answer(.notAsked(lock))
         }
         guard asker != nil || named.count == 1 else {
             return out.answer(.askedByMany(named.map(\.member)))
         }
-        guard let word else { return give(article, to: wish.member, note: message, &out) }
-        guard waitQueue.hasRoom(forAnswerTo: wish) else {
+        guard let word else { return give(article, to: waitRequest.member, note: message, &out) }
+        guard waitQueue.hasRoom(forAnswerTo: waitRequest) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
-        publishAnswer(word, message, to: wish, ask, &out)
+        publishAnswer(word, message, to: waitRequest, ask, &out)
         // If a crash lost the answer, the ask could still time out and give the article away.
-        out.answerWhenDurable(.answered(lock, to: wish.member))
+        out.answerWhenDurable(.answered(lock, to: waitRequest.member))
     }
 
     private mutating func publishAnswer(
-        _ word: Answer.AnswerKind, _ message: Text?, to wish: WaitEntry, _ ask: Ask,
+        _ word: Answer.AnswerKind, _ message: Text?, to waitRequest: WaitEntry, _ ask: Ask,
         _ out: inout Outbox
     ) {
         let answer = Answer(
-            article: wish.article, asker: wish.member, ask: ask.lamport, word: word,
+            article: waitRequest.article, asker: waitRequest.member, ask: ask.lamport, word: word,
             message: message)
         log.publish([write(answer, &out)], &out)
         waitQueue.recordAnswer(answer)
@@ -145,11 +145,11 @@ extension LockLayer {
 
     /// Returns the wait requests with unanswered asks for this member's article, in line order.
     public func openAsks(about article: ArticleID) -> [WaitEntry] {
-        line(of: article).filter { wish in
-            guard let ask = wish.ask else { return false }
+        line(of: article).filter { waitRequest in
+            guard let ask = waitRequest.ask else { return false }
             guard
                 case .answer(let answer) =
-                    log.replica.entry(member, .answer(article, wish.member))?.payload.body
+                    log.replica.entry(member, .answer(article, waitRequest.member))?.payload.body
             else { return true }
             return answer.ask != ask.lamport
         }
@@ -159,7 +159,9 @@ extension LockLayer {
     public var allOpenAsks: [WaitEntry] { waitQueue.asked.keys.sorted().flatMap(openAsks) }
 
     /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
-    public func timeLeft(for wish: WaitEntry) -> Span? { waitQueue.timeLeft(for: wish, at: moment) }
+    public func timeLeft(for waitRequest: WaitEntry) -> Span? {
+        waitQueue.timeLeft(for: waitRequest, at: moment)
+    }
 
     /// Returns whether an article is a file in a folder that one of these members watches.
     public func isFile(_ article: ArticleID, watchedBy members: MemberID...) -> Bool {
@@ -174,10 +176,12 @@ extension LockLayer {
 
     mutating func announceNewAsks(about article: ArticleID, _ out: inout Outbox) {
         let isMine = claims.lockTable.lock(of: article)?.member == member
-        let wishes = isMine ? openAsks(about: article) : []
+        let waitRequests = isMine ? openAsks(about: article) : []
         let absent = isMine ? peers.detector.lapsed : []
-        for wish in waitQueue.recordAsks(wishes, about: article, absent: absent, at: moment) {
-            out.add(.notify(.asked(wish)))
+        for waitRequest in waitQueue.recordAsks(
+            waitRequests, about: article, absent: absent, at: moment)
+        {
+            out.add(.notify(.asked(waitRequest)))
         }
     }
 
@@ -189,48 +193,49 @@ extension LockLayer {
             log.isCurrentInstance
         else { return }
         grantAsksToPeople(&out)
-        for (wish, question) in waitQueue.overdue(at: moment) {
-            guard peers[wish.member].map({ $0.status != .gone }) ?? false,
-                !isAbsent(wish.member), log.hasAllWrites(of: wish.member),
-                let lock = claims.lockTable.lock(of: wish.article), lock.member == member,
-                handovers.yields[wish.article] == nil
+        for (waitRequest, question) in waitQueue.overdue(at: moment) {
+            guard peers[waitRequest.member].map({ $0.status != .gone }) ?? false,
+                !isAbsent(waitRequest.member), log.hasAllWrites(of: waitRequest.member),
+                let lock = claims.lockTable.lock(of: waitRequest.article), lock.member == member,
+                handovers.yields[waitRequest.article] == nil
             else { continue }
             if moment - question.since > question.ask.lifetime {
                 // The asker should have withdrawn by now. It is still asking, so restart the timer.
-                waitQueue.restart(question.ask, of: wish, at: moment)
-                out.add(.notify(.asked(wish)))
-            } else if isAgentRequest(wish) && !isAgentClaim(lock)
-                || isFileClaimedByHand(lock, askedBy: wish.member)
+                waitQueue.restart(question.ask, of: waitRequest, at: moment)
+                out.add(.notify(.asked(waitRequest)))
+            } else if isAgentRequest(waitRequest) && !isAgentClaim(lock)
+                || isFileClaimedByHand(lock, askedBy: waitRequest.member)
                 || sessionTable.lastActivity > question.since
                 || moment - sessionTable.lastActivity < NewsroomLimits.activeFor
             {
-                guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
-                publishAnswer(.busy, nil, to: wish, question.ask, &out)
+                guard waitQueue.hasRoom(forAnswerTo: waitRequest) else { continue }
+                publishAnswer(.busy, nil, to: waitRequest, question.ask, &out)
             } else if lock.isUnsaved {
-                guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
-                beginYield(of: lock, to: wish.member, then: .unansweredAsk(wish), &out)
+                guard waitQueue.hasRoom(forAnswerTo: waitRequest) else { continue }
+                beginYield(
+                    of: lock, to: waitRequest.member, then: .unansweredAsk(waitRequest), &out)
             } else {
-                surrender(lock, to: wish, &out)
+                surrender(lock, to: waitRequest, &out)
             }
         }
     }
 
     /// Ends an unanswered ask after its yield: the article goes to the asker only if it is saved.
-    mutating func concludeAsk(_ wish: WaitEntry, _ out: inout Outbox) {
-        guard let lock = claims.lockTable.lock(of: wish.article), lock.member == member,
-            let ask = wish.ask,
-            openAsks(about: wish.article).contains(wish), peers.detector.isVerified,
+    mutating func concludeAsk(_ waitRequest: WaitEntry, _ out: inout Outbox) {
+        guard let lock = claims.lockTable.lock(of: waitRequest.article), lock.member == member,
+            let ask = waitRequest.ask,
+            openAsks(about: waitRequest.article).contains(waitRequest), peers.detector.isVerified,
             peers.isConnectedOrAlone
         else { return }
         if lock.changes?.state.isUnsaved == false {
-            surrender(lock, to: wish, &out)
-        } else if waitQueue.hasRoom(forAnswerTo: wish) {
-            publishAnswer(.busy, nil, to: wish, ask, &out)
+            surrender(lock, to: waitRequest, &out)
+        } else if waitQueue.hasRoom(forAnswerTo: waitRequest) {
+            publishAnswer(.busy, nil, to: waitRequest, ask, &out)
         }
     }
 
-    private mutating func surrender(_ lock: Claim, to wish: WaitEntry, _ out: inout Outbox) {
-        let offer = Offer(to: wish.member, wish: wish.lamport)
+    private mutating func surrender(_ lock: Claim, to waitRequest: WaitEntry, _ out: inout Outbox) {
+        let offer = Offer(to: waitRequest.member, waitRequest: waitRequest.lamport)
         mutableClaims.lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }
 }

@@ -14,9 +14,10 @@ extension LockLayer {
 
     /// Returns whether a wait request's member has since claimed the article, with a later stamp. A
     /// pending claim does not fulfil a request.
-    func isFulfilled(_ wish: WaitEntry) -> Bool {
-        claims.lockTable.contests[wish.article]?.contenders[wish.member]
-            .flatMap(policy.rules.counting).map { $0.claim.id.lamport > wish.lamport } ?? false
+    func isFulfilled(_ waitRequest: WaitEntry) -> Bool {
+        claims.lockTable.contests[waitRequest.article]?.contenders[waitRequest.member]
+            .flatMap(policy.rules.counting).map { $0.claim.id.lamport > waitRequest.lamport }
+            ?? false
     }
 
     /// Returns a member's place in an article's line, counting from 1; nil if it is not in line.
@@ -25,7 +26,7 @@ extension LockLayer {
     }
 
     /// Returns the member that a vacant article is reserved for; nil if anyone may claim it.
-    public func heir(of article: ArticleID) -> MemberID? {
+    public func recipient(of article: ArticleID) -> MemberID? {
         var vacancy = waitQueue.vacancies[article]
         if claims.lockTable.vanished[article] != nil {
             // The lock may reappear, so no turn has begun. Meanwhile nobody may bypass the line.
@@ -34,7 +35,7 @@ extension LockLayer {
         }
         guard let vacancy else { return nil }
         let offer = vacancy.offer.flatMap { isOfferValid($0, article) ? $0 : nil }
-        return vacancy.heir(by: offer, then: line(of: article), at: moment)
+        return vacancy.recipient(by: offer, then: line(of: article), at: moment)
     }
 
     /// Returns whether an offer is still valid: its recipient is a member, is not gone, and has not
@@ -46,7 +47,8 @@ extension LockLayer {
         else {
             return false
         }
-        guard let stamp = offer.wish, let entry = log.replica.entry(offer.member, .wish(article))
+        guard let stamp = offer.waitRequest,
+            let entry = log.replica.entry(offer.member, .wish(article))
         else {
             return true
         }
@@ -64,9 +66,9 @@ extension LockLayer {
     }
 
     /// Returns the member that a vacant article is reserved for, unless it is this member.
-    func rivalHeir(of article: ArticleID) -> MemberID? {
-        guard let heir = heir(of: article), heir != member else { return nil }
-        return heir
+    func rivalRecipient(of article: ArticleID) -> MemberID? {
+        guard let recipient = recipient(of: article), recipient != member else { return nil }
+        return recipient
     }
 
     /// Returns whether this member can claim an article. An editor can continue with a lock that
@@ -75,7 +77,7 @@ extension LockLayer {
         of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool
     ) -> Availability {
         guard let lock = claims.lockTable.lock(of: article) else {
-            if let heir = rivalHeir(of: article) { return .kept(for: heir) }
+            if let recipient = rivalRecipient(of: article) { return .kept(for: recipient) }
             // Supersede a free article's last claim, so that its holder is not treated as a rival
             // if it has not learned of the release yet.
             return .free(
@@ -89,7 +91,7 @@ extension LockLayer {
             return .held(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
         if lock.isUnsaved { return .held(lock, .unsaved) }
-        if !isDirect, let heir = rivalHeir(of: article) { return .kept(for: heir) }
+        if !isDirect, let recipient = rivalRecipient(of: article) { return .kept(for: recipient) }
         return .free(naming: [lock.id])
     }
 }

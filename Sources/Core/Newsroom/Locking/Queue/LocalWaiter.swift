@@ -40,7 +40,7 @@ extension LocalWaiter {
 
 /// This member's place in one line, with the programs that wait for it.
 struct OwnPlace {
-    var wish: WaitEntry
+    var waitRequest: WaitEntry
     var askDeadline: WallTime?
     private(set) var waiters: [LocalWaiter]
 
@@ -48,7 +48,8 @@ struct OwnPlace {
     var wait: Wait? {
         waiters.first.map {
             Wait(
-                wish: wish, session: $0.session, isLasting: $0.isLasting, deadline: $0.deadline,
+                waitRequest: waitRequest, session: $0.session, isLasting: $0.isLasting,
+                deadline: $0.deadline,
                 askDeadline: askDeadline)
         }
     }
@@ -74,7 +75,7 @@ struct OwnPlace {
     }
 
     mutating func closeAsk() {
-        wish.ask = nil
+        waitRequest.ask = nil
         askDeadline = nil
     }
 }

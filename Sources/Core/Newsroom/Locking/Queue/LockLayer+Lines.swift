@@ -26,14 +26,14 @@ extension LockLayer {
         {
             return createClaim(article, claiming, naming: names, &out)
         }
-        guard waitQueue.hasRoom(forWish: article) else {
+        guard waitQueue.hasRoom(forWaitRequest: article) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         // Reuse an existing wait request, so that a reconnecting program keeps its place.
         var own =
             keptPlace(for: article, by: details)
             ?? OwnPlace(
-                wish: WaitEntry(
+                waitRequest: WaitEntry(
                     article: article, lamport: node.clock.tick(), member: member,
                     metadata: details.metadata), waiters: [])
         var waiter = LocalWaiter(
@@ -42,7 +42,7 @@ extension LockLayer {
         if details.session == nil, let shared = own[nil] { waiter.extend(to: shared.deadline) }
         if details.continuesAsk == true { own.removeWaiters(where: \.isOnlyAsking) }
         own.set(waiter)
-        storePlace(own, stamp: own.wish.lamport, &out)
+        storePlace(own, stamp: own.waitRequest.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
     }
@@ -59,12 +59,12 @@ extension LockLayer {
         _ own: OwnPlace, stamp: LamportStamp? = nil, having heard: ReceivedAnswer? = nil,
         _ out: inout Outbox
     ) {
-        let article = own.wish.article
+        let article = own.waitRequest.article
         guard let wait = own.wait else { return leaveLine(article, having: heard, &out) }
         let before = waitQueue.store(wait, for: own.waiters)
         guard before != wait else { return }
-        if before?.wish != wait.wish {
-            let entry = write(.wish(wait.wish), .wish(article), stamp: stamp, &out)
+        if before?.waitRequest != wait.waitRequest {
+            let entry = write(.wish(wait.waitRequest), .wish(article), stamp: stamp, &out)
             log.publish([entry], &out)
         }
         if let heard { recordReceivedAnswer(heard, &out) }
@@ -101,7 +101,7 @@ extension LockLayer {
     mutating func forgetWait(
         for article: ArticleID, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
     ) {
-        guard waitQueue.markObsolete(wishFor: article, at: moment) else { return }
+        guard waitQueue.markObsolete(waitRequestFor: article, at: moment) else { return }
         if let heard { recordReceivedAnswer(heard, &out) }
         out.write([.forgetOwnWish(article)])
     }
@@ -118,28 +118,29 @@ extension LockLayer {
     /// Hands an article over with a release that names the recipient. Unsaved changes get a yield
     /// first.
     package mutating func give(
-        _ article: ArticleID, to heir: MemberID, note: Text?, hasYielded: Bool = false,
+        _ article: ArticleID, to recipient: MemberID, note: Text?, hasYielded: Bool = false,
         _ out: inout Outbox
     ) {
         guard let lock = ownLock(of: article, &out) else { return }
-        guard heir != member else { return out.answer(.mine(lock)) }
-        guard roster.includes(heir) else { return out.answer(.noMember) }
-        guard peers.detector.isReachable(heir) else { return out.answer(.absent(heir)) }
+        guard recipient != member else { return out.answer(.mine(lock)) }
+        guard roster.includes(recipient) else { return out.answer(.noMember) }
+        guard peers.detector.isReachable(recipient) else { return out.answer(.absent(recipient)) }
         // A gift is for the editor, unless it answers her agent's request.
-        let wish = waitQueue.lines[article]?[heir].flatMap {
-            let isHers = $0.agent == nil || $0.ask != nil || membership.isAgent(heir)
+        let waitRequest = waitQueue.lines[article]?[recipient].flatMap {
+            let isHers = $0.agent == nil || $0.ask != nil || membership.isAgent(recipient)
             return isHers && !isFulfilled($0) ? $0 : nil
         }
-        let offer = Offer(to: heir, wish: wish?.lamport)
+        let offer = Offer(to: recipient, waitRequest: waitRequest?.lamport)
         guard
-            offer.wish != nil
-                || claims.lockTable.openGifts(from: member, to: heir) < NewsroomLimits.openGifts
+            offer.waitRequest != nil
+                || claims.lockTable.openGifts(from: member, to: recipient)
+                    < NewsroomLimits.openGifts
         else {
-            return out.answer(.enoughGifts(to: heir))
+            return out.answer(.enoughGifts(to: recipient))
         }
         guard hasYielded || !lock.isUnsaved else {
             return beginYield(
-                of: lock, to: heir, then: .gift(out.request, to: heir, note: note), &out)
+                of: lock, to: recipient, then: .gift(out.request, to: recipient, note: note), &out)
         }
         releaseOwnClaim(lock, to: offer, note: note, isAnswered: true, &out)
     }
@@ -181,7 +182,7 @@ extension LockLayer {
     }
 
     private func isGiven(_ vacancy: Vacancy) -> Bool {
-        guard let offer = vacancy.offer, offer.wish == nil else { return false }
+        guard let offer = vacancy.offer, offer.waitRequest == nil else { return false }
         if let giver = vacancy.claim?.member, log.isLastKnown(giver) { return false }
         // A node that has just started does not know yet which of its articles were gifts.
         return vacancy.claim?.member == member
@@ -224,7 +225,7 @@ extension LockLayer {
 
     private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
         var wait = waitQueue.ownPlace(for: article)
-        if wait.map({ isFulfilled($0.wish) }) ?? false
+        if wait.map({ isFulfilled($0.waitRequest) }) ?? false
             || claims.lockTable.lock(of: article)?.member == member
         {
             return forgetWait(for: article, &out)
@@ -233,16 +234,16 @@ extension LockLayer {
         if isGiven(vacancy), vacancy.claim?.member == member {
             withdrawGift(vacancy, of: article, &out)
         }
-        if wait?.wish.agent != nil, !membership.isAgent(member),
+        if wait?.waitRequest.agent != nil, !membership.isAgent(member),
             vacancy.offer?.isGift(to: member) == true,
-            isGiven(vacancy), heir(of: article) == member
+            isGiven(vacancy), recipient(of: article) == member
         {
             wait = nil
         }
         guard mayTakeTurns,
             claims.ownPending(article) == nil, claims.pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false),
-            wait != nil || heir(of: article) == member
+            wait != nil || recipient(of: article) == member
         else { return }
         // A briefly disconnected program may reconnect in time for its turn.
         let waiters = wait?.waiters.filter { sessionTable.isOpen($0.session) } ?? []
@@ -253,7 +254,8 @@ extension LockLayer {
         guard waitQueue.takeTurn(for: article, at: moment) else { return }
         var details = sessionTable.attributed(
             ClaimDetails(
-                metadata: wait?.wish.metadata ?? ClaimMetadata(), session: waiters.first?.session))
+                metadata: wait?.waitRequest.metadata ?? ClaimMetadata(),
+                session: waiters.first?.session))
         details.session = waiters.first.flatMap(owner)
         details.untilPageCloses = waiters.first?.untilPageCloses
         createClaim(article, details, naming: names, &out)
@@ -265,7 +267,7 @@ extension LockLayer {
             }
         }
         countGift(article)
-        if let wait = waitQueue.waits[article], isFulfilled(wait.wish) {
+        if let wait = waitQueue.waits[article], isFulfilled(wait.waitRequest) {
             forgetWait(for: article, &out)
         }
     }
@@ -306,9 +308,9 @@ extension LockLayer {
         dropExpiredWaits(&out)
         let answers = waitQueue.undeliveredAnswers
         waitQueue.collect()
-        let wishes = waitQueue.waits.keys.sorted().compactMap { article in
-            waitQueue.waits[article].map { write(.wish($0.wish), .wish(article), &out) }
+        let waitRequests = waitQueue.waits.keys.sorted().compactMap { article in
+            waitQueue.waits[article].map { write(.wish($0.waitRequest), .wish(article), &out) }
         }
-        return wishes + answers.map { write($0, &out) }
+        return waitRequests + answers.map { write($0, &out) }
     }
 }

@@ -11,7 +11,7 @@ struct Vacancy: Hashable, Sendable {
     ///
     /// Each turn has a time limit, so a daemon that does not claim blocks the article for seconds
     /// rather than forever. As with orphans, each node measures the time from its own observation.
-    func heir(by offer: Offer?, then line: [WaitEntry], at moment: Moment) -> MemberID? {
+    func recipient(by offer: Offer?, then line: [WaitEntry], at moment: Moment) -> MemberID? {
         let turn = max(0, (moment - since).milliseconds) / NewsroomLimits.offerTurn.milliseconds
         let others = line.map(\.member).filter { $0 != offer?.member }
         return ((offer.map { [$0.member] } ?? []) + others).dropFirst(Int(turn)).first

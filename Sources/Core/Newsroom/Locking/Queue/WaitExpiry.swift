@@ -39,7 +39,7 @@ extension LockLayer {
         of article: ArticleID
     ) -> (remaining: OwnPlace, notice: ReceivedAnswer?)? {
         guard let own = waitQueue.ownPlace(for: article) else { return nil }
-        let ask = own.wish.ask
+        let ask = own.waitRequest.ask
         let askDeadline = ask.map {
             own.askDeadline ?? log.pastRuns.lastAlive.deadline(after: $0.lifetime)
         }
@@ -52,7 +52,7 @@ extension LockLayer {
         }
         guard isAskOver || remaining.waiters.count < own.waiters.count else { return nil }
         // A wait whose turn came in time has led to a claim, and the claim decides.
-        guard claims.ownPending(article) == nil, !isFulfilled(own.wish),
+        guard claims.ownPending(article) == nil, !isFulfilled(own.waitRequest),
             claims.lockTable.lock(of: article)?.member != member
         else { return nil }
         guard isAskOver || remaining.waiters.isEmpty else { return (remaining, nil) }

@@ -21,14 +21,16 @@ public struct WaitQueue: Hashable, Sendable {
 
     init(waits stored: [Wait] = [], ownAnswers: [Answer] = []) {
         for wait in stored {
-            waits[wait.wish.article] = wait
-            waiters[wait.wish.article] = [LocalWaiter(restoring: wait)]
+            waits[wait.waitRequest.article] = wait
+            waiters[wait.waitRequest.article] = [LocalWaiter(restoring: wait)]
         }
         for answer in ownAnswers { recordAnswer(answer) }
     }
 
-    mutating func setEntry(_ wish: WaitEntry?, of wisher: MemberID, for article: ArticleID) {
-        lines[article, default: [:]][wisher] = wish
+    mutating func setEntry(
+        _ waitRequest: WaitEntry?, of requester: MemberID, for article: ArticleID
+    ) {
+        lines[article, default: [:]][requester] = waitRequest
         if lines[article]?.isEmpty == true { lines[article] = nil }
     }
 
@@ -53,7 +55,7 @@ public struct WaitQueue: Hashable, Sendable {
         vacancies[article] = Vacancy(claim: deciding?.id, offer: offer, since: moment)
     }
 
-    func hasRoom(forWish article: ArticleID) -> Bool {
+    func hasRoom(forWaitRequest article: ArticleID) -> Bool {
         waits[article] != nil || hasRoom(for: .wish(article))
     }
 
@@ -68,19 +70,21 @@ public struct WaitQueue: Hashable, Sendable {
 
     func ownPlace(for article: ArticleID) -> OwnPlace? {
         waits[article].map {
-            OwnPlace(wish: $0.wish, askDeadline: $0.askDeadline, waiters: waiters[article] ?? [])
+            OwnPlace(
+                waitRequest: $0.waitRequest, askDeadline: $0.askDeadline,
+                waiters: waiters[article] ?? [])
         }
     }
 
     /// Stores a wait with its waiters, and returns the wait that it replaces.
     mutating func store(_ wait: Wait, for waiters: [LocalWaiter]) -> Wait? {
-        self.waiters[wait.wish.article] = waiters
-        let before = waits.updateValue(wait, forKey: wait.wish.article)
-        if before != wait { obsoleteEntries[.wish(wait.wish.article)] = nil }
+        self.waiters[wait.waitRequest.article] = waiters
+        let before = waits.updateValue(wait, forKey: wait.waitRequest.article)
+        if before != wait { obsoleteEntries[.wish(wait.waitRequest.article)] = nil }
         return before
     }
 
-    mutating func markObsolete(wishFor article: ArticleID, at moment: Moment) -> Bool {
+    mutating func markObsolete(waitRequestFor article: ArticleID, at moment: Moment) -> Bool {
         guard waits.removeValue(forKey: article) != nil else { return false }
         waiters[article] = nil
         obsoleteEntries[.wish(article)] = moment
@@ -127,8 +131,8 @@ public struct WaitQueue: Hashable, Sendable {
         }
     }
 
-    func hasRoom(forAnswerTo wish: WaitEntry) -> Bool {
-        hasRoom(for: .answer(wish.article, wish.member))
+    func hasRoom(forAnswerTo waitRequest: WaitEntry) -> Bool {
+        hasRoom(for: .answer(waitRequest.article, waitRequest.member))
     }
 
     mutating func recordAnswer(_ answer: Answer) {
@@ -152,7 +156,7 @@ public struct WaitQueue: Hashable, Sendable {
     /// The ask of an `absent` member is retained, so that it does not count as new when the member
     /// returns.
     mutating func recordAsks(
-        _ wishes: [WaitEntry], about article: ArticleID, absent: Set<MemberID> = [],
+        _ waitRequests: [WaitEntry], about article: ArticleID, absent: Set<MemberID> = [],
         at moment: Moment
     ) -> [WaitEntry] {
         let before = asked[article] ?? [:]
@@ -160,13 +164,13 @@ public struct WaitQueue: Hashable, Sendable {
             absent.contains(asker) && lines[article]?[asker]?.ask == known.ask
         }
         var news: [WaitEntry] = []
-        for wish in wishes {
-            guard let ask = wish.ask else { continue }
-            if let known = before[wish.member], known.ask == ask {
-                after[wish.member] = known
+        for waitRequest in waitRequests {
+            guard let ask = waitRequest.ask else { continue }
+            if let known = before[waitRequest.member], known.ask == ask {
+                after[waitRequest.member] = known
             } else {
-                after[wish.member] = ReceivedAsk(ask: ask, since: moment)
-                news.append(wish)
+                after[waitRequest.member] = ReceivedAsk(ask: ask, since: moment)
+                news.append(waitRequest)
             }
         }
         asked[article] = after.isEmpty ? nil : after
@@ -174,8 +178,8 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Restarts the holder's time to answer an ask.
-    mutating func restart(_ ask: Ask, of wish: WaitEntry, at moment: Moment) {
-        asked[wish.article]?[wish.member] = ReceivedAsk(ask: ask, since: moment)
+    mutating func restart(_ ask: Ask, of waitRequest: WaitEntry, at moment: Moment) {
+        asked[waitRequest.article]?[waitRequest.member] = ReceivedAsk(ask: ask, since: moment)
     }
 
     /// Returns the wait requests whose asks have been open for some time, in no particular order.
@@ -186,24 +190,24 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Returns the overdue asks with their wait requests, sorted by article and asker.
-    func overdue(at moment: Moment) -> [(wish: WaitEntry, question: ReceivedAsk)] {
-        var overdue: [(wish: WaitEntry, question: ReceivedAsk)] = []
+    func overdue(at moment: Moment) -> [(waitRequest: WaitEntry, question: ReceivedAsk)] {
+        var overdue: [(waitRequest: WaitEntry, question: ReceivedAsk)] = []
         for article in asked.keys.sorted() {
             for asker in (asked[article] ?? [:]).keys.sorted() {
                 guard let question = asked[article]?[asker],
                     moment - question.since >= question.ask.answerTimeout,
-                    let wish = lines[article]?[asker], wish.ask == question.ask
+                    let waitRequest = lines[article]?[asker], waitRequest.ask == question.ask
                 else { continue }
-                overdue.append((wish, question))
+                overdue.append((waitRequest, question))
             }
         }
         return overdue
     }
 
     /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
-    func timeLeft(for wish: WaitEntry, at moment: Moment) -> Span? {
-        guard let ask = wish.ask else { return nil }
-        guard let known = asked[wish.article]?[wish.member], known.ask == ask else {
+    func timeLeft(for waitRequest: WaitEntry, at moment: Moment) -> Span? {
+        guard let ask = waitRequest.ask else { return nil }
+        guard let known = asked[waitRequest.article]?[waitRequest.member], known.ask == ask else {
             return ask.answerTimeout
         }
         let taken = (moment - known.since).milliseconds

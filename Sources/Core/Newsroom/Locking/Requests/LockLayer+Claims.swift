@@ -30,7 +30,7 @@ extension LockLayer {
             return objection(to: details, taking: lock, .confirmed).map { .refused(lock, $0) }
         case .mine: return nil
         case .held(let lock, let reason): return .refused(lock, reason)
-        case .kept(let heir): return .kept(for: heir)
+        case .kept(let recipient): return .kept(for: recipient)
         }
     }
 
@@ -76,9 +76,9 @@ extension LockLayer {
     }
 
     /// Releases this member's claim at its editor's request or at the end of its session. The
-    /// article is offered to `heir`, or else to the first member in line.
+    /// article is offered to `recipient`, or else to the first member in line.
     mutating func releaseOwnClaim(
-        _ mine: Claim, to heir: Offer? = nil, saved name: Text? = nil, note: Text? = nil,
+        _ mine: Claim, to recipient: Offer? = nil, saved name: Text? = nil, note: Text? = nil,
         isAnswered: Bool = false, _ out: inout Outbox
     ) {
         // A pending claim is not a lock, so it cannot be offered to the line.
@@ -86,14 +86,14 @@ extension LockLayer {
             claims.ownPending(mine.article) == nil
             && claims.lockTable.lock(of: mine.article)?.id == mine.id
         let next = isLock ? line(of: mine.article).first : nil
-        let heir = heir ?? next.map { Offer(to: $0.member, wish: $0.lamport) }
+        let recipient = recipient ?? next.map { Offer(to: $0.member, waitRequest: $0.lamport) }
         var mine = mine
         if let name, isLock, !isLastSave(name, under: mine) {
             mine.revision = claims.makeRevision(name, under: mine)
         }
         if let name, isLock { track(ChangeReport(.saved), revision: name, in: &mine) }
         mine.handoverNote = note
-        let released = mutableClaims.withdraw(mine, leavingTo: heir, &out)
+        let released = mutableClaims.withdraw(mine, leavingTo: recipient, &out)
         for id in sessionTable.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
         }

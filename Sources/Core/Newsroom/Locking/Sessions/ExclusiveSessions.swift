@@ -26,7 +26,8 @@ extension LockLayer {
                 details.takesBack != true, mine.agent != nil || mode >= .confirmed
             else { return refusal }
             // The offer keeps the line from claiming the article between the two entries.
-            let offer = claims.ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
+            let offer =
+                claims.ownPending(article) == nil ? Offer(to: member, waitRequest: nil) : nil
             releaseOwnClaim(mine, to: offer, &out)
             return nil
         // A session that has ended, or has not reconnected since a restart, may be exclusive.
@@ -69,14 +70,14 @@ extension LockLayer {
         guard let own = waitQueue.ownPlace(for: article) else { return nil }
         let isSameSession = details.session != nil && own[details.session] != nil
         let isDisplaced =
-            own.wish.agent != nil && !isSameSession
+            own.waitRequest.agent != nil && !isSameSession
             && sessionTable.attributed(details).agent == nil
         return isDisplaced ? nil : own
     }
 
     private func isAwaitedExclusively(_ wait: Wait) -> Bool {
         guard let id = wait.session, !wait.isLasting else { return false }
-        return sessionTable.sessions[id]?.isExclusive ?? (wait.wish.agent != nil)
+        return sessionTable.sessions[id]?.isExclusive ?? (wait.waitRequest.agent != nil)
     }
 
     /// Returns whether an exclusive session owns one of this member's claims. Until the sessions
@@ -87,17 +88,18 @@ extension LockLayer {
     }
 
     /// Returns whether a wait request was made by a program rather than a person.
-    public func isAgentRequest(_ wish: WaitEntry) -> Bool {
-        wish.agent != nil || membership.isAgent(wish.member)
+    public func isAgentRequest(_ waitRequest: WaitEntry) -> Bool {
+        waitRequest.agent != nil || membership.isAgent(waitRequest.member)
     }
 
     /// Returns whether an ask for this member's lock is granted after the yield deadline: a person
     /// asks, and an agent holds the article in an exclusive session.
-    public func yieldsToPerson(_ wish: WaitEntry) -> Bool {
-        guard let lock = claims.lockTable.lock(of: wish.article), lock.member == member else {
+    public func yieldsToPerson(_ waitRequest: WaitEntry) -> Bool {
+        guard let lock = claims.lockTable.lock(of: waitRequest.article), lock.member == member
+        else {
             return false
         }
-        return isAgentClaim(lock) && isHeldExclusively(lock) && !isAgentRequest(wish)
+        return isAgentClaim(lock) && isHeldExclusively(lock) && !isAgentRequest(waitRequest)
     }
 
     /// Gives agents' articles to the people who have asked for them.
@@ -109,7 +111,7 @@ extension LockLayer {
                     && log.hasAllWrites(of: $0.member)
             }
             guard let first, let lock = claims.lockTable.lock(of: article) else { continue }
-            releaseOwnClaim(lock, to: Offer(to: first.member, wish: first.lamport), &out)
+            releaseOwnClaim(lock, to: Offer(to: first.member, waitRequest: first.lamport), &out)
         }
     }
 }

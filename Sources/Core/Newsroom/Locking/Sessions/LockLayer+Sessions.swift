@@ -94,8 +94,8 @@ extension LockLayer {
         }
         guard let owners else { return true }
         out.write([.claimOwners(article, owners)])
-        if id == sessions.last, let heir = owners.sessions.last {
-            out.add(.notify(.moved(article, of: heir, to: .here)))
+        if id == sessions.last, let recipient = owners.sessions.last {
+            out.add(.notify(.moved(article, of: recipient, to: .here)))
         }
         return false
     }

@@ -6,14 +6,21 @@ public struct Offer: Hashable, Sendable, Codable {
     /// The recipient.
     public let member: MemberID
     /// The stamp of the recipient's wait request; nil if the holder gave the article unasked.
-    public let wish: LamportStamp?
+    public let waitRequest: LamportStamp?
 
-    /// Creates an offer.
-    public init(to member: MemberID, wish: LamportStamp?) {
-        self.member = member
-        self.wish = wish
+    private enum CodingKeys: String, CodingKey {
+        case member
+        case waitRequest = "wish"
     }
 
-    /// Returns whether this offers the article to `heir` without a wait request from it.
-    package func isGift(to heir: MemberID) -> Bool { member == heir && wish == nil }
+    /// Creates an offer.
+    public init(to member: MemberID, waitRequest: LamportStamp?) {
+        self.member = member
+        self.waitRequest = waitRequest
+    }
+
+    /// Returns whether this offers the article to `recipient` without a wait request from it.
+    package func isGift(to recipient: MemberID) -> Bool {
+        member == recipient && waitRequest == nil
+    }
 }

@@ -29,7 +29,7 @@ public struct WaitEntry: Hashable, Sendable, Codable, HasClaimMetadata {
 /// One of this member's wait requests, with the lifetime of the first program that waits for it.
 public struct Wait: Hashable, Sendable, Codable {
     /// The replicated wait request.
-    public package(set) var wish: WaitEntry
+    public package(set) var waitRequest: WaitEntry
     /// The session with which the wait ends; nil if it lasts until it is fulfilled or cancelled.
     public internal(set) var session: SessionID?
     /// Whether the resulting claim outlives the session.
@@ -39,12 +39,17 @@ public struct Wait: Hashable, Sendable, Codable {
     /// When the ask expires. Nil without an ask, and for an ask that Byline 0.2 stored.
     public package(set) var askDeadline: WallTime?
 
+    private enum CodingKeys: String, CodingKey {
+        case session, isLasting, deadline, askDeadline
+        case waitRequest = "wish"
+    }
+
     /// Creates a wait.
     public init(
-        wish: WaitEntry, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
+        waitRequest: WaitEntry, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
         askDeadline: WallTime? = nil
     ) {
-        self.wish = wish
+        self.waitRequest = waitRequest
         self.session = session
         self.isLasting = isLasting
         self.deadline = deadline
@@ -52,5 +57,7 @@ public struct Wait: Hashable, Sendable, Codable {
     }
 
     /// Whether this member is in line only because of its open ask.
-    package var isOnlyAsking: Bool { wish.lamport == wish.ask?.lamport && session == nil }
+    package var isOnlyAsking: Bool {
+        waitRequest.lamport == waitRequest.ask?.lamport && session == nil
+    }
 }

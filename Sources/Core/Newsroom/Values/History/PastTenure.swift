@@ -40,7 +40,7 @@ public struct PastTenure: Hashable, Sendable {
         /// The claim that replaced it, if any.
         public let by: Claim?
         /// The member that the holder gave the article to, if any.
-        public let heir: MemberID?
+        public let recipient: MemberID?
         /// The end time, by the wall clock of the member who ended the tenure if known, or else by
         /// this node's.
         public let at: WallTime?
@@ -55,11 +55,11 @@ public struct PastTenure: Hashable, Sendable {
         /// Creates an end.
         public init(
             _ way: Way, by claim: Claim?, at: WallTime?, learned: WallTime?,
-            heir: MemberID? = nil, revision: Text? = nil
+            recipient: MemberID? = nil, revision: Text? = nil
         ) {
             self.way = way
             by = claim
-            self.heir = heir
+            self.recipient = recipient
             self.at = at
             self.learned = learned
             self.revision = revision

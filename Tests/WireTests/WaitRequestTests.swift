@@ -6,7 +6,7 @@ import Testing
 @testable import Wire
 
 @Suite("Wait requests and offers")
-struct WishTests {
+struct WaitRequestTests {
     let house: House
 
     init() throws {
@@ -18,34 +18,38 @@ struct WishTests {
         let plain = WaitEntry(
             article: house.article, lamport: LamportStamp(clamping: 1),
             member: house.members[0].member)
-        for body in [.wish(try house.wish()), .wish(plain), .withdrawnWish] as [EntryBody] {
-            let entry = house.entry(body, wishing: house.article)
+        for body in [.wish(try house.waitRequest()), .wish(plain), .withdrawnWish] as [EntryBody] {
+            let entry = house.entry(body, requesting: house.article)
             #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
         }
-        let wish = try house.wish()
-        #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
+        let waitRequest = try house.waitRequest()
+        #expect(
+            try WaitEntryCodec.decode(
+                WaitEntryCodec.encode(waitRequest), member: waitRequest.member) == waitRequest)
     }
 
     @Test("A wait request carries its agent's name, up to the limit")
     func agent() throws {
         let longest = String(repeating: "a", count: NewsroomLimits.agentBytes)
-        let wish = WaitEntry(
+        let waitRequest = WaitEntry(
             article: house.article, lamport: LamportStamp(clamping: 1),
             member: house.members[0].member,
             metadata: ClaimMetadata(agent: try Text(longest, limit: NewsroomLimits.agentBytes)))
-        let entry = house.entry(.wish(wish), wishing: house.article)
+        let entry = house.entry(.wish(waitRequest), requesting: house.article)
         #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
-        #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
-        var field = WaitEntryCodec.field(wish)
+        #expect(
+            try WaitEntryCodec.decode(
+                WaitEntryCodec.encode(waitRequest), member: waitRequest.member) == waitRequest)
+        var field = WaitEntryCodec.field(waitRequest)
         field.agent += "a"
         #expect(throws: WireError.self) {
-            try WaitEntryCodec.value(of: field, member: wish.member)
+            try WaitEntryCodec.value(of: field, member: waitRequest.member)
         }
     }
 
     @Test("A wait request without an agent has the encoding of earlier releases")
     func withoutAgent() throws {
-        func wish(agent: Text?) throws -> WaitEntry {
+        func waitRequest(agent: Text?) throws -> WaitEntry {
             WaitEntry(
                 article: try ArticleID("a"), lamport: LamportStamp(clamping: 5),
                 member: house.members[0].member,
@@ -61,8 +65,8 @@ struct WishTests {
             0x0a, 1, 0x61, 0x10, 5, 0x1a, 1, 0x64, 0x22, 1, 0x74, 0x2a, 1, 0x6e, 0x30, 6, 0x3a, 1,
             0x6d, 0x40, 100,
         ]
-        let plain = try wish(agent: nil)
-        let named = try wish(agent: Text("x", limit: 1))
+        let plain = try waitRequest(agent: nil)
+        let named = try waitRequest(agent: Text("x", limit: 1))
         #expect(WaitEntryCodec.encode(plain) == earlier)
         #expect(try WaitEntryCodec.decode(earlier, member: plain.member) == plain)
         let agentField: [UInt8] = [0x4a, 1, 0x78]
@@ -71,28 +75,28 @@ struct WishTests {
 
     @Test("A wait request that does not match its key, or is from the future, is rejected")
     func keys() throws {
-        let wish = WaitEntryCodec.field(try house.wish())
+        let waitRequest = WaitEntryCodec.field(try house.waitRequest())
         let letter = UInt8(ascii: "w")
         let good = [letter] + house.article.text.utf8
-        #expect(try house.decode(entries: [statement(wish, key: good)]).count == 1)
+        #expect(try house.decode(entries: [statement(waitRequest, key: good)]).count == 1)
         let article = Array(house.article.text.utf8)
         let wrong = [
             [letter], [letter, 0xff], [UInt8(ascii: "c")] + article, [UInt8(ascii: "x")] + article,
             [],
         ]
         for key in wrong {
-            for field in [wish, Byline_V1_Wish()] {
+            for field in [waitRequest, Byline_V1_Wish()] {
                 #expect(throws: WireError.self, "\(key)") {
                     try house.decode(entries: [statement(field, key: key)])
                 }
             }
         }
         #expect(throws: WireError.malformed, "another article") {
-            try house.decode(entries: [statement(wish, key: good + [0x32])])
+            try house.decode(entries: [statement(waitRequest, key: good + [0x32])])
         }
-        var unstamped = wish
+        var unstamped = waitRequest
         unstamped.lamport = 0
-        var early = wish
+        var early = waitRequest
         early.lamport = 9_003
         for field in [unstamped, early] {
             #expect(throws: WireError.malformed) {
@@ -112,10 +116,10 @@ struct WishTests {
 
     @Test("A released claim can name the next holder, and a held claim that does is rejected")
     func offers() throws {
-        for wish in [nil, LamportStamp(clamping: 77)] {
+        for waitRequest in [nil, LamportStamp(clamping: 77)] {
             var claim = try house.claim()
             claim.status = .released
-            claim.offer = Offer(to: house.members[2].member, wish: wish)
+            claim.offer = Offer(to: house.members[2].member, waitRequest: waitRequest)
             let entry = house.entry(claim)
             #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
             #expect(
@@ -167,17 +171,17 @@ struct WishTests {
 
     @Test("An ask older than its wait request, or with a zero or excessive timeout, is rejected")
     func questions() throws {
-        let good = WaitEntryCodec.field(try house.wish())
+        let good = WaitEntryCodec.field(try house.waitRequest())
         let key = [UInt8(ascii: "w")] + house.article.text.utf8
         let most = UInt32(NewsroomLimits.maximumAskTimeout.milliseconds)
         for (asked, within) in [(7_999, 1_000), (8_001, 0), (8_001, most + 1), (9_003, 1_000)]
             as [(UInt64, UInt32)]
         {
-            var wish = good
-            wish.asked = asked
-            wish.within = within
+            var waitRequest = good
+            waitRequest.asked = asked
+            waitRequest.within = within
             #expect(throws: WireError.malformed, "\(asked) \(within)") {
-                try house.decode(entries: [statement(wish, key: key)])
+                try house.decode(entries: [statement(waitRequest, key: key)])
             }
         }
         var longest = good
@@ -185,7 +189,7 @@ struct WishTests {
         #expect(try house.decode(entries: [statement(longest, key: key)]).count == 1)
     }
 
-    private func statement(_ wish: Byline_V1_Wish, key: [UInt8]) -> SignedStatement {
+    private func statement(_ waitRequest: Byline_V1_Wish, key: [UInt8]) -> SignedStatement {
         house.forged(
             .entry(
                 .filled {
@@ -193,7 +197,7 @@ struct WishTests {
                     $0.version = 1
                     $0.lamport = 9_002
                     $0.key = Data(key)
-                    $0.wish = wish
+                    $0.wish = waitRequest
                 }))
     }
 }

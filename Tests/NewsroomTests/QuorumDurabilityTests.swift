@@ -104,7 +104,7 @@ import Wire
         #expect(acks(try told(heard, isWritten: false, at: 20)).isEmpty)
         let rival = hear(words(self.claim(by: 2, term: 1, at: 8), by: 2), at: 30)
         #expect(rival.records.isEmpty)
-        #expect(refusal(rival)?.obstacles.claims == [claim.id])
+        #expect(refusal(rival)?.conflicts.claims == [claim.id])
         #expect(acks(hear(words(claim, by: 1, version: 3), at: 40)).isEmpty)
         let again = dispatch(.tick, at: 1_500)
         #expect(acks(again).isEmpty)
@@ -169,7 +169,7 @@ import Wire
         try told(hear(words(first, by: 1), at: 10), at: 20)
         let late = hear(words(claim(by: 2, term: 2, at: 50), by: 2), at: 30)
         let refused = try #require(refusal(late))
-        #expect(refused.obstacles == Obstacles(claims: [first.id], isOutranked: true))
+        #expect(refused.conflicts == VoteConflicts(claims: [first.id], isOutranked: true))
         #expect(refused.term == first.term)
         #expect(refused.lamport >= first.id.lamport)
         #expect(refused.entries.map(\.member) == [first.member])
@@ -179,7 +179,8 @@ import Wire
         let promised = claim(by: 1, term: 3, at: 9_000_000)
         start(promises: [promised.term: promised.id])
         let rival = hear(words(claim(by: 2, term: 4, at: 9_000_001), by: 2), at: 10)
-        #expect(refusal(rival)?.obstacles == Obstacles(claims: [promised.id], isOutranked: false))
+        #expect(
+            refusal(rival)?.conflicts == VoteConflicts(claims: [promised.id], isOutranked: false))
         dispatch(
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: true)), at: 20)
         dispatch(
@@ -209,8 +210,8 @@ import Wire
             store.state.locking.claims.promises[article]?.count
                 == NewsroomLimits.promisedTerms)
         let unnamed = claim(by: 3, term: 99, at: 99)
-        let obstacles = try #require(refusal(hear(words(unnamed, by: 3), at: 20))).obstacles
-        #expect(obstacles.claims.contains(first.id))
+        let conflicts = try #require(refusal(hear(words(unnamed, by: 3), at: 20))).conflicts
+        #expect(conflicts.claims.contains(first.id))
     }
 
     @Test func `a member sends its claim only after it is on disk`() throws {

@@ -157,7 +157,7 @@ private func contender(
     }
 
     private func refused(_ claims: [StampID], outranked: Bool) -> AckDecision {
-        .refuse(Obstacles(claims: claims, isOutranked: outranked))
+        .refuse(VoteConflicts(claims: claims, isOutranked: outranked))
     }
 
     @Test func `an unopposed claim is acknowledged, also when it is repeated`() throws {

@@ -229,7 +229,7 @@ struct House {
     func refusal(of claim: Claim, _ entries: [NewsroomEntry]) -> AckRefusal {
         AckRefusal(
             member: members[2].member, article: claim.article, claim: claim.id,
-            obstacles: Obstacles(
+            conflicts: VoteConflicts(
                 claims: [StampID(lamport: .max, member: members[1].member)], isOutranked: true),
             term: .zero, lamport: .max, entries: entries)
     }

@@ -31,11 +31,11 @@ struct RefusalTests {
         _ = try refusal { _ in }
         let named = StampID(lamport: .zero, member: house.members[2].member).field
         _ = try refusal {
-            $0.inTheWay = Array(repeating: named, count: NewsroomLimits.obstacles)
+            $0.inTheWay = Array(repeating: named, count: NewsroomLimits.voteConflicts)
         }
         #expect(throws: WireError.tooMany) {
             try refusal {
-                $0.inTheWay = Array(repeating: named, count: NewsroomLimits.obstacles + 1)
+                $0.inTheWay = Array(repeating: named, count: NewsroomLimits.voteConflicts + 1)
             }
         }
         let entry = house.presence(version: 4).payload.statement.field

@@ -121,7 +121,7 @@ public enum NewsroomLimits {
     /// The maximum number of conflicting claims that a refusal lists and a claimant remembers. It
     /// exceeds the limit `supersedes` on the claims that one claim can override, because some
     /// conflicting claims are released by their owners instead.
-    public static let obstacles = 32
+    public static let voteConflicts = 32
     /// Outgoing TCP links that a node keeps open.
     public static let activeLinks = 4
     /// Extra outgoing TCP links to members whose entries arrive over no other link.

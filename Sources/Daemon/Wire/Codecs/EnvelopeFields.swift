@@ -80,8 +80,8 @@ extension AckRefusal {
             $0.claim = claim.field
             $0.member = member.field
             $0.entries = entries.map(\.payload.statement.field)
-            $0.inTheWay = obstacles.claims.map(\.field)
-            $0.outranked = obstacles.isOutranked
+            $0.inTheWay = conflicts.claims.map(\.field)
+            $0.outranked = conflicts.isOutranked
             $0.term = term.number
             $0.lamport = lamport.value
         }

@@ -240,12 +240,12 @@ extension MessageCodec {
     ) throws(WireError) -> AckRefusal {
         guard field.hasClaim, field.term <= LamportStamp.max.value else { throw .malformed }
         guard field.entries.count <= NewsroomLimits.refusalEntries,
-            field.inTheWay.count <= NewsroomLimits.obstacles
+            field.inTheWay.count <= NewsroomLimits.voteConflicts
         else { throw .tooMany }
         return AckRefusal(
             member: try MemberID(field: field.member), article: try ArticleID(field: field.article),
             claim: try StampID(field: field.claim),
-            obstacles: Obstacles(
+            conflicts: VoteConflicts(
                 claims: try field.inTheWay.map(StampID.init(field:)), isOutranked: field.outranked),
             term: Term(clamping: field.term), lamport: try LamportStamp(field: field.lamport),
             entries: try entries(field.entries, isKnown))

@@ -56,7 +56,7 @@ extension TrackedFile {
             claim.save?.isAnnounced = earlier.isAnnounced
             if earlier.isStored { storeSave() }
         }
-        if isByProgram, newsroom.obstacle == nil { requestClaim() }
+        if isByProgram, newsroom.blockingLock == nil { requestClaim() }
     }
 
     /// Queues a save that another process stored and could not report.
@@ -83,7 +83,7 @@ extension TrackedFile {
             _ = send(.save(save, remaining: nil))
             return .waiting
         }
-        if let lock = newsroom.obstacle {
+        if let lock = newsroom.blockingLock {
             let sharesLock = lock.holder.isSelf && mayShareAgentsLock && !claim.isExcluded
             if save.isRevert == true { return forgetSave() }
             return sharesLock ? .done : announce(save, under: lock, age: age)

@@ -177,7 +177,7 @@ extension TrackedFile {
             let isNewTenure = lock.since != claim.endedTenure
             if isWanted || isNewTenure { return true }
         }
-        return isWanted && newsroom.obstacle == nil
+        return isWanted && newsroom.blockingLock == nil
     }
 
     /// Whether to repeat the claim that the session already has.
@@ -226,7 +226,7 @@ extension TrackedFile {
                 setClaimNeeded(true)
             }
         }
-        guard newsroom.obstacle != nil else {
+        guard newsroom.blockingLock != nil else {
             claim.isExcluded = false
             return nil
         }

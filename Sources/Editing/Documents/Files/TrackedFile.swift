@@ -111,7 +111,9 @@ struct TrackedFile: Sendable {
     }
 
     /// The holder whose lock forbids a save.
-    var blockingHolder: Holder? { isDaemonAway || claim.isHeld ? nil : newsroom.obstacle?.holder }
+    var blockingHolder: Holder? {
+        isDaemonAway || claim.isHeld ? nil : newsroom.blockingLock?.holder
+    }
 
     func age(of moment: Duration) -> Duration { now.monotonic - moment }
 

@@ -48,7 +48,7 @@ extension Document {
     /// Whether a lock or a marker explains writes to this file, so that ``FollowedFiles`` ignores
     /// them.
     package var explainsWrites: Bool {
-        file.isMine || newsroom.obstacle != nil || !programs.isEmpty
+        file.isMine || newsroom.blockingLock != nil || !programs.isEmpty
     }
 
     /// This editor's claim by hand, unless she has the file open in a program with a marker.

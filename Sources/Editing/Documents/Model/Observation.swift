@@ -75,7 +75,7 @@ package struct ArticleView: Sendable {
     var isHolderHostedElsewhere: Bool { holdersHost?.isSelf == false }
 
     /// The lock that keeps this editor out: a colleague's, or that of a local agent.
-    package var obstacle: Lock? {
+    package var blockingLock: Lock? {
         guard let lock, !lock.isEditorsOwn, lock.keepsOthersOut else { return nil }
         return lock
     }
@@ -84,7 +84,9 @@ package struct ArticleView: Sendable {
     /// hears no colleague, because the lock may have ended since.
     var colleaguesLock: Lock? {
         let hearsColleagues = isConnected || isHolderHere
-        guard isLive, hearsColleagues, let obstacle, !obstacle.holder.isSelf else { return nil }
+        guard isLive, hearsColleagues, let blockingLock, !blockingLock.holder.isSelf else {
+            return nil
+        }
         return lock
     }
 

@@ -22,7 +22,7 @@ extension Buffer {
         let shouldBeReadOnly = readOnlyReason != nil
         if shouldBeReadOnly != isReadOnly { return true }
         // On SMB, a reload could break the holder's save.
-        let isSafeToReload = file.isSafeToRead || newsroom.obstacle == nil
+        let isSafeToReload = file.isSafeToRead || newsroom.blockingLock == nil
         return isBehindFile && isSafeToReload
     }
 
@@ -46,7 +46,7 @@ extension Buffer {
         guard let window, !isDirty else { return nil }
         if window.isViewOnly { return .viewOnly }
         if !file.isDaemonAway {
-            if newsroom.obstacle != nil { return .held }
+            if newsroom.blockingLock != nil { return .held }
             if case .answered(.saved, let time) = window.yield,
                 age(of: time) < DocumentLimits.handover
             {
@@ -158,7 +158,7 @@ extension Buffer {
             window.earlierViewers = newsroom.viewers.intersection(
                 window.earlierViewers ?? newsroom.viewers)
         }
-        if let lock = newsroom.obstacle {
+        if let lock = newsroom.blockingLock {
             window.ignoresWarnings = false
             if case .answered(.saved, _) = window.yield {
                 window.yield = .none
@@ -180,7 +180,7 @@ extension Buffer {
         self.window = window
         // Ask the window to secure any changes that were typed while the lock moved, or while no
         // language server was running.
-        if newsroom.obstacle != nil, !file.claim.isHeld, window.yield == .none { yieldWindow() }
+        if newsroom.blockingLock != nil, !file.claim.isHeld, window.yield == .none { yieldWindow() }
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             close(isDiscarded: true)
         }

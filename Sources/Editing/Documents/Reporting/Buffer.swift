@@ -165,7 +165,8 @@ package struct Buffer: DocumentRole {
         file.setClaimNeeded(false)
         if isDiscarded { isDirty = false }
         // The editor may have saved and quit before the claim was made or acknowledged.
-        if file.claim.save != nil, newsroom.obstacle == nil, age(of: time) < DocumentLimits.lastSave
+        if file.claim.save != nil, newsroom.blockingLock == nil,
+            age(of: time) < DocumentLimits.lastSave
         {
             file.scanAgain(within: DocumentLimits.busyPause)
             _ = file.hold(demand)

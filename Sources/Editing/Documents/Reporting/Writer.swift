@@ -63,7 +63,7 @@ struct Writer: DocumentRole {
         switch event {
         case .claimed:
             takeCopy()
-            file.emit(.permit(obstacleToWriting ?? .granted))
+            file.emit(.permit(writeRefusal ?? .granted))
         case .asksToWrite(let claim, let revision):
             guard answer(under: claim, revision: revision) == .done else { return }
         case .hookAsks(let claim):
@@ -109,14 +109,14 @@ struct Writer: DocumentRole {
         copy = Base(revision: revision, listed: ListedCopy(file.stamp, at: now))
     }
 
-    private var obstacleToWriting: Permission? {
+    private var writeRefusal: Permission? {
         file.openOutside.map(Permission.openOutside) ?? file.missingSave.map(Permission.lacks)
     }
 
     private mutating func permission(after check: CheckOutcome) -> Permission {
         guard check == .current else { return .unconfirmed(check) }
         guard file.revisions != nil, file.signs != nil else { return .unconfirmed(.unverified) }
-        if let obstacleToWriting { return obstacleToWriting }
+        if let writeRefusal { return writeRefusal }
         copy?.listed?.follow(file.stamp, at: file.now)
         guard let copy else { return .changed }
         let isUnchanged = file.isSafeToRead ? copy.revision == revision : isStillListed(copy)

@@ -64,7 +64,7 @@ extension Watcher {
         let wasUnderOwnClaim = isLocal && change.ownClaim != nil
         let wasMine = isMine || wasUnderOwnClaim
         var facts = WriteFacts(
-            holder: .init(isMe: wasMine, isColleague: newsroom.obstacle != nil), origin: origin,
+            holder: .init(isMe: wasMine, isColleague: newsroom.blockingLock != nil), origin: origin,
             holderRecordsSaves: false)
         guard isLocal else {
             facts.isReported = notices.has(.change(notice.outcome))

@@ -5,7 +5,7 @@ extension Watcher {
     /// Warns the editor that a colleague holds the file that was just opened.
     mutating func warnOfHolder() {
         guard notices.due.contains(.holder) else { return }
-        guard let lock = newsroom.obstacle, !lock.holder.isSelf else {
+        guard let lock = newsroom.blockingLock, !lock.holder.isSelf else {
             // Keep the check due while the claim is undecided, because a colleague may still win.
             if isMine || own.programs.isEmpty { notices.finish(.holder) }
             // Do not warn of a foreign marker after a take-over: it is the previous holder's.

@@ -87,7 +87,7 @@ struct Watcher: DocumentRole {
             notices.schedule(.holder)
             notices.forget(.loss)
         // The watcher raises no alert for a lost lock, because the daemon notifies the desktop.
-        case .lost where newsroom.obstacle == nil: notices.markReported(.loss)
+        case .lost where newsroom.blockingLock == nil: notices.markReported(.loss)
         case .lost: notices.forget(.loss)
         case .released:
             // After `byline give`, the colleague's lock may have been seen before this event.
@@ -143,7 +143,7 @@ struct Watcher: DocumentRole {
         for index in own.programs.indices {
             if own[index].takeFirstChange() {
                 file.requestClaim()
-                if newsroom.obstacle != nil { notices.schedule(.holder) }
+                if newsroom.blockingLock != nil { notices.schedule(.holder) }
             }
             guard own[index].takeOpening() else { continue }
             own[index].findBase(at: file.signs?.stamp, file)

@@ -9,7 +9,7 @@ extension Watcher {
         let awaitsLastWrite = !isSettled && !own.programs.isEmpty
         let isOpen = hasOpenProgram || awaitsLastWrite || own.formerArticle != nil
         if hasOpenProgram, isSettled { own.removePrograms { $0.hasEnded(at: time) } }
-        let canRecordSave = file.claim.save != nil && newsroom.obstacle == nil
+        let canRecordSave = file.claim.save != nil && newsroom.blockingLock == nil
         if isOpen || canRecordSave {
             return holdForPrograms(isOpen: isOpen, isSettled: isSettled)
         }

@@ -96,7 +96,7 @@ extension Watcher {
         var base = old?.revision
         if facts.isSaveByOwnProgram, case let loaded?? = bases.first { base = loaded }
         let hasStaleWindow = bases.contains { $0 != old?.revision }
-        if hasStaleWindow || newsroom.obstacle != nil { file.keep(old, because: .replaced) }
+        if hasStaleWindow || newsroom.blockingLock != nil { file.keep(old, because: .replaced) }
         if base != old?.revision, !own.wasReportedOn, let save = file.othersSave(of: old?.revision)
         {
             file.reportStaleSave(over: save, from: base)
@@ -203,7 +203,7 @@ extension Watcher {
         if facts.predatesHandover { file.keep(file.content, because: .opened) }
         // A colleague held the article at the last contact. Keep this unknown text, because the
         // editor may have saved it in a program that leaves no marker.
-        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote,
+        if facts.holder == .nobody, newsroom.blockingLock != nil, facts.origin != .remote,
             !file.isKnown(revision)
         {
             file.keep(file.content, because: .conflicting)
@@ -279,7 +279,7 @@ extension Watcher {
 
     /// Whether a local program wrote a new text while the last known lock kept this editor out.
     private func bypassesLastKnownLock(_ new: FileContent) -> Bool {
-        guard newsroom.obstacle != nil, isCertainlyLocal else { return false }
+        guard newsroom.blockingLock != nil, isCertainlyLocal else { return false }
         return !file.isKnown(new.revision) && writes.change?.git != .checkout
     }
 

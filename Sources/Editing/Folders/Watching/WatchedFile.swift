@@ -126,7 +126,7 @@ final class WatchedFile {
 
     private func searchForReaders() {
         let wasOpened = exchange(&wasOpened, with: false) && probes.isEmpty
-        guard folder.isAvailable, document.newsroom.obstacle?.holder.isSelf == false else {
+        guard folder.isAvailable, document.newsroom.blockingLock?.holder.isSelf == false else {
             return readers = ReaderSearch()
         }
         if !probes.isEmpty { readers.skipRunningPrograms() }

@@ -184,7 +184,7 @@ extension Message {
             return .ackRefusal(
                 AckRefusal(
                     member: refusal.member, article: refusal.article, claim: refusal.claim,
-                    obstacles: refusal.obstacles, term: refusal.term, lamport: refusal.lamport,
+                    conflicts: refusal.conflicts, term: refusal.term, lamport: refusal.lamport,
                     entries: refusal.entries.map(change)))
         default: return self
         }

@@ -48,17 +48,17 @@ extension PlantedBug {
         rules.judge = { state, claim, configuration in
             let judgement = judge(state, claim, configuration)
             guard configuration != nil else { return judgement }
-            guard case .refuse(let obstacles) = judgement else { return judgement }
+            guard case .refuse(let conflicts) = judgement else { return judgement }
             let contenders = state.lockTable.contests[claim.article]?.contenders ?? [:]
-            let left = obstacles.claims.filter { other in
+            let left = conflicts.claims.filter { other in
                 let isTenure =
                     contenders[other.member].map {
                         $0.claim.id == other && $0.isEstablished && $0.claim.isHeld
                     } ?? false
                 return isTenure != tenures
             }
-            guard !left.isEmpty || obstacles.isOutranked else { return .acknowledge }
-            return .refuse(Obstacles(claims: left, isOutranked: obstacles.isOutranked))
+            guard !left.isEmpty || conflicts.isOutranked else { return .acknowledge }
+            return .refuse(VoteConflicts(claims: left, isOutranked: conflicts.isOutranked))
         }
     }
 }

@@ -37,7 +37,7 @@ extension AdvisoryPolicy {
         supersededClaims: { _, _, requested in requested },
         judge: { state, claim, _ in
             state.promises[claim.article]?[claim.term] == nil
-                ? .acknowledge : .refuse(Obstacles(claims: [], isOutranked: true))
+                ? .acknowledge : .refuse(VoteConflicts(claims: [], isOutranked: true))
         },
         persistsClaimsBeforeSending: false,
         acknowledge: { state, article, out in state.queueAck(of: article, &out) })

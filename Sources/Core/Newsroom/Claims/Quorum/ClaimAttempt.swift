@@ -3,7 +3,7 @@ struct ClaimAttempt: Hashable, Sendable {
     /// The claim.
     var claim: StampID
     /// The conflicting claims reported for this or an earlier attempt.
-    var obstacles: Set<StampID> = []
+    var conflicts: Set<StampID> = []
     /// Whether a voter has promised a claim with an equal or higher term or stamp.
     var isOutranked = false
     /// The highest term that any voter has reported promising.
@@ -15,10 +15,10 @@ struct ClaimAttempt: Hashable, Sendable {
     /// The request that waits for the certificate, if that needs only a write to this node's disk.
     var request: RequestID?
 
-    mutating func addObstacles(_ found: Obstacles) {
+    mutating func addConflicts(_ found: VoteConflicts) {
         isOutranked = isOutranked || found.isOutranked
-        for obstacle in found.claims where obstacles.count < NewsroomLimits.obstacles {
-            obstacles.insert(obstacle)
+        for conflict in found.claims where conflicts.count < NewsroomLimits.voteConflicts {
+            conflicts.insert(conflict)
         }
     }
 }

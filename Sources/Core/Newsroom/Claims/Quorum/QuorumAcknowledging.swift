@@ -27,15 +27,15 @@ extension ClaimLayer {
                 }
                 promise(claim, &out)
                 giveAck(claim, &out)
-            case .refuse(let obstacles):
-                if isAsking && claim.member != member { refuse(claim, obstacles, &out) }
+            case .refuse(let conflicts):
+                if isAsking && claim.member != member { refuse(claim, conflicts, &out) }
             }
         }
     }
 
     func judge(_ claim: Claim, under configuration: Configuration?) -> AckDecision {
         guard let configuration else {
-            return .refuse(Obstacles(claims: [], isOutranked: false))
+            return .refuse(VoteConflicts(claims: [], isOutranked: false))
         }
         return QuorumPolicy.judge(
             claim, under: configuration, promises: promises[claim.article] ?? [:],
@@ -76,7 +76,7 @@ extension ClaimLayer {
             && !out.records.contains(.promise(claim.article, claim.term, claim.id))
     }
 
-    private mutating func refuse(_ claim: Claim, _ obstacles: Obstacles, _ out: inout Outbox) {
+    private mutating func refuse(_ claim: Claim, _ conflicts: VoteConflicts, _ out: inout Outbox) {
         let contenders = lockTable.contests[claim.article]?.contenders ?? [:]
         // Certified claims first, then competing claims by descending term.
         let newest = contenders.values.filter { $0.claim.member != claim.member }.sorted {
@@ -88,9 +88,9 @@ extension ClaimLayer {
         }
         let refusal = AckRefusal(
             member: member, article: claim.article, claim: claim.id,
-            obstacles: Obstacles(
-                claims: Array(obstacles.claims.suffix(NewsroomLimits.obstacles)),
-                isOutranked: obstacles.isOutranked),
+            conflicts: VoteConflicts(
+                claims: Array(conflicts.claims.suffix(NewsroomLimits.voteConflicts)),
+                isOutranked: conflicts.isOutranked),
             term: promises[claim.article]?.keys.max()
                 ?? Term(clamping: promises.forgotten.value),
             lamport: node.clock.now,
@@ -141,7 +141,7 @@ extension ClaimLayer {
         // Continue only if the claim is still pending after merging the refuser's entries.
         guard ownPending(article)?.id == refusal.claim, var attempt = rounds.attempt(for: article)
         else { return }
-        attempt.addObstacles(refusal.obstacles)
+        attempt.addConflicts(refusal.conflicts)
         // An honest member's term never exceeds its clock.
         attempt.term = max(attempt.term, min(refusal.term, Term(clamping: node.clock.now.value)))
         attempt.next = min(attempt.next, moment + node.random.attemptPause(round: attempt.round))

@@ -59,7 +59,7 @@ extension ClaimLayer {
         let next =
             moment + node.random.attemptPause(round: (rounds.attempt(for: article)?.round ?? 0) + 1)
         var attempt = rounds.attempt(for: article) ?? ClaimAttempt(claim: claim.id, next: next)
-        // Keep the obstacles of the previous claim, which may still apply.
+        // Keep the conflicts of the previous claim, which may still apply.
         attempt.claim = claim.id
         attempt.isOutranked = false
         attempt.next = next
@@ -85,13 +85,13 @@ extension ClaimLayer {
             attempt.request = nil
             let judgement = rules.judge(
                 self, mine, facts.voters.votingConfiguration(of: member))
-            if case .refuse(let obstacles) = judgement { attempt.addObstacles(obstacles) }
+            if case .refuse(let conflicts) = judgement { attempt.addConflicts(conflicts) }
             attempt.round += 1
             attempt.next = moment + node.random.attemptPause(round: attempt.round)
             rounds.track(attempt, for: article)
             // Supersede the claims of members gone for the grace period, who cannot end them. Live
             // members end their own.
-            let abandoned = attempt.obstacles.filter {
+            let abandoned = attempt.conflicts.filter {
                 !peers.isCutOff && peers.detector.lapsed.contains($0.member)
                     && !mine.supersedes.contains($0)
             }

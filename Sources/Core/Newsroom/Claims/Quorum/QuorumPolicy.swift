@@ -5,7 +5,7 @@ public enum AckDecision: Hashable, Sendable {
     /// The voter may promise and acknowledge the claim.
     case acknowledge
     /// The voter must refuse, for these reasons.
-    case refuse(Obstacles)
+    case refuse(VoteConflicts)
 }
 
 /// The `quorum` policy: a claim counts only with the acks of a majority, and acks are promises. In
@@ -119,7 +119,7 @@ public enum QuorumPolicy {
         let isOutranked =
             outranksNot || isForgotten || isDecided || !configuration.isAboveFloor(claim)
         guard isOutranked || !blocking.isEmpty else { return .acknowledge }
-        return .refuse(Obstacles(claims: blocking.sorted(), isOutranked: isOutranked))
+        return .refuse(VoteConflicts(claims: blocking.sorted(), isOutranked: isOutranked))
     }
 
     /// Returns the held claims without a certificate, in order of precedence.

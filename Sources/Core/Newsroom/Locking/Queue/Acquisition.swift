@@ -104,7 +104,7 @@ public struct Acquisition: Hashable, Sendable {
         }
         if stage == .pending, let step = enter(state) { return step }
         if case .inLine = stage { return .end(.leftLine) }
-        return .end(state.obstacle(to: article))
+        return .end(state.refusal(to: article))
     }
 
     /// Returns this request's own waiter, or else the one that it follows.
@@ -149,7 +149,7 @@ public struct Acquisition: Hashable, Sendable {
         guard isInformed || state.moment - since >= NewsroomLimits.goneAfter else {
             return nil
         }
-        return .end(expiry.map { .heard($0) } ?? state.obstacle(to: article))
+        return .end(expiry.map { .heard($0) } ?? state.refusal(to: article))
     }
 
     private mutating func change(to next: Stage, reporting reply: Reply) -> Step? {
@@ -162,7 +162,7 @@ public struct Acquisition: Hashable, Sendable {
 extension LockLayer {
     /// Returns the reply that explains why this member does not have an article that it neither
     /// claims nor waits for.
-    fileprivate func obstacle(to article: ArticleID) -> Reply {
+    fileprivate func refusal(to article: ArticleID) -> Reply {
         if let lock = claims.lockTable.lock(of: article) {
             if isUnsavedOrphan(lock) { return .refused(lock, .unsaved) }
             return .refused(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)

@@ -5,7 +5,7 @@ extension LockLayer {
         _ articles: [ArticleID], _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
         let blockers = articles.compactMap { article in
-            obstacle(toClaiming: article, details, offline: offline)
+            refusal(toClaiming: article, details, offline: offline)
                 .map { BatchItem(article: article, reply: $0) }
         }
         guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }

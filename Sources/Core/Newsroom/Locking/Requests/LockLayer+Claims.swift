@@ -4,7 +4,7 @@ extension LockLayer {
     package mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
-        if let refusal = obstacle(toClaiming: article, details, offline: offline) {
+        if let reply = refusal(toClaiming: article, details, offline: offline) {
             return out.answer(refusal)
         }
         if answerOwnPending(article, details, &out) { return }
@@ -16,7 +16,7 @@ extension LockLayer {
     }
 
     /// Returns the refusal that an ordinary claim would get; nil if the claim can be made.
-    func obstacle(
+    func refusal(
         toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool
     ) -> Reply? {
         guard claims.ownPending(article) == nil else { return nil }

@@ -86,7 +86,7 @@ struct KnownNetworks: Hashable, Sendable {
     ///
     /// - Parameter lastHeard: when a peer was last heard. An earlier answer from the gateway may
     ///   predate an unplugged cable.
-    func obstacle(lastHeard: Moment?, at now: Moment) -> CutOffReason? {
+    func cutOffReason(lastHeard: Moment?, at now: Moment) -> CutOffReason? {
         let gateways = knownGateways
         guard let age = gateways.map(\.answeredAgo).min(),
             now - surveyed <= NewsroomLimits.surveyValid

@@ -104,19 +104,19 @@ extension PeerLayer {
             guard monitor.acknowledgements.isHeard else { return silentOr(.unheard) }
             return detector.isSynced ? .connected : .cutOff(.syncing)
         }
-        guard let obstacle = obstacleToAlone() else { return .alone }
+        guard let reason = reasonNotAlone() else { return .alone }
         let isRecent = monitor.acknowledgements.isHeard && detector.isSynced
-        return isRecent ? .connected : .cutOff(obstacle)
+        return isRecent ? .connected : .cutOff(reason)
     }
 
     /// Returns the reason why a node that hears nobody cannot conclude that it is alone, if any.
-    private func obstacleToAlone() -> CutOffReason? {
+    private func reasonNotAlone() -> CutOffReason? {
         if isListening { return .listening }
         if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
         if haveAllLeft { return nil }
-        let obstacle = monitor.networks.obstacle(lastHeard: monitor.lastHeard, at: moment)
-        if obstacle == .hearsNobody { return .hearsNobody }
-        return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
+        let reason = monitor.networks.cutOffReason(lastHeard: monitor.lastHeard, at: moment)
+        if reason == .hearsNobody { return .hearsNobody }
+        return monitor.suspectsPartition == true ? .suspectedPartition : reason
     }
 
     private var isListening: Bool { monitor.isListening(for: roster.goneAfter, at: moment) }

@@ -10,7 +10,7 @@ public struct AckRefusal: Hashable, Sendable, Codable {
     /// The claim.
     public let claim: StampID
     /// The reasons for the refusal.
-    public let obstacles: Obstacles
+    public let conflicts: VoteConflicts
     /// The highest term that the member has promised.
     public let term: Term
     /// The member's Lamport clock, which is above every stamp that it has promised.
@@ -18,15 +18,20 @@ public struct AckRefusal: Hashable, Sendable, Codable {
     /// The article's claims in the member's replica; at most `NewsroomLimits.refusalEntries`.
     public let entries: [NewsroomEntry]
 
+    private enum CodingKeys: String, CodingKey {
+        case member, article, claim, term, lamport, entries
+        case conflicts = "obstacles"
+    }
+
     /// Creates a refusal.
     public init(
-        member: MemberID, article: ArticleID, claim: StampID, obstacles: Obstacles, term: Term,
+        member: MemberID, article: ArticleID, claim: StampID, conflicts: VoteConflicts, term: Term,
         lamport: LamportStamp, entries: [NewsroomEntry]
     ) {
         self.member = member
         self.article = article
         self.claim = claim
-        self.obstacles = obstacles
+        self.conflicts = conflicts
         self.term = term
         self.lamport = lamport
         self.entries = entries
@@ -35,7 +40,7 @@ public struct AckRefusal: Hashable, Sendable, Codable {
     /// Returns a copy with only the first `count` entries.
     public func keeping(_ count: Int) -> AckRefusal {
         AckRefusal(
-            member: member, article: article, claim: claim, obstacles: obstacles, term: term,
+            member: member, article: article, claim: claim, conflicts: conflicts, term: term,
             lamport: lamport, entries: Array(entries.prefix(count)))
     }
 }

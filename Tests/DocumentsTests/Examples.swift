@@ -6,9 +6,9 @@ extension Holder {
     static let me = Holder(member: "bb", editor: "Grace", device: "host-2", isSelf: true)
 }
 
-extension FileStamp {
-    static func with(modified: Duration, changed: Duration) -> FileStamp {
-        FileStamp(
+extension FileMetadata {
+    static func with(modified: Duration, changed: Duration) -> FileMetadata {
+        FileMetadata(
             identity: Identity(device: 1, inode: 1), size: 10, modified: modified, changed: changed)
     }
 }

@@ -17,7 +17,7 @@ import Testing
     private func reading(of path: String) -> FollowedFiles.Reading? {
         guard let text = disk[path] else { return nil }
         var content = FileContent(digest: String(UInt(bitPattern: text.hashValue), radix: 16))
-        content.stamp = FileStamp(
+        content.stamp = FileMetadata(
             identity: .init(device: 1, inode: UInt64(UInt(bitPattern: text.hashValue))),
             size: Int64(text.utf8.count), modified: .zero, changed: .zero)
         return FollowedFiles.Reading(content, phrases: Phrases(Array(text.utf8)))

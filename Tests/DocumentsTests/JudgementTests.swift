@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test func `a Kate document stays open for the quiet time after its marker has gone`() {
-        var signs = ProgramSigns(id: 1, .kate)
+        var signs = ProgramStatus(id: 1, .kate)
         signs.marker = .own(isDirty: true, documentTime: nil)
         var kate = MarkedProgram(signs, at: .zero)
         #expect(kate.changes(at: .zero) == .unsaved)
@@ -80,7 +80,7 @@ import Testing
         let last = Revision(revision: "0123456789abcdef", by: .ada, at: Timestamp(since1970: saved))
         var list = RevisionList(last: last, known: ["base", "older", last.revision])
         list.saves = [Revision(revision: "older", by: .ada, at: last.at), last]
-        let stamp = FileStamp.with(
+        let stamp = FileMetadata.with(
             modified: saved + .seconds(copy.modified), changed: saved + .seconds(copy.changed))
         let missing = list.missingSave(from: copy.revision, stamp, now: saved + .seconds(copy.now))
         #expect(missing == (isStale ? last : nil))

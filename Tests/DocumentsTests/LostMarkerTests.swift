@@ -7,19 +7,19 @@ import Testing
 
 /// On a share, a colleague's program replaces or deletes Ada's marker.
 @Suite struct LostMarkerTests {
-    private var signs = ProgramSigns(id: 1, .nano)
+    private var signs = ProgramStatus(id: 1, .nano)
     private var program: MarkedProgram?
     private var now = Duration.zero
 
     private mutating func open(_ kind: EditorProgram, tellsLocalChanges: Bool = true) {
-        signs = ProgramSigns(id: 1, kind)
+        signs = ProgramStatus(id: 1, kind)
         signs.marker = .own(isDirty: true, documentTime: nil)
         signs.tellsLocalChanges = tellsLocalChanges
         program = MarkedProgram(signs, at: now)
     }
 
     /// Returns the state of the changes after five minutes; nil if the document counts as closed.
-    private mutating func see(_ marker: ProgramSigns.Marker?, isDeletedHere: Bool = false)
+    private mutating func see(_ marker: ProgramStatus.Marker?, isDeletedHere: Bool = false)
         -> ChangeState?
     {
         signs.marker = marker
@@ -105,11 +105,11 @@ import Testing
     @Test(arguments: [false, true])
     func `a marker that is missing after a gap in events shows no colleague`(hasGap: Bool) {
         var own = OwnDocument()
-        var signs = ProgramSigns(id: 1, .emacs)
+        var signs = ProgramStatus(id: 1, .emacs)
         signs.tellsLocalChanges = true
         for second in [0, 1, 200] {
             signs.marker = second == 0 ? .own(isDirty: true, documentTime: nil) : nil
-            var scan = Scan(ArticleView(), FileSigns(nil))
+            var scan = Scan(ArticleView(), FileStatus(nil))
             scan.file?.activity.hasGap = hasGap && second == 1
             scan.programs = [signs]
             let time = ClockReading(monotonic: .seconds(second), wall: .seconds(second))

@@ -6,7 +6,7 @@ import Testing
 /// Checks the exact effects that the reducer returns for each observation.
 @Suite struct ReducerTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
-    private let signs = FileSigns(.with(modified: .seconds(1), changed: .seconds(1)))
+    private let signs = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
     private let records = Records(
         lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
     private let note = HandoverReport(from: .ada, changes: nil, note: "check the quotes")
@@ -130,9 +130,9 @@ import Testing
     @Test func `a stopping watcher waits while LibreOffice is closing the document`() {
         var document = Document("a.md", .init(.watcher, access: .never))
         var scan = Scan(view, signs)
-        scan.programs = [ProgramSigns(id: 1, .libreOffice)]
+        scan.programs = [ProgramStatus(id: 1, .libreOffice)]
         _ = document.reduce(.chose(.answer(held())), at: time)
-        for marker in [ProgramSigns.Marker.own(isDirty: false, documentTime: nil), nil] {
+        for marker in [ProgramStatus.Marker.own(isDirty: false, documentTime: nil), nil] {
             scan.programs[0].marker = marker
             _ = document.reduce(.scan(scan), at: time)
             #expect(document.isSettling == (marker == nil))

@@ -4,12 +4,12 @@ import Testing
 
 /// Vim moves the document aside when it saves, and may then wait for the disk.
 @Suite struct SlowSaveTests {
-    private static let old = FileStamp.with(modified: .seconds(1), changed: .seconds(1))
-    private static let older = FileStamp.with(modified: .zero, changed: .zero)
+    private static let old = FileMetadata.with(modified: .seconds(1), changed: .seconds(1))
+    private static let older = FileMetadata.with(modified: .zero, changed: .zero)
 
-    @Test(arguments: [(old, 30), (older, 1), (nil, 1)] as [(FileStamp?, Int)])
+    @Test(arguments: [(old, 30), (older, 1), (nil, 1)] as [(FileMetadata?, Int)])
     func `Vim's backup of the current text delays the missing-file alarm by 30 seconds`(
-        backup: FileStamp?, delay: Int
+        backup: FileMetadata?, delay: Int
     ) {
         var document = Document("a.md", .init(.watcher, access: .always))
         var view = ArticleView.connected
@@ -18,12 +18,12 @@ import Testing
             since: Timestamp(milliseconds: 1), established: true)
         var content = FileContent(digest: "0123456789abcdef")
         content.stamp = Self.old
-        var program = ProgramSigns(id: 1, .vim)
+        var program = ProgramStatus(id: 1, .vim)
         program.marker = .own(isDirty: false, documentTime: nil)
         var alarms: [Int] = []
         // The file goes at second 0.
         for second in -3...40 {
-            var scan = Scan(view, FileSigns(second < 0 ? Self.old : nil))
+            var scan = Scan(view, FileStatus(second < 0 ? Self.old : nil))
             program.backup = second < 0 ? nil : backup
             scan.programs = [program]
             for case .alert in document.take(scan, atSecond: second, reading: content) {

@@ -35,7 +35,7 @@ import Testing
         let versions = store.versions(of: "a")
         #expect(versions.count == 3 && versions[0].revision == "ba7816bf8f01cfea")
         #expect(objects.count == 2)
-        #expect(FileStamp(scratch.root + "/state/versions").map { $0.mode & 0o077 } == 0)
+        #expect(FileMetadata(scratch.root + "/state/versions").map { $0.mode & 0o077 } == 0)
     }
 
     @Test mutating func `the age and size limits evict the oldest versions first`() throws {
@@ -115,6 +115,6 @@ import Testing
         #expect(Files.text(of: path) == "abc" && Files.text(of: document) == "new")
         try scratch.sh("chmod u+w \(version.path); echo x > \(version.path)")
         #expect(throws: FolderError.self) { try store.restore(version, beside: document) }
-        #expect(FileStamp(scratch.root + "/a.restored-ba7816bf-3.md") == nil)
+        #expect(FileMetadata(scratch.root + "/a.restored-ba7816bf-3.md") == nil)
     }
 }

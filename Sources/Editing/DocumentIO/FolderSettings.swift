@@ -57,7 +57,7 @@ public struct FolderSettings: Codable, Hashable, Sendable {
     /// Reads a home's settings; they are empty if it has none.
     public static func load(from home: HomeLocation) throws(FolderError) -> FolderSettings {
         let path = home.folderSettings
-        guard FileStamp(path) != nil else { return FolderSettings() }
+        guard FileMetadata(path) != nil else { return FolderSettings() }
         let bytes = try Files.read(path, limit: FolderLimits.settingsBytes)
         guard let settings = try? APICoding.decode(Self.self, from: Data(bytes)),
             settings.folders.allSatisfy({ $0.path.hasPrefix("/") })

@@ -34,7 +34,7 @@ final class OpenFile {
 
     private let home: HomeLocation
     private let show: (String, Severity) -> Void
-    private var signs = FileSigns(nil)
+    private var signs = FileStatus(nil)
     private var nextListing = ContinuousClock.now
     private var fileUsesCRLF = false
     /// What became of the unsaved text that the model has just had kept.
@@ -98,7 +98,7 @@ final class OpenFile {
     /// Lists the directory only as often as that does not keep its server busy.
     private func refreshSigns(isUrgent: Bool = false) {
         let start = ContinuousClock.now
-        if isSafeToRead { signs.stamp = FileStamp(file.path) }
+        if isSafeToRead { signs.stamp = FileMetadata(file.path) }
         let isDue = isUrgent || nextListing <= start
         if yield != nil, isDue || isSafeToRead {
             signs.hasWindowMarker = file.hasForeignOfficeMarker

@@ -12,7 +12,9 @@ struct FolderDirectory {
 
     init?(_ argument: String, in home: HomeLocation) {
         let found = unlessHung { () -> (below: [String], inside: String?)? in
-            guard FileStamp(argument, followingLinks: true)?.isDirectory == true else { return nil }
+            guard FileMetadata(argument, followingLinks: true)?.isDirectory == true else {
+                return nil
+            }
             let path = Path.resolved(argument)
             let added = FolderSettings.storedFolders(of: home)
             let below = added.filter { Path.relative($0.root, to: path) != nil }.map(\.name)

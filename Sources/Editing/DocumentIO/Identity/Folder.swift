@@ -28,12 +28,12 @@ public struct Folder: Hashable, Sendable {
     public static func at(_ root: String) throws(FolderError) -> Folder? {
         let path = Path.join(root, nameFile)
         // Ignore a directory named `.byline`, which may be a daemon's home.
-        guard FileStamp(path, followingLinks: true)?.isFile == true else { return nil }
+        guard FileMetadata(path, followingLinks: true)?.isFile == true else { return nil }
         let bytes = try Files.read(path, limit: FolderLimits.markerBytes)
         do {
             return Folder(
                 root: root, name: try FolderName.parse(bytes),
-                ignoresCase: FileStamp(Path.join(root, nameFile.uppercased())) != nil)
+                ignoresCase: FileMetadata(Path.join(root, nameFile.uppercased())) != nil)
         } catch {
             throw FolderError("\(path): \(error)")
         }

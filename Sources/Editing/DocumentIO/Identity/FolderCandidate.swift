@@ -12,7 +12,7 @@ public struct FolderCandidate: Sendable {
     /// - Throws: unless it is a readable directory that is neither inside a folder nor around one.
     public init(_ directory: String, ignoring outerRoot: String? = nil) throws(FolderError) {
         root = Path.resolved(directory)
-        guard !directory.isEmpty, FileStamp(root)?.isDirectory == true else {
+        guard !directory.isEmpty, FileMetadata(root)?.isDirectory == true else {
             let values = ["path": directory]
             throw FolderError {
                 $0.t("{path} is not a directory; name the one that has the articles.", values)

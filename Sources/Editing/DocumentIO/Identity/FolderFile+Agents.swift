@@ -58,7 +58,7 @@ extension FolderFile {
             let (directory, name) = Path.split(path)
             let path = Path.join(Path.resolved(directory), name)
             let ancestors = Path.ancestors(from: Path.split(path).directory)
-            guard let top = ancestors.first(where: { FileStamp(Path.join($0, ".git")) != nil }),
+            guard let top = ancestors.first(where: { FileMetadata(Path.join($0, ".git")) != nil }),
                 let link = Files.text(of: Path.join(top, ".git"))?.trimmed.between("gitdir: ", ""),
                 let end = link.ranges(of: "/.git/worktrees/").last?.lowerBound,
                 case let main = Path.join(link.hasPrefix("/") ? "" : top, String(link[..<end])),
@@ -94,7 +94,7 @@ extension FolderFile {
     private static func refuseIfAmbiguous(
         _ path: String, in home: HomeLocation, lockedArticles: [String]
     ) throws(FolderError) {
-        guard !path.hasPrefix("/"), mayBePath(path), FileStamp(path) == nil else { return }
+        guard !path.hasPrefix("/"), mayBePath(path), FileMetadata(path) == nil else { return }
         let tail = path.split(separator: "/").drop { $0 == "." || $0 == ".." }
             .joined(separator: "/")
         for folder in folders(of: home) {

@@ -21,7 +21,7 @@ public struct FolderFile: Hashable, Sendable {
     public var isSafeToRead: Bool { Mount(of: path).isSafeToRead }
 
     /// Its stamp, found without opening it.
-    package var stamp: FileStamp? {
+    package var stamp: FileMetadata? {
         let listings = Listings(on: Mount(of: path))
         return listings.stamp(of: path)
             ?? listings.stamp(of: folder.absolute(folder.spelling(of: relativePath)))
@@ -54,7 +54,7 @@ public struct FolderFile: Hashable, Sendable {
     package static func named(_ argument: String) throws(FolderError) -> FolderFile? {
         try Path.checkLength(of: argument)
         fillCache(for: argument)
-        let stamp = FileStamp(argument, followingLinks: true)
+        let stamp = FileMetadata(argument, followingLinks: true)
         guard stamp?.isFile ?? looksLikePath(argument) else { return nil }
         guard let file = try at(argument) else {
             if let link = linkLeavingFolder(in: argument) { throw leavesFolder(link) }
@@ -81,7 +81,7 @@ public struct FolderFile: Hashable, Sendable {
     private static func looksLikePath(_ argument: String) -> Bool {
         isClearlyPath(argument)
             || mayBePath(argument)
-                && FileStamp(Path.resolved(Path.split(argument).directory))?.isDirectory == true
+                && FileMetadata(Path.resolved(Path.split(argument).directory))?.isDirectory == true
     }
 
     /// On SMB, looking a file up opens it, unless its directory has just been listed.
@@ -92,7 +92,7 @@ public struct FolderFile: Hashable, Sendable {
 
     private static func linkLeavingFolder(in path: String) -> String? {
         Path.ancestors(from: path).first { step in
-            FileStamp(step)?.isLink == true
+            FileMetadata(step)?.isLink == true
                 && (try? Folder.containing(Path.resolved(Path.split(step).directory))) != nil
         }
     }

@@ -3,7 +3,7 @@ package import Documents
 /// A marker as it was last read.
 package struct SeenMarker {
     package let name: MarkerName
-    package let stamp: FileStamp
+    package let stamp: FileMetadata
     package let bytes: [UInt8]
     /// Nil if it is truncated or garbage.
     package let marker: Marker?
@@ -53,7 +53,7 @@ package struct MarkerTable {
         refresh([path])
     }
 
-    private func read(_ path: String, _ stamp: FileStamp) -> SeenMarker? {
+    private func read(_ path: String, _ stamp: FileMetadata) -> SeenMarker? {
         let (directory, fileName) = Path.split(path)
         guard !stamp.isDirectory, let name = MarkerName(fileName) else { return nil }
         let documents = name.documents(among: Files.names(in: folder.absolute(directory))).filter(
@@ -73,7 +73,7 @@ package struct MarkerTable {
     }
 
     private func content(
-        of path: String, _ kind: MarkerName.Kind, _ stamp: FileStamp
+        of path: String, _ kind: MarkerName.Kind, _ stamp: FileMetadata
     ) -> ([UInt8], Marker?) {
         guard listings.mount.isSafeToRead else {
             return ([], Marker(unread: kind, size: stamp.size))

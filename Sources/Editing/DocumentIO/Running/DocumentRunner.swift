@@ -58,8 +58,8 @@ package final class DocumentRunner {
     private var mailbox = Mailbox()
     private var queue: [Effect] = []
     private var wasIdle = false
-    private var gitAnswer: (stamp: FileStamp, isCheckedOut: Bool)?
-    private var revertAnswer: (stamp: FileStamp, isRevert: Bool)?
+    private var gitAnswer: (stamp: FileMetadata, isCheckedOut: Bool)?
+    private var revertAnswer: (stamp: FileMetadata, isRevert: Bool)?
 
     package init(_ file: FolderFile, _ document: Document, services: Services) {
         self.file = file
@@ -126,17 +126,17 @@ package final class DocumentRunner {
         do {
             problem = nil
             var content = try capture()
-            content?.stamp = FileStamp(file.path)
+            content?.stamp = FileMetadata(file.path)
             return content
         } catch {
-            if FileStamp(file.path) != nil { problem = error.description }
+            if FileMetadata(file.path) != nil { problem = error.description }
             return nil
         }
     }
 
     private func capture() throws(FolderError) -> FileContent? {
         try services.versions?.capture(
-            file.path, size: FileStamp(file.path)?.size ?? 0, isIdle: wasIdle)
+            file.path, size: FileMetadata(file.path)?.size ?? 0, isIdle: wasIdle)
     }
 
     private func keep(_ content: FileContent, because reason: VersionReason) {
@@ -152,9 +152,9 @@ package final class DocumentRunner {
     }
 
     /// The file's stamp, if git has checked it out since a time. Git is asked once for each stamp.
-    func checkout(since time: Timestamp) -> FileStamp? {
+    func checkout(since time: Timestamp) -> FileMetadata? {
         guard document.setup.access == .always, document.hasFolder,
-            let stamp = FileStamp(file.path),
+            let stamp = FileMetadata(file.path),
             stamp.changed > time.since1970
         else { return nil }
         if gitAnswer?.stamp != stamp { gitAnswer = (stamp, isCheckedOut) }
@@ -164,7 +164,7 @@ package final class DocumentRunner {
     private var isCheckedOut: Bool { Git.carrying(file.path)?.hasWritten(file.path) == true }
 
     /// The file's stamp, if git has checked it out over a save that is in no commit.
-    func revert(of save: Revision) -> FileStamp? {
+    func revert(of save: Revision) -> FileMetadata? {
         guard let stamp = checkout(since: save.at) else { return nil }
         if revertAnswer?.stamp != stamp {
             let copy = services.versions?.versions(of: document.article).last {

@@ -48,7 +48,7 @@ package final class WrittenFile {
             do { try await Task.sleep(for: .milliseconds(2)) } catch { await Task.yield() }
         }
         defer { isBusy = false }
-        var signs = runner.file.folder.isAvailable ? FileSigns(runner.file.stamp) : nil
+        var signs = runner.file.folder.isAvailable ? FileStatus(runner.file.stamp) : nil
         if signs != nil, !isCopy {
             signs?.outside = runner.file.findOutsideMarker(isTextEditor: false)
         }

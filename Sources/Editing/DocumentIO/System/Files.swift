@@ -34,7 +34,7 @@ package enum Files {
             guard name != ".", name != ".." else { continue }
             let type = Int(entry.pointee.d_type)
             // Some network file systems do not say what an entry is.
-            let stamp = type == DT_UNKNOWN ? FileStamp(Path.join(path, name)) : nil
+            let stamp = type == DT_UNKNOWN ? FileMetadata(Path.join(path, name)) : nil
             entries.append(
                 Entry(
                     name: name, isDirectory: stamp?.isDirectory ?? (type == DT_DIR),
@@ -159,7 +159,7 @@ package enum Files {
 
     /// Writes bytes into a regular file if it is empty.
     package static func fill(_ path: String, with bytes: [UInt8]) throws(FolderError) {
-        guard let stamp = FileStamp(path), stamp.isFile, stamp.size == 0 else { return }
+        guard let stamp = FileMetadata(path), stamp.isFile, stamp.size == 0 else { return }
         let file = open(path, O_WRONLY | O_NOFOLLOW | O_CLOEXEC)
         guard file >= 0 else { throw FolderError(cannot: "write \(path)") }
         defer { close(file) }
@@ -213,7 +213,7 @@ package enum Files {
     /// Creates a directory and those above it, for this user alone.
     package static func makeDirectory(_ path: String) throws(FolderError) {
         for directory in Path.ancestors(from: path).reversed()
-        where FileStamp(directory) == nil && mkdir(directory, 0o700) != 0 && errno != EEXIST {
+        where FileMetadata(directory) == nil && mkdir(directory, 0o700) != 0 && errno != EEXIST {
             throw FolderError(cannot: "create \(directory)")
         }
     }

@@ -10,7 +10,8 @@ struct Git {
     /// Git for a file's directory; nil unless git is the only tool that syncs the file.
     static func carrying(_ path: String) -> Git? {
         let directory = Path.split(path).directory
-        let existing = Path.ancestors(from: directory).first { FileStamp($0) != nil } ?? directory
+        let existing =
+            Path.ancestors(from: directory).first { FileMetadata($0) != nil } ?? directory
         return SyncTool.carrying(existing).map(\.kind) == [.git] ? Git(directory: existing) : nil
     }
 
@@ -39,7 +40,7 @@ struct Git {
 
     /// Whether a clean file was edited, and committed after that.
     private func wasCommittedHere(_ path: String) -> Bool {
-        guard let written = FileStamp(path)?.changed.components.seconds else { return false }
+        guard let written = FileMetadata(path)?.changed.components.seconds else { return false }
         let commit = ask(
             "log", "--walk-reflogs", "-1", "--date=unix", "--format=%H %gd",
             "--since=@\(written - 1)",

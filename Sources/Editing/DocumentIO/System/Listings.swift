@@ -13,7 +13,7 @@ package final class Listings {
         let names: Set<String>
         let made = ContinuousClock.now
         var expiry: ContinuousClock.Instant
-        var stamps: [String: FileStamp] = [:]
+        var stamps: [String: FileMetadata] = [:]
     }
 
     package let mount: Mount
@@ -22,12 +22,12 @@ package final class Listings {
     package init(on mount: Mount) { self.mount = mount }
 
     /// Nil unless the directory lists the file in exactly this spelling.
-    package func stamp(of path: String) -> FileStamp? {
-        guard mount.isOnNetwork else { return FileStamp(path) }
+    package func stamp(of path: String) -> FileMetadata? {
+        guard mount.isOnNetwork else { return FileMetadata(path) }
         let (directory, name) = Path.split(path)
         if directories[directory].map({ !isUsable($0, for: name) }) ?? true { list(directory) }
         guard directories[directory]?.names.contains(name) == true else { return nil }
-        let stamp = directories[directory]?.stamps[name] ?? FileStamp(path)
+        let stamp = directories[directory]?.stamps[name] ?? FileMetadata(path)
         directories[directory]?.stamps[name] = stamp
         return stamp
     }

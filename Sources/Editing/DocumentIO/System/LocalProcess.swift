@@ -9,7 +9,7 @@ public struct LocalProcess: Hashable, Sendable {
 
     /// Nil if there is no such process, or it is another user's, or it has another host name.
     public init?(pid: Int32) {
-        guard pid > 0, FileStamp("/proc/\(pid)")?.owner == geteuid(),
+        guard pid > 0, FileMetadata("/proc/\(pid)")?.owner == geteuid(),
             Files.target(of: "/proc/\(pid)/ns/uts") == Files.target(of: "/proc/self/ns/uts")
         else { return nil }
         self.init(anyWith: pid)
@@ -99,9 +99,9 @@ public struct LocalProcess: Hashable, Sendable {
             field("flags", radix: 8).map { $0 & UInt64(O_ACCMODE) != 0 } ?? false
         }
 
-        var identity: FileStamp.Identity? {
+        var identity: FileMetadata.Identity? {
             guard let mount = field("mnt_id"), let inode = field("ino") else { return nil }
-            return FileStamp.Identity(device: mount, inode: inode)
+            return FileMetadata.Identity(device: mount, inode: inode)
         }
 
         private func field(_ name: String, radix: Int = 10) -> UInt64? {
@@ -126,7 +126,7 @@ public struct LocalProcess: Hashable, Sendable {
     /// - Parameter known: the identity of the file that it had open before; it is updated.
     package func hasOpen(
         _ path: String, in folder: Folder, forWriting: Bool = false,
-        known: inout FileStamp.Identity?
+        known: inout FileMetadata.Identity?
     ) -> Bool {
         let all = descriptors
         let key = folder.key(folder.absolute(path))
@@ -139,7 +139,7 @@ public struct LocalProcess: Hashable, Sendable {
     }
 
     package func hasOpen(_ path: String, in folder: Folder, forWriting: Bool = false) -> Bool {
-        var identity: FileStamp.Identity?
+        var identity: FileMetadata.Identity?
         return hasOpen(path, in: folder, forWriting: forWriting, known: &identity)
     }
 
@@ -165,7 +165,7 @@ public struct LocalProcess: Hashable, Sendable {
     }
 
     /// The open file that a sync tool has moved aside from a path, as an old version or a conflict.
-    package func openFile(movedFrom path: String) -> FileStamp.Identity? {
+    package func openFile(movedFrom path: String) -> FileMetadata.Identity? {
         let name = Path.split(path).name
         let stem = String(name.dropLast(name.fileExtension.count + 1))
         let marks = ["~", ".sync-conflict-", " (conflicted copy"].map { stem + $0 }

@@ -122,7 +122,7 @@ public struct SyncTool: Hashable, Sendable {
     /// that runs under its own account could not read a replacement.
     private func editRules(_ edit: (inout [ArraySlice<UInt8>]) -> Void) throws(FolderError) {
         guard let file = rulesFile.map(Path.resolved) else { return }
-        let stamp = FileStamp(file)
+        let stamp = FileMetadata(file)
         let lineBreak = UInt8(ascii: "\n")
         let old: [UInt8] = stamp == nil ? [] : try Files.read(file, limit: .max)
         var lines = old.split(separator: lineBreak, omittingEmptySubsequences: false)
@@ -181,7 +181,7 @@ public struct SyncTool: Hashable, Sendable {
     /// The lists that Nextcloud's client applies here. The nearest one in a subdirectory replaces
     /// all others. The one at the top adds to the user's, or else to the system's.
     private var nextcloudLists: [String] {
-        let exists = { FileStamp($0, followingLinks: true) != nil }
+        let exists = { FileMetadata($0, followingLinks: true) != nil }
         let nested = Path.ancestors(from: directory).prefix { $0 != root }
             .map { Path.join($0, ".sync-exclude.lst") }
         if let nearest = nested.first(where: exists) { return [nearest] }

@@ -47,7 +47,9 @@ package struct DocumentNotes: Sendable {
         try? Files.create(namingRecord(of: folder), [], mode: 0o600)
     }
 
-    package func hasNamed(_ folder: Folder) -> Bool { FileStamp(namingRecord(of: folder)) != nil }
+    package func hasNamed(_ folder: Folder) -> Bool {
+        FileMetadata(namingRecord(of: folder)) != nil
+    }
 
     private func namingRecord(of folder: Folder) -> String {
         Path.join(namedFolders, "\(folder.name)\n\(folder.root)".shortHash)
@@ -68,7 +70,7 @@ package struct DocumentNotes: Sendable {
     }
 
     package func isRegistered(_ process: LocalProcess) -> Bool {
-        FileStamp(Path.join(reporters, process.key)) != nil
+        FileMetadata(Path.join(reporters, process.key)) != nil
     }
 
     /// Records the temporary file that this process is about to create in a folder; nil removes the
@@ -141,7 +143,7 @@ package struct DocumentNotes: Sendable {
     package func prune() {
         for directory in [arrivals, saves, bases, temporaries] {
             for path in Files.names(in: directory).map({ Path.join(directory, $0) })
-            where FileStamp(path).map({ .wallClock - $0.modified > DocumentLimits.staleness })
+            where FileMetadata(path).map({ .wallClock - $0.modified > DocumentLimits.staleness })
                 == true
             {
                 unlink(path)

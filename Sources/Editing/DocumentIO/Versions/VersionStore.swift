@@ -68,7 +68,7 @@ public struct VersionStore: Sendable {
     public func restore(_ version: Version, beside document: String) throws(FolderError) -> String {
         let (parent, name) = Path.split(document)
         // The document's directory may have been deleted with it.
-        let directory = Path.ancestors(from: parent).first { FileStamp($0) != nil } ?? parent
+        let directory = Path.ancestors(from: parent).first { FileMetadata($0) != nil } ?? parent
         let own =
             name.fileExtension.isEmpty ? "" : String(name.suffix(name.fileExtension.count + 1))
         let suffix = version.reason == .unsaved ? Self.openDocumentSuffix(of: version) ?? own : own
@@ -78,7 +78,7 @@ public struct VersionStore: Sendable {
             let label = "\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
             return Path.join(directory, "\(stem)\(FileName.restoredMark)\(label)\(suffix)")
         }
-        let path = paths.first { FileStamp($0) == nil } ?? document
+        let path = paths.first { FileMetadata($0) == nil } ?? document
         let mode =
             Listings(on: Mount(of: document)).stamp(of: document).map { $0.mode & 0o666 | 0o600 }
             ?? 0o666
@@ -285,7 +285,7 @@ public struct VersionStore: Sendable {
 
     /// Whether another process, such as `byline merge`, may be about to make an object a version.
     private func isBeingKept(_ object: String, at now: Timestamp) -> Bool {
-        guard let written = FileStamp(object)?.modified else { return false }
+        guard let written = FileMetadata(object)?.modified else { return false }
         return now.since1970 - written < FolderLimits.captureGrace
     }
 
@@ -298,7 +298,8 @@ public struct VersionStore: Sendable {
             let parts = name.split(separator: "-")
             let path = Path.join(directory, name)
             guard parts.count == 3 || parts.count == 4, let time = Int64(parts[0]),
-                let reason = VersionReason(rawValue: String(parts[1])), let stamp = FileStamp(path)
+                let reason = VersionReason(rawValue: String(parts[1])),
+                let stamp = FileMetadata(path)
             else { return nil }
             return Version(
                 revision: String(parts[2].prefix(DocumentLimits.revisionDigits)),

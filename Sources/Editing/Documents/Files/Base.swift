@@ -16,7 +16,7 @@ struct ListedCopy: Codable, Hashable, Sendable {
     private var modified: Duration?
     private let taken: Duration
 
-    init(_ stamp: FileStamp?, at time: ClockReading) {
+    init(_ stamp: FileMetadata?, at time: ClockReading) {
         size = stamp?.size
         modified = stamp?.modified
         taken = time.wall
@@ -24,13 +24,13 @@ struct ListedCopy: Codable, Hashable, Sendable {
 
     /// Accepts a new modification time if the size is unchanged and this record is recent, because
     /// an SMB server may set the time seconds after a save.
-    mutating func follow(_ new: FileStamp?, at time: ClockReading) {
+    mutating func follow(_ new: FileMetadata?, at time: ClockReading) {
         if new?.size == size, time.wall < taken + DocumentLimits.lateTime {
             modified = new?.modified
         }
     }
 
-    func isReplaced(by new: FileStamp?) -> Bool {
+    func isReplaced(by new: FileMetadata?) -> Bool {
         guard let new else { return false }
         return (new.size, new.modified) != (size, modified)
     }

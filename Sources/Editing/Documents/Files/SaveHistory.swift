@@ -102,7 +102,7 @@ extension RevisionList {
     /// The colleague's save that a copy lacks; nil if the copy is current, or was changed outside
     /// Byline after that save.
     func missingSave(
-        from revision: String, _ stamp: FileStamp, isCheckout: Bool = false, now: Duration
+        from revision: String, _ stamp: FileMetadata, isCheckout: Bool = false, now: Duration
     ) -> Revision? {
         guard let last, last.revision != revision, !last.by.isSelf, last.isOfFile,
             now - last.at.since1970 < DocumentLimits.staleness

@@ -16,9 +16,9 @@ struct TrackedFile: Sendable {
     var history = SaveHistory()
 
     /// The file's metadata and markers at the last scan; nil while the folder is unavailable.
-    private(set) var signs: FileSigns?
+    private(set) var signs: FileStatus?
     /// The file's metadata after the last processed change; nil if the file did not exist.
-    private(set) var stamp: FileStamp?
+    private(set) var stamp: FileMetadata?
     /// The result of the last read; nil if the file is missing, unreadable, or must not be opened.
     private(set) var content: FileContent?
     /// When a change of the file was last detected.
@@ -73,13 +73,13 @@ struct TrackedFile: Sendable {
     mutating func advanceClock(to time: ClockReading) { now = time }
 
     /// Takes the status that comes with a program's event, between two scans.
-    mutating func update(_ signs: FileSigns?) { self.signs = signs }
+    mutating func update(_ signs: FileStatus?) { self.signs = signs }
 
     /// Takes the lock from the daemon's answer to a claim, before its event arrives.
     mutating func update(_ lock: Lock) { newsroom.lock = lock }
 
     /// Sets the state against which the next change of the file is detected.
-    mutating func setKnown(_ stamp: FileStamp?, content: FileContent?) {
+    mutating func setKnown(_ stamp: FileMetadata?, content: FileContent?) {
         self.stamp = stamp
         self.content = content
     }

@@ -49,7 +49,7 @@ struct FollowedFile: Sendable {
     /// The start of the last tenure for which a claim by hand was checked.
     var checkedTenure: Timestamp?
     /// The file's stamp when it was last hashed.
-    private(set) var stamp: FileStamp?
+    private(set) var stamp: FileMetadata?
     private var current: FollowedText?
     /// The texts that a window here may show: the first, and then the latest.
     private var bases: [FollowedText] = []

@@ -29,21 +29,21 @@ package struct FollowedFiles: Sendable {
         /// The observations of one pass are complete.
         case pass
         /// The answer to ``Effect/look(_:)``.
-        case found(String, Signs)
+        case found(String, Status)
         /// The answer to ``Effect/hash(_:)``; nil if the file is too large or cannot be read.
         case hashed(String, Reading?)
         /// The answer to ``Effect/capture(_:prefix:needsWords:)``, with that prefix's revision.
         case captured(String, Reading?, prefix: String?)
     }
 
-    package struct Signs: Sendable {
-        package var stamp: FileStamp?
+    package struct Status: Sendable {
+        package var stamp: FileMetadata?
         /// Whether a lock or a marker explains a write, which the document's watcher then judges.
         package var isExplained = false
         /// Whether the kernel reports the reads of the file.
         package var seesReads = true
 
-        package init(_ stamp: FileStamp?) { self.stamp = stamp }
+        package init(_ stamp: FileMetadata?) { self.stamp = stamp }
     }
 
     /// A file's content, and its words if it has any.
@@ -236,7 +236,7 @@ package struct FollowedFiles: Sendable {
         markWritten(path, by: write.isExplained && write.kind == .save ? .save : .other)
     }
 
-    private mutating func judgeWrite(of path: String, _ signs: Signs) -> [Effect] {
+    private mutating func judgeWrite(of path: String, _ signs: Status) -> [Effect] {
         guard var write = writes[path], !write.isIgnored else { return [] }
         if write.stamp == nil {
             write.stamp = signs.stamp
@@ -286,7 +286,7 @@ package struct FollowedFiles: Sendable {
 
     // MARK: Texts from elsewhere
 
-    private mutating func compare(_ path: String, _ signs: Signs) -> [Effect] {
+    private mutating func compare(_ path: String, _ signs: Status) -> [Effect] {
         guard let file = files[path], let stamp = signs.stamp else {
             files[path] = nil
             return finishLook(at: path)

@@ -31,7 +31,7 @@ struct LocalWrite: Sendable {
     /// The text from another machine that the file had when the first change came.
     private(set) var replaced: ArrivedText?
     /// The file's stamp after the last event; nil until it has been looked up.
-    var stamp: FileStamp?
+    var stamp: FileMetadata?
     var isInBulkChange = false
     /// Whether a lock or a marker explains it, so that the document's watcher judges it.
     var isExplained = false

@@ -6,7 +6,7 @@ package enum Effect: Hashable, Sendable {
     /// editor's program is known not to be saving, so that a read is safe even on SMB.
     case read(isIdle: Bool)
     /// Searches the folder for a file with this metadata, to tell a rename from a deletion.
-    case findName(FileStamp)
+    case findName(FileMetadata)
     /// Asks whether a checkout or merge wrote the file, in a folder that is synced only by git.
     case askGit
     case keep(KeptText, VersionReason)

@@ -5,8 +5,8 @@ package enum Observation: Sendable {
     case scan(Scan)
     /// A program has opened, changed, saved or closed its text. The file's state is nil while its
     /// folder is unavailable.
-    case buffer(Buffer.Event, BufferText, FileSigns?)
-    case writer(WriterEvent, FileSigns?)
+    case buffer(Buffer.Event, BufferText, FileStatus?)
+    case writer(WriterEvent, FileStatus?)
     case session(SessionEvent)
     /// The editor has chosen an action on the lock, and the caller has performed it.
     case chose(Choice)
@@ -39,14 +39,14 @@ package enum Observation: Sendable {
 package struct Scan: Sendable {
     package var newsroom: ArticleView
     /// The file's metadata and markers; nil while the folder is unavailable.
-    package var file: FileSigns?
+    package var file: FileStatus?
     /// Whether the recorded saves may have changed since the last scan.
     package var hasNews = true
-    package var programs: [ProgramSigns] = []
+    package var programs: [ProgramStatus] = []
     /// Whether this machine still holds the lock on the id that the file had before a rename.
     package var holdsFormerArticle = false
 
-    package init(_ newsroom: ArticleView, _ file: FileSigns?) {
+    package init(_ newsroom: ArticleView, _ file: FileStatus?) {
         self.newsroom = newsroom
         self.file = file
     }
@@ -105,9 +105,9 @@ package struct Records: Sendable {
     /// process has recorded it.
     package let arrived: String?
     /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
-    package var checkout: FileStamp?
+    package var checkout: FileMetadata?
     /// The file's stamp, if git has checked it out over this editor's last, uncommitted save.
-    package var revert: FileStamp?
+    package var revert: FileMetadata?
     /// The article's recent merges, on this machine or another.
     package var merges: [Merge] = []
 

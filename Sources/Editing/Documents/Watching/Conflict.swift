@@ -76,13 +76,13 @@ extension Watcher {
         return .done
     }
 
-    private func concernsEditor(_ conflict: Conflict, _ signs: FileSigns) -> Bool {
+    private func concernsEditor(_ conflict: Conflict, _ signs: FileStatus) -> Bool {
         let authors = [conflict.displaced, conflict.current]
         let mayBeAuthor = authors.contains(.unknown) && signs.mayHaveUnseenSave
         return authors.contains(.thisEditor) || mayBeAuthor || !own.programs.isEmpty
     }
 
-    private func conflict(with other: ConflictFile, _ signs: FileSigns) -> Conflict {
+    private func conflict(with other: ConflictFile, _ signs: FileStatus) -> Conflict {
         let displaced = author(of: other.revision, signs)
         let current = author(of: revision, signs)
         var texts = [revision, other.revision].map {
@@ -97,7 +97,7 @@ extension Watcher {
         return Conflict(file: other, displaced: displaced, current: current, texts: texts)
     }
 
-    private func author(of revision: String?, _ signs: FileSigns) -> Conflict.Author {
+    private func author(of revision: String?, _ signs: FileStatus) -> Conflict.Author {
         guard let revision else { return .unknown }
         if signs.ownRevisions.contains(revision) { return .thisEditor }
         guard let save = file.recordedSaves.first(where: { $0.revision == revision }) else {

@@ -3,7 +3,7 @@ internal import BylineClient
 /// The watcher's record of the file's writes, renames and sync conflicts.
 struct FileWrites: Sendable {
     /// The file's metadata when watching began; nil once that content is known to be a Save As.
-    private(set) var firstStamp: FileStamp?
+    private(set) var firstStamp: FileMetadata?
     private(set) var change: PendingChange?
     /// The inotify events for the file since its last change was classified.
     private(set) var activity = FileActivity()
@@ -13,17 +13,17 @@ struct FileWrites: Sendable {
     /// Whether this editor made the last save. Used only where the file cannot be read.
     private(set) var isOwnText = false
     /// The article id to which the holder has renamed the file, and the file's stamp at that time.
-    private var movedTo: (article: String, stamp: FileStamp?)?
+    private var movedTo: (article: String, stamp: FileMetadata?)?
     private(set) var conflicts: [Conflict] = []
 
-    mutating func begin(with stamp: FileStamp?, at now: Duration) {
+    mutating func begin(with stamp: FileMetadata?, at now: Duration) {
         firstStamp = stamp
         lastTouched = now
         activity = FileActivity()
     }
 
     /// Resets ``firstStamp`` to a text that arrived while no program had the file open.
-    mutating func restart(with stamp: FileStamp?) { firstStamp = stamp }
+    mutating func restart(with stamp: FileMetadata?) { firstStamp = stamp }
 
     /// Treats the text found at the first scan as a local write, as after Save As.
     mutating func judgeFirstText() {
@@ -46,12 +46,12 @@ struct FileWrites: Sendable {
 
     mutating func markText(isOwn: Bool) { isOwnText = isOwn }
 
-    mutating func rememberMove(to article: String, _ stamp: FileStamp?) {
+    mutating func rememberMove(to article: String, _ stamp: FileMetadata?) {
         movedTo = (article, stamp)
     }
 
     @discardableResult
-    mutating func takeMove() -> (article: String, stamp: FileStamp?)? { movedTo.take() }
+    mutating func takeMove() -> (article: String, stamp: FileMetadata?)? { movedTo.take() }
 
     /// Replaces the list of conflicts, and returns the previous list.
     @discardableResult
@@ -93,7 +93,7 @@ struct PendingChange: Sendable {
     /// The answer to ``Effect/askGit``.
     enum GitAnswer { case unasked, checkout, noCheckout }
 
-    let stamp: FileStamp?
+    let stamp: FileMetadata?
     /// When the file's metadata last changed.
     let at: Duration
     /// The article's lock when the change was first seen. It is stored because the lock may end

@@ -14,7 +14,7 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     package var id: Int { signs.id }
-    private(set) var signs: ProgramSigns
+    private(set) var signs: ProgramStatus
     /// The revision that the program's text was made from; nil until the file has been read.
     private(set) var base: String?
     private var storedBase: String?
@@ -23,7 +23,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// For an unreadable file: whether another machine has written it since the program loaded it.
     private(set) var hasMissedWrite = false
     /// The file's stamp when the editor was last warned that the program's text is outdated.
-    private(set) var announcedFile: FileStamp?
+    private(set) var announcedFile: FileMetadata?
     /// Whether the watcher has already reacted to this program opening the file, by requesting a
     /// claim and scheduling the checks for warnings.
     private var isKnown = false
@@ -55,7 +55,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private var olderOutput: Int64?
     private var newerOutput: Int64?
 
-    init(_ signs: ProgramSigns, at now: Duration) {
+    init(_ signs: ProgramStatus, at now: Duration) {
         self.signs = signs
         lastSeenOpen = now
         isSavingAs = signs.hasWritten
@@ -108,7 +108,7 @@ package struct MarkedProgram: Hashable, Sendable {
         return now - closed >= patience
     }
 
-    mutating func update(_ new: ProgramSigns, at time: ClockReading, quietTime: Duration) {
+    mutating func update(_ new: ProgramStatus, at time: ClockReading, quietTime: Duration) {
         let now = time.monotonic
         if new.markerStamp != signs.markerStamp {
             wasUsed = true
@@ -215,7 +215,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     mutating func takeUse() -> Bool { exchange(&wasUsed, with: false) }
 
-    mutating func markAnnounced(of file: FileStamp?) { announcedFile = file }
+    mutating func markAnnounced(of file: FileMetadata?) { announcedFile = file }
 
     // MARK: The base
 
@@ -225,7 +225,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// - Parameters:
     ///   - stamp: the file's current stamp.
     ///   - known: the file's state after the last change that the watcher has processed.
-    mutating func findBase(at stamp: FileStamp?, _ known: TrackedFile) {
+    mutating func findBase(at stamp: FileMetadata?, _ known: TrackedFile) {
         guard base == nil else { return }
         guard let stamp else { return base = signs.storedBase ?? known.revision }
         if let stored = signs.storedBase, !seemsToHaveRead(stamp) {
@@ -258,7 +258,7 @@ package struct MarkedProgram: Hashable, Sendable {
     // MARK: Saves
 
     /// After a scan that found the file unchanged, updates the base if the program has reloaded.
-    mutating func detectReload(_ file: FileStamp?, revision: String?, at now: Duration) {
+    mutating func detectReload(_ file: FileMetadata?, revision: String?, at now: Duration) {
         olderOutput = newerOutput
         newerOutput = signs.bytesWritten
         hasLoadedChange = false
@@ -271,7 +271,7 @@ package struct MarkedProgram: Hashable, Sendable {
         newDocumentTime = nil
     }
 
-    private func hasReloaded(_ file: FileStamp, at now: Duration) -> Bool {
+    private func hasReloaded(_ file: FileMetadata, at now: Duration) -> Bool {
         // A reload in Emacs or Kate cannot be detected. Assume one while there are no unsaved
         // changes, because both programs warn before an outdated text is edited.
         if rules.changes == .presence, signs.marker == nil { return !isMarkerLost }
@@ -287,7 +287,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     /// Whether the program seems to have loaded this state of the file: it wrote its marker later,
     /// and has no unsaved changes that would explain that.
-    func seemsToHaveRead(_ file: FileStamp) -> Bool {
+    func seemsToHaveRead(_ file: FileMetadata) -> Bool {
         if case .own(_, let time?) = signs.marker, rules.saves == .documentTime,
             time != file.vimTime
         {
@@ -296,14 +296,14 @@ package struct MarkedProgram: Hashable, Sendable {
         return !isDirty && !isMarkerLost && rules.changes != .stickyFlag && isMarked(after: file)
     }
 
-    func isMarked(after file: FileStamp) -> Bool {
+    func isMarked(after file: FileMetadata) -> Bool {
         guard let marker = signs.markerStamp else { return false }
         return marker.changed > file.changed
     }
 
     /// Whether a change of the file is part of this program's unfinished save. Vim waits for the
     /// disk after it has moved the old file aside, and again before its marker shows the save.
-    func isSaving(_ new: FileStamp?, over old: FileStamp?, at now: Duration) -> Bool {
+    func isSaving(_ new: FileMetadata?, over old: FileMetadata?, at now: Duration) -> Bool {
         guard closed == nil else { return false }
         guard new != nil else { return signs.backup?.hasSizeAndTime(of: old) == true }
         guard let lastSeenWriting else { return false }
@@ -311,7 +311,7 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     /// Whether this program may have made the write that left the file with this metadata.
-    func mayHaveSaved(_ file: FileStamp, at now: Duration) -> Bool {
+    func mayHaveSaved(_ file: FileMetadata, at now: Duration) -> Bool {
         if isSavingAs { return true }
         if isMarkerLost { return hasWrittenEnough(for: file) }
         // Allow more time for LibreOffice, which may save a large file long after updating its
@@ -335,7 +335,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     /// Whether the process has recently written enough bytes to have produced this file. Always
     /// true for LibreOffice, which writes them long before the file changes.
-    func hasWrittenEnough(for file: FileStamp) -> Bool {
+    func hasWrittenEnough(for file: FileMetadata) -> Bool {
         guard rules.saves != .renewedMarker, let olderOutput, let output = signs.bytesWritten else {
             return true
         }
@@ -344,7 +344,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     /// Whether the file changed so soon after this program's save that a formatter is the likely
     /// cause.
-    func hasJustSaved(before file: FileStamp) -> Bool {
+    func hasJustSaved(before file: FileMetadata) -> Bool {
         guard !isDirty, let becameClean else { return false }
         return file.changed - becameClean < DocumentLimits.formatting
     }
@@ -381,7 +381,7 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 }
 
-extension FileStamp {
+extension FileMetadata {
     /// The modification time as Vim's swap file records it.
     fileprivate var vimTime: UInt32 { UInt32(truncatingIfNeeded: modified.components.seconds) }
 }

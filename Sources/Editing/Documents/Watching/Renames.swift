@@ -78,7 +78,7 @@ extension Watcher {
     }
 
     /// Moves this editor's programs and lock to the file's new name.
-    private mutating func follow(to name: NewName, stamp: FileStamp?) {
+    private mutating func follow(to name: NewName, stamp: FileMetadata?) {
         guard isMine || !own.programs.isEmpty, name.article != file.article else { return }
         var transfer = Transfer(
             name: name, programs: own.programs.filter { $0.closed == nil })

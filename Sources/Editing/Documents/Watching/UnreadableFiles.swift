@@ -18,7 +18,7 @@ extension Watcher {
     /// Whether inotify has reported a write since the file's last change was classified.
     var wasWrittenHere: Bool { writes.activity.lastWrite != nil }
 
-    mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Progress {
+    mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileMetadata) -> Progress {
         guard age(of: writes.lastTouched) > DocumentLimits.settle else { return .done }
         if isKnownText(stamp) {
             accept(nil)
@@ -52,7 +52,7 @@ extension Watcher {
     }
 
     /// Whether the file is assumed to have the text that it had before, although its stamp differs.
-    private func isKnownText(_ stamp: FileStamp) -> Bool {
+    private func isKnownText(_ stamp: FileMetadata) -> Bool {
         guard !wasWrittenHere, stamp.size == file.stamp?.size else { return false }
         let mayBeLateTime = age(of: writes.lastTouched) < DocumentLimits.lateTime
         return stamp.modified == file.stamp?.modified || mayBeLateTime

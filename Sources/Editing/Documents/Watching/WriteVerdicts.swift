@@ -3,7 +3,7 @@ internal import BylineClient
 /// Classifies a write to the file as this editor's save, the arrival of a colleague's save, or an
 /// overwrite that ignored the lock.
 extension Watcher {
-    mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileStamp)
+    mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileMetadata)
         -> Progress
     {
         if change.author != .ownProgram { attribute(stamp) }
@@ -70,7 +70,7 @@ extension Watcher {
     }
 
     /// Records whether one of the editor's programs may have made the pending change.
-    private mutating func attribute(_ stamp: FileStamp) {
+    private mutating func attribute(_ stamp: FileMetadata) {
         guard !own.programs.isEmpty else { return }
         let time = now.monotonic
         // On a share, assume a formatter only for a local write: a colleague's may look the same.
@@ -223,7 +223,7 @@ extension Watcher {
 
     // MARK: The facts
 
-    private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
+    private func facts(about new: FileContent, _ stamp: FileMetadata) -> WriteFacts {
         // Count the write as made under the lock even if that has just ended, as with `byline
         // edit`.
         let wasMine = isMine || writes.change?.ownClaim != nil
@@ -284,7 +284,7 @@ extension Watcher {
     }
 
     /// Whether the file on a share was written before a colleague passed the lock to this editor.
-    private func predatesHandover(_ stamp: FileStamp) -> Bool {
+    private func predatesHandover(_ stamp: FileMetadata) -> Bool {
         guard !file.setup.isCopy, watchedLock.isFromColleague, let lock else { return false }
         let wasSeenBeforeClaim = writes.change?.ownClaim == nil
         return wasSeenBeforeClaim || stamp.changed < lock.since.since1970
@@ -294,7 +294,8 @@ extension Watcher {
     ///
     /// For example, Grace saves, and later claims the article again. Syncthing then delivers that
     /// save to Ada's copy. The file changes under Grace's lock, but nothing is overwritten.
-    private func mayArriveLate(_ new: FileContent, _ stamp: FileStamp, under lock: Lock) -> Bool {
+    private func mayArriveLate(_ new: FileContent, _ stamp: FileMetadata, under lock: Lock) -> Bool
+    {
         // A new file has overwritten nothing, unless the holder's text is known to differ.
         if file.content == nil, lock.openedRevision == nil { return true }
         guard file.setup.isCopy else { return false }
@@ -315,7 +316,7 @@ extension Watcher {
 
     /// Whether a new text may be a guest's save that has just been synced. This is judged by its
     /// modification time, which sync tools preserve.
-    private func mayBeGuestSave(_ stamp: FileStamp) -> Bool {
+    private func mayBeGuestSave(_ stamp: FileMetadata) -> Bool {
         guard let save = file.revisions?.guestSave, file.setup.isCopy else { return false }
         let previous = file.stamp?.modified ?? .zero
         let latest = save.at.since1970 + DocumentLimits.fileClockLag

@@ -12,7 +12,7 @@ enum Replacement {
     static func write(
         _ text: [UInt8], to path: String, notes: DocumentNotes, check: () throws -> Void
     ) throws {
-        guard access(path, W_OK) == 0, let stamp = FileStamp(path) else {
+        guard access(path, W_OK) == 0, let stamp = FileMetadata(path) else {
             throw FolderError(cannot: "write \(path)")
         }
         let directory = Path.split(path).directory
@@ -47,7 +47,8 @@ enum Replacement {
             == true
         {
             let path = Path.join(directory, name)
-            if let stamp = FileStamp(path), .wallClock - stamp.modified > ActionLimits.abandonedFile
+            if let stamp = FileMetadata(path),
+                .wallClock - stamp.modified > ActionLimits.abandonedFile
             {
                 unlink(path)
             }
@@ -62,7 +63,7 @@ extension VersionStore {
         throws(FolderError) -> Version
     {
         do {
-            let content = try capture(path, size: FileStamp(path)?.size ?? 0, isIdle: true)
+            let content = try capture(path, size: FileMetadata(path)?.size ?? 0, isIdle: true)
             let kept = { versions(of: article).last { $0.digest == content.digest } }
             if reason != .opened || kept() == nil {
                 try keep(content, of: article, because: reason)

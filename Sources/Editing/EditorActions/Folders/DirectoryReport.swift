@@ -73,7 +73,8 @@ extension [Files.Entry] {
             if entry.isFile || entry.name.hasPrefix(".") { return false }
             if entry.isDirectory { return true }
             let link = Path.join(parent, entry.name)
-            return unlessHung { FileStamp(link, followingLinks: true)?.isDirectory == true } == true
+            return unlessHung { FileMetadata(link, followingLinks: true)?.isDirectory == true }
+                == true
         }.map(\.name).sorted()
     }
 }

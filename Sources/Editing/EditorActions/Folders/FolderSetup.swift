@@ -88,7 +88,7 @@ package struct FolderSetup: Sendable {
         let isHers =
             notes.hasNamed(outer)
             || !isShared(outer.root)
-                && FileStamp(outer.absolute(Folder.nameFile))?.owner == geteuid()
+                && FileMetadata(outer.absolute(Folder.nameFile))?.owner == geteuid()
         return isHers && (settings.entry(of: outer.root) == nil || hasName(of: root, outer))
     }
 

@@ -16,14 +16,14 @@ package struct TextPair {
     ///   - choice: a version's id or a path; nil for the next text of the conflict, or else the
     ///     last version that differs.
     package init(_ argument: String, other choice: String?, in home: HomeLocation) async throws {
-        let named = choice.flatMap { FileStamp($0) == nil ? nil : TextFile(path: $0, label: $0) }
+        let named = choice.flatMap { FileMetadata($0) == nil ? nil : TextFile(path: $0, label: $0) }
         if let conflict = try? await LocalConflict.named(argument, in: home),
             let rival = try choice.map(conflict.rival(matching:)) ?? conflict.rival(nil)
         {
             (file, other) = try conflict.sides(with: rival)
             article = conflict.article
             source = (conflict, rival)
-        } else if let named, FileStamp(argument) != nil {
+        } else if let named, FileMetadata(argument) != nil {
             file = TextFile(path: argument, label: argument)
             other = named
         } else {

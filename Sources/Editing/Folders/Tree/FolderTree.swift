@@ -19,7 +19,7 @@ final class FolderTree {
 
     private struct Directory {
         var watch: Int32?
-        var stamp: FileStamp?
+        var stamp: FileMetadata?
         /// Whether the directory changed so close to its last scan that its time may not show a
         /// further change, so that it must be scanned again.
         var isRacy = false
@@ -212,7 +212,7 @@ final class FolderTree {
     private func poll() {
         for path in isOnNetwork ? Array(directories.keys) : Array(unwatched) {
             guard let directory = directories[path],
-                directory.isRacy || directory.stamp != FileStamp(Path.join(root, path))
+                directory.isRacy || directory.stamp != FileMetadata(Path.join(root, path))
             else { continue }
             scan(path)
         }
@@ -303,7 +303,7 @@ final class FolderTree {
         let absolute = Path.join(root, path)
         let old = directories[path] ?? Directory()
         // Add the watch before listing the directory, so that no change in between is missed.
-        var new = Directory(watch: watch(path, replacing: old.watch), stamp: FileStamp(absolute))
+        var new = Directory(watch: watch(path, replacing: old.watch), stamp: FileMetadata(absolute))
         var documents: [String] = []
         listings.invalidate(absolute)
         for entry in entries(of: path, noting: &new) {
@@ -358,7 +358,7 @@ final class FolderTree {
             }
             return entries
         } catch {
-            if FileStamp(absolute) != nil { directory.problem = error.description }
+            if FileMetadata(absolute) != nil { directory.problem = error.description }
             return []
         }
     }

@@ -29,7 +29,7 @@ struct PolledMoves {
         }
         guard moves.isEmpty, gone.count == 1, new.count == 1, let old = gone.keys.first,
             let path = new.keys.first,
-            let stamp = FileStamp(Path.join(root, path))
+            let stamp = FileMetadata(Path.join(root, path))
         else { return moves }
         // Many programs save into a new inode, so the inodes may not match. A move after such a
         // save leaves the file's ctime later than its mtime.

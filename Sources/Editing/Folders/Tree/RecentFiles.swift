@@ -21,7 +21,7 @@ struct RecentFiles {
     }
 
     /// Records a change of one file; `stamp` is nil if the file no longer exists.
-    mutating func update(_ path: String, _ stamp: FileStamp?) {
+    mutating func update(_ path: String, _ stamp: FileMetadata?) {
         let (directory, name) = Path.split(path)
         version += 1
         if times[directory]?.removeValue(forKey: name) != nil { count -= 1 }
@@ -45,7 +45,7 @@ struct RecentFiles {
         if count < FolderLimits.listedFiles { floor = nil }
         let absolute = Path.join(root, directory)
         for name in names {
-            guard let stamp = FileStamp(Path.join(absolute, name)),
+            guard let stamp = FileMetadata(Path.join(absolute, name)),
                 floor.map({ stamp.modified > $0 }) ?? true
             else { continue }
             update(Path.join(directory, name), stamp)

@@ -6,7 +6,7 @@ internal import Documents
 struct ConflictTable {
     private struct Entry {
         let document: String
-        let stamp: FileStamp
+        let stamp: FileMetadata
         let file: ConflictFile
     }
 

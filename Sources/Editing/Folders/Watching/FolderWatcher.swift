@@ -19,7 +19,7 @@ public final class FolderWatcher {
     ///
     /// A file belongs to the folder with the nearest `.byline`.
     private var innerEntries: [FolderSettings.Entry] = []
-    private var settingsStamp: FileStamp?
+    private var settingsStamp: FileMetadata?
     /// The watched folders by path, without those that have never been available.
     private var folders: [String: WatchedFolder] = [:]
     /// The reason why each unavailable folder is unavailable, by path.
@@ -46,7 +46,7 @@ public final class FolderWatcher {
         log: @escaping @Sendable (String) -> Void
     ) throws(FolderError) {
         self.home = home
-        settingsStamp = FileStamp(home.folderSettings)
+        settingsStamp = FileMetadata(home.folderSettings)
         settings = try FolderSettings.load(from: home)
         let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         self.wakes = wakes
@@ -183,7 +183,7 @@ public final class FolderWatcher {
     }
 
     private func reloadSettings() async {
-        let stamp = FileStamp(home.folderSettings)
+        let stamp = FileMetadata(home.folderSettings)
         guard exchange(&settingsStamp, with: stamp) != stamp else { return }
         do {
             settings = try FolderSettings.load(from: home)

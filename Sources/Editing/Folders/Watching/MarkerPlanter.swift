@@ -91,7 +91,7 @@ final class MarkerPlanter {
         where seen.marker?.author == .planted && wanted[path]?.bytes != seen.bytes {
             // Briefly spare a new marker that has no document: it may be the temporary file into
             // which a sync tool downloads a colleague's marker.
-            let hasDocument = seen.document.flatMap { FileStamp(folder.absolute($0)) } != nil
+            let hasDocument = seen.document.flatMap { FileMetadata(folder.absolute($0)) } != nil
             let age = Duration.wallClock - seen.stamp.changed
             if !hasDocument, (.zero..<DocumentLimits.flicker).contains(age) { continue }
             remove(path, from: &table)
@@ -180,7 +180,7 @@ final class MarkerPlanter {
             // It is no error if one of this editor's programs created the marker first, or if the
             // directory has just moved.
             let absolute = folder.absolute(path)
-            guard FileStamp(absolute) == nil, !Files.isMissing(Path.split(absolute).directory)
+            guard FileMetadata(absolute) == nil, !Files.isMissing(Path.split(absolute).directory)
             else { return }
             problems.append(error.description)
         }

@@ -13,7 +13,7 @@ final class ProgramProbe {
     /// Whether inotify misses the program's saves, because the program spells the directory
     /// differently, which to the cifs client is another directory.
     private let bypassesWatch: Bool
-    private var openFile: FileStamp.Identity?
+    private var openFile: FileMetadata.Identity?
     private var wasSaving = false
     private var storedBase: String?
 
@@ -64,8 +64,8 @@ final class ProgramProbe {
     }
 
     /// - Parameter path: where the document is now.
-    func signs(at path: String, in watched: WatchedFolder) -> ProgramSigns {
-        var signs = ProgramSigns(id: id, program)
+    func signs(at path: String, in watched: WatchedFolder) -> ProgramStatus {
+        var signs = ProgramStatus(id: id, program)
         signs.readsMarker = readsMarker
         signs.bypassesWatch = bypassesWatch
         signs.isRunning = process.isRunning
@@ -106,7 +106,7 @@ final class ProgramProbe {
         return signs
     }
 
-    private func kind(of marker: Marker?) -> ProgramSigns.Marker {
+    private func kind(of marker: Marker?) -> ProgramStatus.Marker {
         guard let marker else { return .other }
         switch marker.author {
         case .planted: return .planted

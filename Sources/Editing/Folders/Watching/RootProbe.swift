@@ -29,7 +29,7 @@ final class RootProbe: Sendable {
     ///
     /// That file is read again only when it changes, because on SMB an open file cannot be
     /// replaced.
-    private let known = Mutex<(stamp: FileStamp, folder: Folder)?>(nil)
+    private let known = Mutex<(stamp: FileMetadata, folder: Folder)?>(nil)
     private let contact: @Sendable (String) -> Bool
 
     /// Creates a probe for the folder at `root`.
@@ -78,7 +78,7 @@ final class RootProbe: Sendable {
     }
 
     private func readName() -> Result<Folder, Outage> {
-        let stamp = FileStamp(Path.join(root, Folder.nameFile), followingLinks: true)
+        let stamp = FileMetadata(Path.join(root, Folder.nameFile), followingLinks: true)
         if let known = known.withLock({ $0 }), known.stamp == stamp {
             return .success(known.folder)
         }

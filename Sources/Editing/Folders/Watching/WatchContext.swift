@@ -22,7 +22,7 @@ final class WatchContext {
     /// The time between the start of the previous pass and the start of this one.
     private(set) var gap = Duration.zero
     private var lastPass: ContinuousClock.Instant?
-    private var readConflicts = (stamp: FileStamp?.none, all: [ConflictStore.Entry]())
+    private var readConflicts = (stamp: FileMetadata?.none, all: [ConflictStore.Entry]())
 
     init(
         home: HomeLocation, versions: VersionStore,

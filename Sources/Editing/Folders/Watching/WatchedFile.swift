@@ -87,7 +87,7 @@ final class WatchedFile {
         if document.needsFreshListing(for: scan.newsroom.lock) {
             folder.listings.invalidate(Path.split(absolutePath).directory)
         }
-        var signs = FileSigns(
+        var signs = FileStatus(
             folder.listings.stamp(of: absolutePath).flatMap { $0.isFile ? $0 : nil })
         if signs.stamp != nil { movedTo = nil }
         signs.activity = exchange(&activity, with: FileActivity())

@@ -30,7 +30,7 @@ extension WatchedFolder {
     {
         switch effect {
         case .look(let path):
-            var signs = FollowedFiles.Signs(stamp(ofFollowed: path))
+            var signs = FollowedFiles.Status(stamp(ofFollowed: path))
             signs.isExplained = files.values.contains {
                 $0.path == path && $0.document.explainsWrites
             }
@@ -57,8 +57,8 @@ extension WatchedFolder {
     /// for a sync tool's conflict file.
     ///
     /// It bypasses the cached listing, whose stamp may be from before the last read.
-    private func stamp(ofFollowed path: String) -> FileStamp? {
-        guard let stamp = FileStamp(folder.absolute(path)), stamp.isFile,
+    private func stamp(ofFollowed path: String) -> FileMetadata? {
+        guard let stamp = FileMetadata(folder.absolute(path)), stamp.isFile,
             stamp.size >> 20 < context.versions.limits.fileMiB,
             FileName.original(ofConflict: Path.split(path).name) == nil
         else { return nil }

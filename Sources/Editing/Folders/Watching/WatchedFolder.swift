@@ -32,7 +32,7 @@ final class WatchedFolder {
     private(set) var listings = Listings(on: Mount())
     private var isHung = false
     private var probeCount = 0
-    private var rootIdentity: FileStamp.Identity?
+    private var rootIdentity: FileMetadata.Identity?
     /// The held articles that have no file here, and the tree's generation at the last search.
     private var unresolved: [String: (generation: Int, at: ContinuousClock.Instant)] = [:]
     /// When a new marker was last compared with the running processes.
@@ -115,7 +115,7 @@ final class WatchedFolder {
     // MARK: The disk
 
     private func readDisk(isAvailable: Bool) {
-        let identity = isAvailable ? FileStamp(folder.root)?.identity : nil
+        let identity = isAvailable ? FileMetadata(folder.root)?.identity : nil
         let isNewTree = exchange(&rootIdentity, with: identity) != identity
         let overflow = tree?.lastOverflow
         if isNewTree {
@@ -290,7 +290,7 @@ final class WatchedFolder {
     }
 
     /// Where a file is now that has left its path.
-    func newName(of file: WatchedFile, _ stamp: FileStamp) -> NewName? {
+    func newName(of file: WatchedFile, _ stamp: FileMetadata) -> NewName? {
         let moved = file.movedTo.flatMap { tree?.document(at: $0) }
         return (newPath(of: stamp, from: file.path) ?? moved).map {
             NewName(
@@ -299,7 +299,7 @@ final class WatchedFolder {
         }
     }
 
-    private func newPath(of stamp: FileStamp, from old: String) -> String? {
+    private func newPath(of stamp: FileMetadata, from old: String) -> String? {
         // A save may have changed its letter case.
         if case let path = folder.spelling(of: old), path != old { return tree?.document(at: path) }
         return tree?.findDocument { path, inode in

@@ -63,9 +63,9 @@ final class SimulatedClient {
         return lastView
     }
 
-    func signs() -> FileSigns? {
+    func signs() -> FileStatus? {
         guard machine.hasFolder else { return nil }
-        var signs = FileSigns(machine.directory.files[name]?.stamp)
+        var signs = FileStatus(machine.directory.files[name]?.stamp)
         if office.isOpenInWord, name == Directory.article {
             signs.outside = .init(article: name, program: "Microsoft Office", user: nil)
         }

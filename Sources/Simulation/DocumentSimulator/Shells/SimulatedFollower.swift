@@ -73,7 +73,7 @@ final class SimulatedFollower {
         switch effect {
         case .look(let name):
             let isConflictFile = FileName.original(ofConflict: name) != nil
-            var signs = FollowedFiles.Signs(
+            var signs = FollowedFiles.Status(
                 isConflictFile ? nil : machine.directory.files[name]?.stamp)
             signs.isExplained = document(name)?.explainsWrites == true
             return .found(name, signs)

@@ -70,7 +70,7 @@ final class SimulatedServer {
         if !client.isBusy, document.shouldReload, program?.server === self { program?.loadWindow() }
     }
 
-    private func signs() -> FileSigns? {
+    private func signs() -> FileStatus? {
         var signs = client.signs()
         signs?.hasWindowMarker =
             program.map { SimulatedProgram.isTaken($0.markerName, on: machine) } == true

@@ -189,9 +189,9 @@ final class SimulatedWatcher {
         return scan
     }
 
-    private func signs(of program: SimulatedProgram, at name: String) -> ProgramSigns {
+    private func signs(of program: SimulatedProgram, at name: String) -> ProgramStatus {
         let kinds: [Scenario.Program: EditorProgram] = [.vim: .vim, .nano: .nano, .emacs: .emacs]
-        var signs = ProgramSigns(id: program.id, kinds[program.kind] ?? .libreOffice)
+        var signs = ProgramStatus(id: program.id, kinds[program.kind] ?? .libreOffice)
         signs.isRunning = program.isRunning
         signs.hasFileOpen = program.isRunning
         signs.bytesWritten = program.isRunning ? program.output : nil
@@ -239,7 +239,7 @@ final class SimulatedWatcher {
         return nil
     }
 
-    private func setMarker(of id: Int, to state: ProgramSigns.Marker) {
+    private func setMarker(of id: Int, to state: ProgramStatus.Marker) {
         guard let name = programs.first(where: { $0.program.id == id })?.program.markerName else {
             return
         }

@@ -20,9 +20,9 @@ enum FileOperation: CustomStringConvertible {
 /// The folder on one machine's disk, or on the file server.
 final class Directory {
     struct File {
-        var stamp: FileStamp
+        var stamp: FileMetadata
         var text: Int?
-        var marker: (program: Int, state: ProgramSigns.Marker)?
+        var marker: (program: Int, state: ProgramStatus.Marker)?
     }
 
     static let article = "story.md"
@@ -45,9 +45,9 @@ final class Directory {
         switch operation {
         case .create(let name):
             inodes += 1
-            let identity = FileStamp.Identity(device: 1, inode: inodes)
+            let identity = FileMetadata.Identity(device: 1, inode: inodes)
             files[name] = File(
-                stamp: FileStamp(identity: identity, size: 0, modified: now, changed: now))
+                stamp: FileMetadata(identity: identity, size: 0, modified: now, changed: now))
         case .write(let name):
             guard var file = files[name] else { return }
             file.text = text

@@ -257,7 +257,7 @@ final class SimulatedProgram {
     }
 
     private func mark(after operation: FileOperation) {
-        var state = ProgramSigns.Marker.own(
+        var state = ProgramStatus.Marker.own(
             isDirty: kind == .nano ? hasEverChanged : kind != .libreOffice && isDirty,
             documentTime: kind == .vim ? UInt32(loadedTime.components.seconds) : nil)
         // Only the link of Emacs has its content from the start.

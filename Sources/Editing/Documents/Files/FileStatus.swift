@@ -1,7 +1,7 @@
 package import BylineClient
 
 /// A file's metadata from `stat`, compared between scans to detect changes.
-package struct FileStamp: Hashable, Sendable {
+package struct FileMetadata: Hashable, Sendable {
     /// The device and inode, which a rename does not change.
     package struct Identity: Hashable, Sendable {
         package let device: UInt64
@@ -30,19 +30,19 @@ package struct FileStamp: Hashable, Sendable {
     }
 
     /// Whether this is `other` renamed. Size and time must match too, because inodes are reused.
-    package func isRename(of other: FileStamp) -> Bool {
+    package func isRename(of other: FileMetadata) -> Bool {
         (identity, size, modified) == (other.identity, other.size, other.modified)
     }
 
-    func hasSizeAndTime(of other: FileStamp?) -> Bool {
+    func hasSizeAndTime(of other: FileMetadata?) -> Bool {
         (size, modified) == (other?.size, other?.modified)
     }
 }
 
 /// What can be learned about a file without opening it.
-package struct FileSigns: Sendable {
+package struct FileStatus: Sendable {
     /// The file's metadata; nil if the file does not exist.
-    package var stamp: FileStamp?
+    package var stamp: FileMetadata?
     /// What the kernel has reported since the last scan.
     package var activity = FileActivity()
     /// Whether inotify reports all local changes and no remote ones, as on a network share.
@@ -60,7 +60,7 @@ package struct FileSigns: Sendable {
     /// no marker, so that no save was recorded.
     package var mayHaveUnseenSave = false
 
-    package init(_ stamp: FileStamp?) { self.stamp = stamp }
+    package init(_ stamp: FileMetadata?) { self.stamp = stamp }
 }
 
 /// What the kernel has reported about a file.
@@ -98,7 +98,7 @@ package struct FileContent: Hashable, Sendable {
     /// The SHA-256 hash of the file's content.
     package let digest: String
     /// The file's metadata just after the read.
-    package var stamp: FileStamp?
+    package var stamp: FileMetadata?
     /// Why the content could not be copied to be kept as a version; nil if there was no such error.
     package var problem: String?
     /// The hash of the text, if needed for comparison with a buffer.

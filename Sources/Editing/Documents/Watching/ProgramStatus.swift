@@ -1,5 +1,5 @@
 /// The observed state of the marker file and the process of one of this editor's programs.
-package struct ProgramSigns: Hashable, Sendable {
+package struct ProgramStatus: Hashable, Sendable {
     /// The kind of file that is at the marker's path.
     package enum Marker: Hashable, Sendable {
         /// The program's own marker.
@@ -18,7 +18,7 @@ package struct ProgramSigns: Hashable, Sendable {
     package let id: Int
     package let program: EditorProgram
     package var marker: Marker?
-    package var markerStamp: FileStamp?
+    package var markerStamp: FileMetadata?
     /// Whether the kernel reports all local changes of the marker and no remote ones, as on a
     /// share.
     package var tellsLocalChanges = false
@@ -39,7 +39,7 @@ package struct ProgramSigns: Hashable, Sendable {
     /// Whether Vim has the document open for writing.
     package var isWriting = false
     /// The file to which Vim moves the document at the start of a save.
-    package var backup: FileStamp?
+    package var backup: FileMetadata?
     /// Whether LibreOffice was in the middle of a save when the watcher first found it.
     package var wasSaving = false
     /// The program's base revision, if the watcher stored one before it restarted.
@@ -47,7 +47,7 @@ package struct ProgramSigns: Hashable, Sendable {
     /// The name under which the program saves, if the file has been renamed since it was opened.
     package var oldName: NewName?
     /// The stamp of the file that now has the old name, if there is one.
-    package var oldNameStamp: FileStamp?
+    package var oldNameStamp: FileMetadata?
 
     package init(id: Int, _ program: EditorProgram) {
         self.id = id

@@ -3,7 +3,7 @@ package import Documents
 internal import FoundationEssentials
 internal import Glibc
 
-extension FileStamp {
+extension FileMetadata {
     /// Nil if there is no such file. A symbolic link is followed only on request.
     package init?(_ path: String, followingLinks: Bool = false) {
         var status = stat()

@@ -192,7 +192,7 @@ import Wire
         var book = AddressBook()
         func hint(_ host: Int, port: Int, of member: MemberID? = nil) -> Bool {
             let endpoint = Endpoint(host: "10.0.0.\(host)", port: UInt16(port))
-            return book.take(Hint(endpoint, of: member), at: start)
+            return book.take(DiscoveredAddress(endpoint, of: member), at: start)
         }
         let ofOneHost = (1...NewsroomLimits.hintsPerHost + 1).map { hint(0, port: $0) }
         #expect(ofOneHost.dropLast().allSatisfy { $0 } && ofOneHost.last == false)
@@ -215,7 +215,7 @@ import Wire
         var random = SplitMix64(seed: 1)
         let closed = Endpoint(host: "10.0.0.1", port: 0)
         book.learn(closed, member: member(1), isKept: true, at: start)
-        _ = book.take(Hint(closed, of: member(1)), at: start)
+        _ = book.take(DiscoveredAddress(closed, of: member(1)), at: start)
         _ = book.configure([closed], at: start)
         let due = book.due(at: start, using: &random) { _ in true }
         #expect(due.isEmpty)
@@ -225,7 +225,7 @@ import Wire
     func aHintIsNoKnowledge() {
         var book = AddressBook()
         book.learn(endpoint(1), member: member(1), isKept: true, at: start)
-        let isTaken = book.take(Hint(endpoint(1), of: member(2)), at: start)
+        let isTaken = book.take(DiscoveredAddress(endpoint(1), of: member(2)), at: start)
         #expect(isTaken)
         #expect(book.addresses[endpoint(1)]?.member == member(1))
     }

@@ -18,7 +18,7 @@ extension NodeActor {
         }
         let hints = services.flatMap { service in
             let member = MemberTag(hex: service.memberTag).flatMap { packets.member(of: $0) }
-            return endpoints(service).map { Hint($0, of: member) }
+            return endpoints(service).map { DiscoveredAddress($0, of: member) }
         }
         dispatch(.discovered(hints))
         let known = store.state.peers.linkTable.addresses.addresses

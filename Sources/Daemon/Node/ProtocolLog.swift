@@ -49,7 +49,7 @@ struct ProtocolLog {
         }
     }
 
-    private mutating func record(_ hint: Hint, in state: NewsroomState) {
+    private mutating func record(_ hint: DiscoveredAddress, in state: NewsroomState) {
         let earlier = discovered.updateValue(hint.member, forKey: hint.endpoint) ?? nil
         guard let member = hint.member, member != earlier, member != state.member else { return }
         logFound(member, at: hint.endpoint, by: "mDNS", in: state)

@@ -81,7 +81,7 @@ final class MemoryTransport: NodeTransport, NodeSurveyor, @unchecked Sendable {
 
     /// Does what mDNS and TCP do after a change of the network.
     func catchUp() {
-        let hints = neighbours.map { Hint($0.endpoint, of: $0.member) }
+        let hints = neighbours.map { DiscoveredAddress($0.endpoint, of: $0.member) }
         if !hints.isEmpty { node?.assumeIsolated { $0.dispatch(.discovered(hints)) } }
         links.keys.sorted().forEach(drain)
     }

@@ -27,7 +27,7 @@ package struct Save: Codable, Hashable, Sendable {
 enum SavePlacement: Equatable {
     case done, waiting
     /// The save was made without the lock, and this notice of it has gone to the holder.
-    case broadcast(ChangeNotice)
+    case broadcast(ChangeMessage)
 }
 
 /// Records saves, whether made under the lock, just after it ended, or without it.
@@ -139,7 +139,7 @@ extension TrackedFile {
             storeSave()
             return .done
         }
-        var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
+        var notice = ChangeMessage(article: article, kind: .written, revision: save.revision)
         notice.bytes = save.bytes
         notice.byEditor = true
         notice.base = base

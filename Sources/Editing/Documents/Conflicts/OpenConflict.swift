@@ -14,7 +14,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     private var storedMerges: [Merge]?
     /// The revision and author of each text that is or was part of the conflict.
     private var authors: [ConflictText]?
-    /// The stamp of each member's latest ``ChangeNotice``. Nil in data stored before 0.12.0.
+    /// The stamp of each member's latest ``ChangeMessage``. Nil in data stored before 0.12.0.
     private var noticeStamps: [String: UInt64]?
     /// The stored value of ``undoneTexts``, which is nil in data stored before 0.17.0.
     private var undone: [String]?
@@ -222,7 +222,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         return AncestryReport(article: article, texts: own, ancestry: ancestry, undone: undone)
     }
 
-    /// Records a member's ``ChangeNotice`` by its Lamport stamp, and returns whether it is new.
+    /// Records a member's ``ChangeMessage`` by its Lamport stamp, and returns whether it is new.
     ///
     /// A restarted daemon delivers the last day's notices again. For example, Grace has overwritten
     /// Ada's text twice. A repeated first notice would make Grace's first text look like her

@@ -69,7 +69,7 @@ extension TrackedFile {
         storeConflict(text(revision, by: .thisEditor, from: base), text(save?.revision))
         alert(.savedOverNewer(save))
         guard let save else { return }
-        var notice = ChangeNotice(article: article, kind: .written, revision: revision)
+        var notice = ChangeMessage(article: article, kind: .written, revision: revision)
         notice.byEditor = true
         notice.replaced = save.revision
         notice.base = base

@@ -29,7 +29,7 @@ package enum Alert: Hashable, Sendable {
     case savedOverNewer(Revision?)
     /// A colleague has overwritten this editor's save with a text that was based on an older one.
     case replaced(revision: String, by: Holder)
-    case changed(ChangeNotice, holder: Holder, Source, isKept: Bool)
+    case changed(ChangeMessage, holder: Holder, Source, isKept: Bool)
     case savedWithoutLock(holder: Holder, isHolderTold: Bool, isKept: Bool)
     /// The file was moved to another article, and then saved under its old name.
     case savedUnderOldName(movedTo: String)

@@ -63,7 +63,7 @@ extension Document {
     ///
     /// The first overwrite after that time gets a new alert, even if it repeats an earlier
     /// overwrite.
-    package var holdersWrite: Timestamp? { watcher?.notices.holdersWrite }
+    package var holdersWrite: Timestamp? { watcher?.alerts.holdersWrite }
     package var formerArticle: String? { watcher?.own.formerArticle }
 
     /// The programs that the watcher still tracks, and whether each has the document open.

@@ -37,7 +37,7 @@ package enum Effect: Hashable, Sendable {
     case openSession
     case send(Request)
     /// Notifies the colleagues' watchers of a change that ignored the lock.
-    case broadcast(ChangeNotice)
+    case broadcast(ChangeMessage)
     case reportActivity
     /// After a rename, moves a manual claim: claims the new article, and releases this one.
     case moveClaim(Lock, to: String)

@@ -13,7 +13,7 @@ package enum Observation: Sendable {
     /// A program that creates no marker, such as a read-only viewer, has opened the file.
     case readerFound
     /// A colleague's watcher reports that the file was changed by somebody who does not hold it.
-    case reported(ChangeNotice, by: Holder)
+    case reported(ChangeMessage, by: Holder)
     /// Another file has been renamed to this one.
     case received(Transfer)
     /// Another process has stored a save that it could not report.

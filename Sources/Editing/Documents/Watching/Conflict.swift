@@ -52,7 +52,7 @@ extension Watcher {
     mutating func reportConflicts() -> Progress {
         guard let signs = file.signs else { return .done }
         let files = signs.conflictFiles
-        notices.forgetConflictFiles(except: files.map(\.name))
+        alerts.forgetConflictFiles(except: files.map(\.name))
         guard !files.isEmpty else {
             writes.replaceConflicts(with: [])
             return .done
@@ -69,7 +69,7 @@ extension Watcher {
         }
         for conflict in writes.conflicts where concernsEditor(conflict, signs) {
             let isMerged = signs.mergedRevisions.contains(conflict.file.revision ?? "")
-            if !isMerged, notices.markReported(.conflictFile(conflict.file.name)) {
+            if !isMerged, alerts.markReported(.conflictFile(conflict.file.name)) {
                 file.alert(.conflict(conflict))
             }
         }

@@ -5,10 +5,10 @@ extension Watcher {
     /// Alerts this editor to a change that ignored the lock. Also notifies the other watchers, if
     /// the change was made on this machine.
     mutating func raise(
-        _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
+        _ notice: ChangeMessage, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
         hasReporter: Bool = false
     ) {
-        guard let lock, notices.markReported(.change(notice.outcome)) else { return }
+        guard let lock, alerts.markReported(.change(notice.outcome)) else { return }
         if lock.holder.isSelf { markAnnounced() }
         // On a share, every watcher sees the change, so only the writer's machine broadcasts it.
         let mayBeFromThisCopy = file.setup.isCopy && origin != .remote
@@ -18,7 +18,7 @@ extension Watcher {
             notice.byEditor = origin == .local
             file.emit(.broadcast(notice))
         } else {
-            notices.rememberUnattributed(notice.outcome)
+            alerts.rememberUnattributed(notice.outcome)
         }
         let source: Alert.Source
         if lock.holder.isSelf {
@@ -35,11 +35,11 @@ extension Watcher {
         return hasReporter ? .outside("your editor") : .unknown
     }
 
-    mutating func handleChangeNotice(_ notice: ChangeNotice, by sender: Holder) {
-        guard notice.replaced == nil else { return notices.addStaleSave(notice, by: sender) }
-        let isNew = notices.markReported(.change(notice.outcome))
+    mutating func handleChangeMessage(_ notice: ChangeMessage, by sender: Holder) {
+        guard notice.replaced == nil else { return alerts.addStaleSave(notice, by: sender) }
+        let isNew = alerts.markReported(.change(notice.outcome))
         // Do not alert twice if the sync tool delivered the change before this notice arrived.
-        guard let lock, lock.holder.isSelf, notices.takeUnattributed() != notice.outcome
+        guard let lock, lock.holder.isSelf, alerts.takeUnattributed() != notice.outcome
         else { return }
         if notice.kind == .written, !isNew { return }
         let isKept = file.keep(file.content, because: .replaced)
@@ -54,9 +54,9 @@ extension Watcher {
 
     /// Alerts the editor if a colleague has overwritten one of her saves with an older text.
     mutating func reportReplacements() -> Progress {
-        guard !notices.staleSaves.isEmpty else { return .done }
+        guard !alerts.staleSaves.isEmpty else { return .done }
         guard file.lookUp() == .done else { return .waiting }
-        for (notice, sender) in notices.takeStaleSaves() {
+        for (notice, sender) in alerts.takeStaleSaves() {
             let merge = file.merge(into: notice.replaced)
             let lost = [notice.replaced, merge?.file, merge?.other]
             guard let replaced = notice.replaced,

@@ -83,7 +83,7 @@ extension Watcher {
         file.setKnown(writes.change?.stamp, content: new)
         writes.conclude()
         // The file exists again, so a later deletion or rename must be reported again.
-        if file.stamp != nil { notices.forget(.change(ChangeNotice.nothing)) }
+        if file.stamp != nil { alerts.forget(.change(ChangeMessage.nothing)) }
     }
 
 }

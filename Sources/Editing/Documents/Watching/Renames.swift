@@ -52,13 +52,13 @@ extension Watcher {
             return .done
         }
         guard lock != nil else { return .done }
-        let notice = ChangeNotice(
+        let notice = ChangeMessage(
             article: file.article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true
         let ignoresLock = isSuspect && change.git != .checkout
         if isHeld, found != nil, mayBeByHolder {
             // A rename by the holder is announced, and raises no alert.
-            if notices.markReported(.change(notice.outcome)) { file.emit(.broadcast(notice)) }
+            if alerts.markReported(.change(notice.outcome)) { file.emit(.broadcast(notice)) }
         } else if isHeld || ignoresLock {
             raise(notice, under: lock, from: origin, isKept: isKept)
         }

@@ -24,7 +24,7 @@ extension Watcher {
             accept(nil)
             return .done
         }
-        let notice = ChangeNotice(article: file.article, kind: .written, bytes: stamp.size)
+        let notice = ChangeMessage(article: file.article, kind: .written, bytes: stamp.size)
         let facts = facts(aboutUnread: change, notice)
         if facts.verdict == .overwrite, age(of: change.at) < alarmDelay(facts) { return .done }
         let wasOutdated = own.programs.contains {
@@ -32,7 +32,7 @@ extension Watcher {
         }
         markUnreadWrite(isMissed: facts.origin != .local && facts.verdict != .ownSave)
         accept(nil)
-        if facts.isHoldersText { notices.holdersWrite = Timestamp(since1970: now.wall) }
+        if facts.isHoldersText { alerts.holdersWrite = Timestamp(since1970: now.wall) }
         if facts.isReported, isMine { markAnnounced() }
         writes.markText(isOwn: facts.verdict == .ownSave)
         warnOfSaveUnderOldName(isOwnSave: writes.isOwnText || facts.isLastRevision)
@@ -58,7 +58,7 @@ extension Watcher {
         return stamp.modified == file.stamp?.modified || mayBeLateTime
     }
 
-    private func facts(aboutUnread change: PendingChange, _ notice: ChangeNotice) -> WriteFacts {
+    private func facts(aboutUnread change: PendingChange, _ notice: ChangeMessage) -> WriteFacts {
         let isLocal = origin == .local
         // Count a local write as made under the lock even if the lock ended right after it.
         let wasUnderOwnClaim = isLocal && change.ownClaim != nil
@@ -67,7 +67,7 @@ extension Watcher {
             holder: .init(isMe: wasMine, isColleague: newsroom.blockingLock != nil), origin: origin,
             holderRecordsSaves: false)
         guard isLocal else {
-            facts.isReported = notices.has(.change(notice.outcome))
+            facts.isReported = alerts.has(.change(notice.outcome))
             facts.isLateArrival = wasMissedBeforeClaim(change)
             return facts
         }

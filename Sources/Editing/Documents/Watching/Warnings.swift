@@ -4,10 +4,10 @@ internal import BylineClient
 extension Watcher {
     /// Warns the editor that a colleague holds the file that was just opened.
     mutating func warnOfHolder() {
-        guard notices.due.contains(.holder) else { return }
+        guard alerts.due.contains(.holder) else { return }
         guard let lock = newsroom.blockingLock, !lock.holder.isSelf else {
             // Keep the check due while the claim is undecided, because a colleague may still win.
-            if isMine || own.programs.isEmpty { notices.finish(.holder) }
+            if isMine || own.programs.isEmpty { alerts.finish(.holder) }
             // Do not warn of a foreign marker after a take-over: it is the previous holder's.
             if let outside = file.openOutside, isMine, !watchedLock.isFromColleague {
                 file.alert(.openOutside(outside))
@@ -17,23 +17,23 @@ extension Watcher {
         // Open a session, which the notification's buttons "Ask" and "Wait" need.
         watchedLock.offerButtons(at: now.monotonic)
         file.openSession()
-        if notices.warnsOfHolder(at: now.monotonic) { file.alert(.held(lock)) }
+        if alerts.warnsOfHolder(at: now.monotonic) { file.alert(.held(lock)) }
     }
 
     mutating func warnOfStaleCopy() -> Progress {
-        if let awaited = notices.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival {
-            notices.stopExpecting()
+        if let awaited = alerts.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival {
+            alerts.stopExpecting()
         }
-        guard notices.due.contains(.staleCopy), writes.change == nil,
+        guard alerts.due.contains(.staleCopy), writes.change == nil,
             newsroom.colleaguesLock == nil
         else {
             return .done
         }
         guard file.lookUp() == .done else { return .waiting }
-        if file.revisions != nil { notices.finish(.staleCopy) }
+        if file.revisions != nil { alerts.finish(.staleCopy) }
         guard let save = file.missingSave else { return .done }
-        let earlier = notices.awaitedSave
-        notices.expect(save, since: now.monotonic)
+        let earlier = alerts.awaitedSave
+        alerts.expect(save, since: now.monotonic)
         // Opening the file and getting the lock both trigger this check. Warn only once.
         if let earlier, earlier.save.revision == save.revision,
             age(of: earlier.since) < DocumentLimits.failingClaim
@@ -78,7 +78,7 @@ extension Watcher {
                 let isHolderKnown = isMine || newsroom.colleaguesLock != nil
                 if !isHolderKnown, file.lookUp() == .waiting { return .waiting }
                 own.allowResuming(false)
-                notices.forget(.blockedSave)
+                alerts.forget(.blockedSave)
                 guard let (holder, since) = successor(of: program) else { continue }
                 file.emit(
                     .blockSave(
@@ -100,7 +100,7 @@ extension Watcher {
     private mutating func resume(_ program: MarkedProgram, from base: String) {
         own.allowResuming(revision == base && file.missingSave == nil)
         guard own.mayResume else {
-            if notices.markReported(.blockedSave) { file.alert(.saveBlocked) }
+            if alerts.markReported(.blockedSave) { file.alert(.saveBlocked) }
             return
         }
         guard !isMine else { return file.emit(.unblockSave(program: program.id)) }

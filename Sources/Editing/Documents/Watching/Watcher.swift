@@ -8,7 +8,7 @@ struct Watcher: DocumentRole {
     var file: TrackedFile
     var own = OwnDocument()
     var watchedLock = WatchedLock()
-    var notices = Notices()
+    var alerts = AlertState()
     var writes = FileWrites()
     private var phase: Phase
     /// Whether the latest scan still needs to be processed.
@@ -29,7 +29,7 @@ struct Watcher: DocumentRole {
         guard lock == nil, watchedLock.shown.lock == nil else { return false }
         guard own.programs.isEmpty, own.formerArticle == nil else { return false }
         guard file.claim.session == .none, file.claim.save == nil else { return false }
-        guard notices.awaitedSave == nil, writes.change == nil else { return false }
+        guard alerts.awaitedSave == nil, writes.change == nil else { return false }
         return file.conflictFiles.isEmpty
     }
 
@@ -41,7 +41,7 @@ struct Watcher: DocumentRole {
     var shownLock: Lock? { file.stamp == nil ? nil : watchedLock.shown.lock }
 
     var warnings: [String] {
-        guard notices.has(.failingClaim), let problem = file.claim.problem else { return [] }
+        guard alerts.has(.failingClaim), let problem = file.claim.problem else { return [] }
         let alert = Alert.unprotected(cause: problem)
         return [alert.text(about: file.article, now: Timestamp(since1970: now.wall))]
     }
@@ -60,8 +60,8 @@ struct Watcher: DocumentRole {
             isScanNew = true
             own.update(with: scan, quietTime: file.setup.quietTime, at: now)
             if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
-        case .readerFound: notices.schedule(.holder)
-        case .reported(let notice, let by): handleChangeNotice(notice, by: by)
+        case .readerFound: alerts.schedule(.holder)
+        case .reported(let notice, let by): handleChangeMessage(notice, by: by)
         case .received(let transfer): receive(transfer)
         case .unwatched: phase = .abandoned
         case .read(let content) where file.question == .change:
@@ -84,15 +84,15 @@ struct Watcher: DocumentRole {
         switch change {
         case .yield: break
         case .lapsed:
-            notices.schedule(.holder)
-            notices.forget(.loss)
+            alerts.schedule(.holder)
+            alerts.forget(.loss)
         // The watcher raises no alert for a lost lock, because the daemon notifies the desktop.
-        case .lost where newsroom.blockingLock == nil: notices.markReported(.loss)
-        case .lost: notices.forget(.loss)
+        case .lost where newsroom.blockingLock == nil: alerts.markReported(.loss)
+        case .lost: alerts.forget(.loss)
         case .released:
             // After `byline give`, the colleague's lock may have been seen before this event.
             if newsroom.colleaguesLock != nil, own.hasUnsavedChanges(at: now.monotonic) {
-                notices.schedule(.holder)
+                alerts.schedule(.holder)
             }
         }
     }
@@ -134,7 +134,7 @@ struct Watcher: DocumentRole {
 
     private mutating func placeSave() -> Progress {
         let placement = file.placeSave(mayShareAgentsLock: true)
-        if case .broadcast(let notice) = placement { notices.markReported(.change(notice.outcome)) }
+        if case .broadcast(let notice) = placement { alerts.markReported(.change(notice.outcome)) }
         return placement == .waiting ? .waiting : .done
     }
 
@@ -143,13 +143,13 @@ struct Watcher: DocumentRole {
         for index in own.programs.indices {
             if own[index].takeFirstChange() {
                 file.requestClaim()
-                if newsroom.blockingLock != nil { notices.schedule(.holder) }
+                if newsroom.blockingLock != nil { alerts.schedule(.holder) }
             }
             guard own[index].takeOpening() else { continue }
             own[index].findBase(at: file.signs?.stamp, file)
             file.keep(file.content, because: .opened)
             file.requestClaim()
-            notices.schedule(.holder, .staleCopy)
+            alerts.schedule(.holder, .staleCopy)
         }
         own.advance()
         guard !own.programs.isEmpty else { return }
@@ -171,21 +171,21 @@ struct Watcher: DocumentRole {
         guard earlier.member != lock?.holder.member else { return }
         // Remember which changes were reported until a pending change is classified, because that
         // change belongs to the previous lock.
-        if writes.change == nil { notices.forgetChanges() }
-        notices.forgetHolder()
+        if writes.change == nil { alerts.forgetChanges() }
+        alerts.forgetHolder()
         if earlier.member != nil { writes.takeMove() }
         // Warn an editor who released the lock with unsaved changes that a colleague now holds it.
         // After a loss, the daemon has already notified her.
-        if lock != nil, !isMine, !file.claim.isHeld, !notices.forget(.loss),
+        if lock != nil, !isMine, !file.claim.isHeld, !alerts.forget(.loss),
             own.hasUnsavedChanges(at: now.monotonic)
         {
-            notices.schedule(.holder)
+            alerts.schedule(.holder)
         }
         guard isMine else { return }
-        notices.forget(.loss)
+        alerts.forget(.loss)
         acceptPredecessorsSave()
         file.keep(file.content, because: .opened)
-        notices.schedule(.staleCopy)
+        alerts.schedule(.staleCopy)
     }
 
     /// Records a write that followed a manual claim so quickly that the watcher did not see it.

@@ -45,12 +45,12 @@ extension Watcher {
         let isProtected = file.isEditorsOwn && lock?.state == .held
         if let failure = file.claim.failure, isOpen, !isProtected {
             if age(of: failure.since) > DocumentLimits.failingClaim,
-                notices.markReported(.failingClaim)
+                alerts.markReported(.failingClaim)
             {
                 file.alert(.unprotected(cause: failure.cause))
             }
         } else {
-            notices.forget(.failingClaim)
+            alerts.forget(.failingClaim)
         }
         if file.claim.isHeld, own.reportsWork(at: now.monotonic) { file.emit(.reportActivity) }
         return .done
@@ -60,7 +60,7 @@ extension Watcher {
     private mutating func endIdleSession() -> Progress {
         file.setClaimNeeded(false)
         file.forgetClaimFailure()
-        notices.forget(.failingClaim)
+        alerts.forget(.failingClaim)
         guard file.claim.session != .none else { return .done }
         if !file.claim.isHeld,
             watchedLock.keepsSession(

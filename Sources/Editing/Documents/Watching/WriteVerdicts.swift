@@ -16,8 +16,8 @@ extension Watcher {
         accept(new, isOwnSave: facts.isSaveByOwnProgram)
         // After a save by the holder, forget the reported overwrites, so that a repetition of the
         // same overwrite raises a new alert.
-        if facts.isLastRevision { notices.forgetChanges() }
-        if facts.isHoldersText { notices.holdersWrite = Timestamp(since1970: now.wall) }
+        if facts.isLastRevision { alerts.forgetChanges() }
+        if facts.isHoldersText { alerts.holdersWrite = Timestamp(since1970: now.wall) }
         let isRecordedOwnSave = facts.isLastRevision && file.lastSave?.by.isSelf == true
         warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
         switch facts.verdict {
@@ -116,7 +116,7 @@ extension Watcher {
     /// the sentence back.
     private mutating func recordMissedOverwrites(besides base: String?) {
         guard !file.setup.isCopy else { return }
-        for revision in notices.reportedRevisions where revision != base {
+        for revision in alerts.reportedRevisions where revision != base {
             file.emit(.storeUndoneText(revision: revision))
         }
     }
@@ -144,7 +144,7 @@ extension Watcher {
                 }
             file.storeConflict(file.heldText(old?.revision), file.text(revision, origin: origin))
         }
-        let notice = ChangeNotice(article: file.article, kind: .written, revision: revision)
+        let notice = ChangeMessage(article: file.article, kind: .written, revision: revision)
         raise(
             notice, under: lock, from: facts.origin, isKept: isKept, hasReporter: facts.hasReporter)
     }
@@ -163,7 +163,7 @@ extension Watcher {
     ) {
         let ownClaim = claimOfSave(change, isByProgram: isByProgram)
         if ownClaim != nil {
-            notices.forgetChanges()
+            alerts.forgetChanges()
             watchedLock.restartReservation()
         }
         file.queueSave(
@@ -209,12 +209,12 @@ extension Watcher {
             file.keep(file.content, because: .conflicting)
         }
         file.compareWithHistory()
-        guard let awaited = notices.awaitedSave?.save, file.revisions != nil,
+        guard let awaited = alerts.awaitedSave?.save, file.revisions != nil,
             file.missingSave == nil
         else {
             return
         }
-        notices.stopExpecting()
+        alerts.stopExpecting()
         let mayBeAwaitedSave = facts.isLastRevision || facts.origin == .remote || awaited.isUnnamed
         guard mayBeAwaitedSave, !newsroom.hasReporter else { return }
         file.alert(.arrived(awaited))
@@ -242,7 +242,7 @@ extension Watcher {
         // Another local program's write counts as an overwrite only while the buffer has unsaved
         // changes. Otherwise nothing is lost, and it may be a formatter.
         facts.hasReporter = if let lock { newsroom.hasReporter && lock.isUnsaved } else { false }
-        let isAwaitedSave = file.isKnown(new.revision) && notices.awaitedSave != nil
+        let isAwaitedSave = file.isKnown(new.revision) && alerts.awaitedSave != nil
         // While the daemon is unreachable, raise no alert: the program may have recorded this save.
         let mayBeRecordedUnseen = facts.hasReporter && file.revisions == nil
         facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(stamp)
@@ -268,7 +268,7 @@ extension Watcher {
     private func isReportedAsOverwrite(_ new: FileContent) -> Bool {
         // A local save is new even if its text equals one that was reported as an overwrite.
         if isNoDownload, author == .ownProgram { return false }
-        return notices.has(.change(new.revision))
+        return alerts.has(.change(new.revision))
     }
 
     private func isLastRevision(_ new: FileContent) -> Bool {

@@ -28,7 +28,7 @@ public final class FolderWatcher {
 
     private let stalls = StallMonitor()
     private var guestListing = GuestListing()
-    private var conflictNews = ConflictNews()
+    private var conflictSync = ConflictSync()
     private var warnings: Set<String> = []
     private var sent: (request: FoldersRequest, connection: Int)?
     private var nextReport: ContinuousClock.Instant
@@ -109,7 +109,7 @@ public final class FolderWatcher {
     /// Whether a pass needs the event itself, and not only the state after it.
     @Sendable static func needs(_ event: Event) -> Bool {
         let actions = [
-            ChangeNotice.actionType, Resolution.actionType, AncestryReport.actionType,
+            ChangeMessage.actionType, Resolution.actionType, AncestryReport.actionType,
             ReplacedText.actionType,
         ]
         return actions.contains { $0 == event.action?.type } || event.saves != nil
@@ -135,7 +135,7 @@ public final class FolderWatcher {
         var (newsroom, events) = mirror.take()
         if newsroom.restoreShortTenures(from: events) { context.services.wake() }
         let notices = events.compactMap(\.action).compactMap {
-            $0.newChangeNotice(recordingIn: context.services.conflicts)
+            $0.newChangeMessage(recordingIn: context.services.conflicts)
         }
         for (notice, sender) in notices {
             context.holderAlerts.add(notice, by: sender, in: newsroom)
@@ -164,7 +164,7 @@ public final class FolderWatcher {
         }
         recallSaves()
         guestListing.update(folders, in: home)
-        await conflictNews.update(context, connection: session.connection)
+        await conflictSync.update(context, connection: session.connection)
         await context.holderAlerts.send(through: context.client)
         await report(in: session)
         prune()
@@ -345,15 +345,15 @@ extension FolderReport {
 }
 
 extension EmittedAction {
-    /// Decodes this action as a watcher's ``ChangeNotice``, and records it in the conflict store.
+    /// Decodes this action as a watcher's ``ChangeMessage``, and records it in the conflict store.
     ///
     /// Returns nil if the notice is malformed, is a repetition, or has a field longer than any
     /// watcher sends.
-    fileprivate func newChangeNotice(recordingIn store: ConflictStore)
-        -> (notice: ChangeNotice, by: Holder)?
+    fileprivate func newChangeMessage(recordingIn store: ConflictStore)
+        -> (notice: ChangeMessage, by: Holder)?
     {
         guard let payload = content.payload,
-            let notice = try? APICoding.decode(ChangeNotice.self, from: APICoding.encode(payload)),
+            let notice = try? APICoding.decode(ChangeMessage.self, from: APICoding.encode(payload)),
             [notice.article, notice.revision, notice.to, notice.base].allSatisfy({
                 $0?.utf8.count ?? 0 <= Limits.articleBytes
             })

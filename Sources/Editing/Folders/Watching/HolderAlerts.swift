@@ -36,7 +36,7 @@ final class HolderAlerts {
 
     /// Queues an alert about a watcher's notice, if a guest of this machine holds the notice's
     /// article.
-    func add(_ notice: ChangeNotice, by sender: Holder, in newsroom: NewsroomMirror.View) {
+    func add(_ notice: ChangeMessage, by sender: Holder, in newsroom: NewsroomMirror.View) {
         guard notice.replaced == nil, let lock = newsroom.lock(of: notice.article),
             newsroom.isOwnGuest(lock.holder)
         else { return }

@@ -56,7 +56,7 @@ final class WatchedFile {
 
     /// Runs one pass for this file: gives its document the colleagues' notices and a new scan, and
     /// performs the effects.
-    func update(reports: [(notice: ChangeNotice, by: Holder)]) async {
+    func update(reports: [(notice: ChangeMessage, by: Holder)]) async {
         let context = folder.context
         let wasShown = document.shownLock != nil
         runner.services = context.services

@@ -67,7 +67,7 @@ final class WatchedFolder {
     /// One pass.
     ///
     /// - Parameter outage: why the folder is unavailable now.
-    func update(outage: RootProbe.Outage?, reports: [(notice: ChangeNotice, by: Holder)]) async {
+    func update(outage: RootProbe.Outage?, reports: [(notice: ChangeMessage, by: Holder)]) async {
         isHung = outage?.isHung == true
         planter.problems = []
         // The directory may still be there without its name.

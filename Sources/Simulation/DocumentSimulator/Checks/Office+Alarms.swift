@@ -85,7 +85,7 @@ extension Office {
     }
 
     private func hasCause(
-        _ notice: ChangeNotice, _ holder: Holder, _ source: Alert.Source, on machine: Machine
+        _ notice: ChangeMessage, _ holder: Holder, _ source: Alert.Source, on machine: Machine
     ) -> Bool {
         guard notice.kind == .written else {
             return record.hasMoved && !(isUndisturbed && holder.isSelf)

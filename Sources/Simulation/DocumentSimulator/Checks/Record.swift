@@ -27,7 +27,7 @@ struct Record {
     }
 
     var writes: [Write] = []
-    var notices: [ChangeNotice] = []
+    var notices: [ChangeMessage] = []
     var reports: [AncestryReport] = []
     var replacements: [ReplacedText] = []
     /// The saves of a free article that a watcher had to keep, and those of them that it had to

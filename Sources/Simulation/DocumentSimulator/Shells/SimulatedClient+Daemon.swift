@@ -14,7 +14,7 @@ extension SimulatedClient {
         case .broadcast(let notice):
             office.record.notices.append(notice)
             let payload = Array("\(office.record.notices.count - 1)".utf8)
-            if let type = Self.text(ChangeNotice.actionType) { machine.send(.emit(type, payload)) }
+            if let type = Self.text(ChangeMessage.actionType) { machine.send(.emit(type, payload)) }
         case .moveClaim(_, let new):
             if let new = try? ArticleID(new) {
                 machine.send(.claim(new, ClaimDetails(), offline: false))

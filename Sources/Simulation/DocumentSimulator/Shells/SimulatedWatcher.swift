@@ -12,7 +12,7 @@ final class SimulatedWatcher {
     private var deletedFiles: Set<String> = []
     /// The held articles that had no file.
     private var unresolved: Set<String> = []
-    var reports: [(notice: ChangeNotice, by: Holder)] = []
+    var reports: [(notice: ChangeMessage, by: Holder)] = []
     private var lastReport: AncestryReport?
     private var hadFolder = true
     /// Whether the folder is read anew, so that the processes are searched for open markers.

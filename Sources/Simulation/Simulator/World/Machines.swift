@@ -173,10 +173,13 @@ extension Simulation {
                     return
                 }
                 if connectivity.carriesDatagrams(from: host, to: other) {
-                    dispatch(.discovered([Hint(host.endpoint, of: host.member)]), to: other)
+                    dispatch(
+                        .discovered([DiscoveredAddress(host.endpoint, of: host.member)]), to: other)
                 }
                 if connectivity.carriesDatagrams(from: other, to: host) {
-                    dispatch(.discovered([Hint(other.endpoint, of: other.member)]), to: host)
+                    dispatch(
+                        .discovered([DiscoveredAddress(other.endpoint, of: other.member)]), to: host
+                    )
                 }
             }
         }

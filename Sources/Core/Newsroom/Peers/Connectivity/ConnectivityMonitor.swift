@@ -28,7 +28,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     /// Whether the node has been connected or alone since `awakeSince`.
     private var hasBeenInTouch = false
 
-    var cards = CardWatch()
+    var cards = InterfaceMonitor()
     var acknowledgements = Acknowledgements()
     var networks: KnownNetworks
 

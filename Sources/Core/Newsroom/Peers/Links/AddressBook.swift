@@ -80,7 +80,7 @@ public struct AddressBook: Hashable, Sendable {
 
     /// Adds an address from mDNS, which anyone can send. Returns false if a limit is reached. It
     /// never changes a known address.
-    mutating func take(_ hint: Hint, at now: Moment) -> Bool {
+    mutating func take(_ hint: DiscoveredAddress, at now: Moment) -> Bool {
         guard addresses[hint.endpoint] == nil else { return true }
         if let member = hint.member {
             guard makeRoom(among: endpointsOf[member] ?? [], atMost: NewsroomLimits.hintsPerMember)

@@ -92,7 +92,7 @@ extension PeerLayer {
         return min(max(NewsroomLimits.dialPauseHeard, shared), NewsroomLimits.dialPauseMax)
     }
 
-    package mutating func discovered(_ hints: [Hint], _ out: inout Outbox) {
+    package mutating func discovered(_ hints: [DiscoveredAddress], _ out: inout Outbox) {
         for hint in hints where hint.member != member {
             if !linkTable.addresses.take(hint, at: moment) { node.drop(.hintCap) }
         }

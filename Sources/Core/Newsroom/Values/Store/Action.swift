@@ -53,7 +53,7 @@ public indirect enum Action: Hashable, Sendable, Codable {
     /// The machine has woken, or the sleep was cancelled.
     case woke
     /// mDNS reported these addresses since the last tick.
-    case discovered([Hint])
+    case discovered([DiscoveredAddress])
     /// The configured addresses of other daemons have changed to these.
     case peersConfigured([Endpoint])
     /// All writes up to this number are durable. The records are those that were just persisted.

@@ -1,6 +1,6 @@
 /// One machine's message to the others that a held file has changed without a save by its holder.
 /// It is broadcast as an application action, which daemons of every version relay.
-package struct ChangeNotice: Codable, Hashable, Sendable {
+package struct ChangeMessage: Codable, Hashable, Sendable {
     package enum Kind: String, Codable, Sendable { case written, renamed, deleted }
 
     package static let actionType = "byline-folder/changed"

@@ -4,7 +4,7 @@ internal import Documents
 
 /// Exchanges resolutions and ancestry with colleagues, and tells the daemon when a conflict has
 /// ended.
-struct ConflictNews {
+struct ConflictSync {
     private var open: Set<String> = []
     /// The last report about this editor's texts that was sent, by article.
     private var reported: [String: AncestryReport] = [:]

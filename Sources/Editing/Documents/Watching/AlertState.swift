@@ -1,14 +1,14 @@
 internal import BylineClient
 
 /// Tracks the warnings about a file that the editor has received, and the checks still due.
-struct Notices: Sendable {
+struct AlertState: Sendable {
     /// A condition that is reported only once while it lasts.
     enum Topic: Hashable {
         /// The lock was lost, and the daemon has already notified the editor.
         case loss
         case failingClaim, blockedSave
         case conflictFile(String)
-        /// A change of the file under the current lock, identified by ``ChangeNotice/outcome``.
+        /// A change of the file under the current lock, identified by ``ChangeMessage/outcome``.
         case change(String)
     }
 
@@ -19,14 +19,14 @@ struct Notices: Sendable {
     private var topics: Set<Topic> = []
     private(set) var due: Set<Check> = []
     private var lastHolderWarning: Duration?
-    /// The ``ChangeNotice/outcome`` of the last change that this watcher has reported without an
+    /// The ``ChangeMessage/outcome`` of the last change that this watcher has reported without an
     /// author. A colleague's notice of the same change then raises no second alert.
     private var unattributedChange: String?
     /// A colleague's save that this copy lacks, and when the editor was warned of that.
     private(set) var awaitedSave: (save: Revision, since: Duration)?
     /// Colleagues' notices that they saved over a newer text. They wait here until it is known
     /// whether that text was this editor's.
-    private(set) var staleSaves: [(ChangeNotice, by: Holder)] = []
+    private(set) var staleSaves: [(ChangeMessage, by: Holder)] = []
     /// When the holder's text was last written to the file.
     var holdersWrite: Timestamp?
 
@@ -68,11 +68,11 @@ struct Notices: Sendable {
 
     mutating func stopExpecting() { awaitedSave = nil }
 
-    mutating func addStaleSave(_ notice: ChangeNotice, by sender: Holder) {
+    mutating func addStaleSave(_ notice: ChangeMessage, by sender: Holder) {
         staleSaves.append((notice, sender))
     }
 
-    mutating func takeStaleSaves() -> [(ChangeNotice, by: Holder)] {
+    mutating func takeStaleSaves() -> [(ChangeMessage, by: Holder)] {
         exchange(&staleSaves, with: [])
     }
 

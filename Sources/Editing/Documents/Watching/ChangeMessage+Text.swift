@@ -1,6 +1,6 @@
 package import BylineClient
 
-extension ChangeNotice {
+extension ChangeMessage {
     /// The message that tells a guest of a change to an article that she holds. It says "may",
     /// because her host cannot see her own copy.
     package func textForGuest(sender: String, _ words: Wording) -> String {
@@ -26,7 +26,7 @@ extension Wording {
         return isForTerminal ? "\(change) while \(holding)" : join([change, holding])
     }
 
-    func change(_ notice: ChangeNotice, from source: Alert.Source) -> String {
+    func change(_ notice: ChangeMessage, from source: Alert.Source) -> String {
         var values = ["file": newName(in: notice)]
         switch source {
         case .colleague(let author): return change(notice, by: name(author))
@@ -65,7 +65,7 @@ extension Wording {
         }
     }
 
-    fileprivate func change(_ notice: ChangeNotice, by name: String) -> String {
+    fileprivate func change(_ notice: ChangeMessage, by name: String) -> String {
         let values = ["file": newName(in: notice), "name": name]
         return switch notice.kind {
         case .written: t("{article} was overwritten by {name}.", values)
@@ -74,7 +74,7 @@ extension Wording {
         }
     }
 
-    fileprivate func change(_ notice: ChangeNotice, onMachineOf name: String) -> String {
+    fileprivate func change(_ notice: ChangeMessage, onMachineOf name: String) -> String {
         let values = ["file": newName(in: notice), "name": name]
         return switch notice.kind {
         case .written: t("{article} was overwritten on the machine of {name}.", values)
@@ -83,5 +83,5 @@ extension Wording {
         }
     }
 
-    private func newName(in notice: ChangeNotice) -> String { notice.to ?? t("another name") }
+    private func newName(in notice: ChangeMessage) -> String { notice.to ?? t("another name") }
 }

@@ -2,7 +2,7 @@ public import Replication
 
 /// An address at which mDNS reports a daemon of this newsroom. Anyone on the network can send such
 /// a report, so it is used only for dialling.
-public struct Hint: Hashable, Sendable, Codable {
+public struct DiscoveredAddress: Hashable, Sendable, Codable {
     /// The reported address.
     public let endpoint: Endpoint
     /// The reported member; nil if the name matches nobody in the roster.

@@ -1,5 +1,5 @@
 /// Tells a move to another network from a change of cards that leaves the machine in place.
-struct CardWatch: Hashable, Sendable {
+struct InterfaceMonitor: Hashable, Sendable {
     /// The fingerprints of the connected cards; nil before the first report.
     private var current: Set<String>?
     /// The cards over which this node may have learned who is in the office.

@@ -104,7 +104,7 @@ import Testing
 
     @Test(arguments: [false, true])
     func `a marker that is missing after a gap in events shows no colleague`(hasGap: Bool) {
-        var own = OwnDocument()
+        var own = OpenPrograms()
         var signs = ProgramStatus(id: 1, .emacs)
         signs.tellsLocalChanges = true
         for second in [0, 1, 200] {

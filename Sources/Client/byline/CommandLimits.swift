@@ -8,7 +8,7 @@ enum CommandLimits {
     /// How long the doctor waits for the disk to find the home.
     static let diskAnswer = Duration.seconds(5)
     /// How long a new folder watcher waits for the previous one to exit.
-    static let watcherLock = Duration.seconds(5)
+    static let instanceLock = Duration.seconds(5)
     /// How long a shell prompt or completion waits for the daemon; too short to notice.
     static let quickRequestMicroseconds = 40_000
     /// The largest response that a prompt or completion reads, enough for a few thousand locks.

@@ -19,7 +19,7 @@ package enum FolderLimits {
     /// How long a copied file is spared by pruning, so that its process can make it a version.
     static let captureGrace = Duration.seconds(60)
     /// A larger save without a marker is the first version to go when the room runs out.
-    package static let largeFreeSave: Int64 = 1 << 20
+    package static let largeMarkerlessSave: Int64 = 1 << 20
     /// The documents whose reads wait for the watcher. Beyond that, any text may have been read.
     package static let queuedReads = 4_096
     /// The batches of reads that are taken from the kernel at once: several times its queue.

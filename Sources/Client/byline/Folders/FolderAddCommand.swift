@@ -126,7 +126,7 @@ struct FolderAddCommand: AsyncParsableCommand {
     /// Starts the watcher through systemd if possible, and returns a status message for the editor.
     private func startWatcher(at location: HomeLocation) async -> String {
         guard !location.isAlwaysOn else { return "Guests see its articles while the watcher runs." }
-        var isRunning = WatcherLock.isTaken(home: location)
+        var isRunning = SingleInstanceLock.isTaken(home: location)
         if !isRunning, location.hasUnit {
             isRunning = await UserUnit.control("start", UserUnit.watcher)
         }

@@ -28,7 +28,7 @@ struct FolderListCommand: AsyncParsableCommand {
     func run() async throws {
         let location = try daemon.home.location()
         let settings = try FolderSettings.load(from: location)
-        let isWatching = WatcherLock.isTaken(home: location)
+        let isWatching = SingleInstanceLock.isTaken(home: location)
         let list = try? await daemon.home.ask { try await $0.folders() }
         let reports = isWatching ? list?.folders ?? [] : []
         let folders =

@@ -31,7 +31,7 @@ struct FolderWatchCommand: AsyncParsableCommand {
         // A share cannot be unmounted while it is a process's current directory.
         chdir("/")
         if cleanUp {
-            guard let lock = try WatcherLock(home: location) else { return }
+            guard let lock = try SingleInstanceLock(home: location) else { return }
             defer { withExtendedLifetime(lock) {} }
             return try FolderWatcher(home: location) { _ in }.cleanUp()
         }
@@ -69,10 +69,10 @@ struct FolderWatchCommand: AsyncParsableCommand {
 
     /// Acquires the watcher lock. Retries briefly, because the clean-up after a crashed watcher may
     /// still hold it.
-    private func lock(_ location: HomeLocation) async throws -> WatcherLock {
-        let end = ContinuousClock.now + CommandLimits.watcherLock
+    private func lock(_ location: HomeLocation) async throws -> SingleInstanceLock {
+        let end = ContinuousClock.now + CommandLimits.instanceLock
         repeat {
-            if let lock = try WatcherLock(home: location) { return lock }
+            if let lock = try SingleInstanceLock(home: location) { return lock }
             try await Task.sleep(for: .milliseconds(50))
         } while .now < end
         throw Failure(

@@ -62,7 +62,7 @@ struct Startup {
     }
 
     func startWatcher() async {
-        guard !Files.isMissing(home.folderSettings), !WatcherLock.isTaken(home: home) else {
+        guard !Files.isMissing(home.folderSettings), !SingleInstanceLock.isTaken(home: home) else {
             return
         }
         if home.hasUnit {

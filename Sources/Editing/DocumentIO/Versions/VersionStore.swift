@@ -151,7 +151,7 @@ public struct VersionStore: Sendable {
 
     /// Deletes what is too old or too much, unless a running watcher does that.
     public func pruneUnlessWatched(at home: HomeLocation) {
-        guard let lock = try? WatcherLock(home: home) else { return }
+        guard let lock = try? SingleInstanceLock(home: home) else { return }
         withExtendedLifetime(lock) {
             prune(sparing: [])
             DocumentNotes(in: home.state).prune()
@@ -262,7 +262,7 @@ public struct VersionStore: Sendable {
         var all = directories.flatMap(versions(in:)).sorted { $0.at > $1.at }
         // Large saves without a marker, such as pictures, get only the room that the others leave.
         let isLarge = { (version: Version) in
-            version.isFree && version.bytes > FolderLimits.largeFreeSave
+            version.isFree && version.bytes > FolderLimits.largeMarkerlessSave
         }
         all = all.filter { !isLarge($0) } + all.filter(isLarge)
         for version in all {

@@ -42,7 +42,7 @@ struct FollowedFile: Sendable {
         var lastRevision: String
         /// Whether the last save came so soon after `anchor` that the next save replaces it as a
         /// version.
-        var isLastThin: Bool
+        var isLastReplaceable: Bool
     }
 
     var lastUse: Duration
@@ -116,7 +116,7 @@ struct FollowedFile: Sendable {
     /// Makes the next look read the file, even if it is unchanged.
     mutating func forgetStamp() { stamp = nil }
 
-    mutating func see(_ new: FollowedFiles.Reading, at now: ClockReading) {
+    mutating func see(_ new: MarkerlessSaves.Reading, at now: ClockReading) {
         defer { markUnchanged() }
         let revision = new.content.revision
         stamp = new.content.stamp
@@ -139,21 +139,21 @@ struct FollowedFile: Sendable {
     }
 
     /// Records this editor's save, and returns the revision of an autosave that it makes obsolete.
-    mutating func save(_ new: FollowedFiles.Reading, at now: ClockReading) -> String? {
+    mutating func save(_ new: MarkerlessSaves.Reading, at now: ClockReading) -> String? {
         let revision = new.content.revision
         let earlier = run
         markWritten(by: .save)
         see(new, at: now)
         lastUse = now.monotonic
         guard var earlier else {
-            run = Run(anchor: now.monotonic, lastRevision: revision, isLastThin: false)
+            run = Run(anchor: now.monotonic, lastRevision: revision, isLastReplaceable: false)
             return nil
         }
         guard earlier.lastRevision != revision else { return nil }
         let isSoon = now.monotonic - earlier.anchor < DocumentLimits.autosaves
-        let obsolete = isSoon && earlier.isLastThin ? earlier.lastRevision : nil
+        let obsolete = isSoon && earlier.isLastReplaceable ? earlier.lastRevision : nil
         if !isSoon { earlier.anchor = now.monotonic }
-        run = Run(anchor: earlier.anchor, lastRevision: revision, isLastThin: isSoon)
+        run = Run(anchor: earlier.anchor, lastRevision: revision, isLastReplaceable: isSoon)
         return obsolete
     }
 }

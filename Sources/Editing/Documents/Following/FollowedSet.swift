@@ -33,7 +33,7 @@ struct FollowedSet: Sendable {
     }
 
     /// Follows a document that was saved, and returns the revision of an obsolete autosave.
-    mutating func followSave(_ new: FollowedFiles.Reading, of path: String, at now: ClockReading)
+    mutating func followSave(_ new: MarkerlessSaves.Reading, of path: String, at now: ClockReading)
         -> String?
     {
         defer { limitPhrases() }

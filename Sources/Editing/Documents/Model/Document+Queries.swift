@@ -45,7 +45,7 @@ extension Document {
     /// Whether a save or a close is in progress, and has yet to be reported to the daemon.
     package var isSettling: Bool { if let watcher { watcher.isSettling } else { false } }
 
-    /// Whether a lock or a marker explains writes to this file, so that ``FollowedFiles`` ignores
+    /// Whether a lock or a marker explains writes to this file, so that ``MarkerlessSaves`` ignores
     /// them.
     package var explainsWrites: Bool {
         file.isMine || newsroom.blockingLock != nil || !programs.isEmpty

@@ -6,7 +6,7 @@ struct Watcher: DocumentRole {
     private enum Phase { case awaitingFile, watching, abandoned }
 
     var file: TrackedFile
-    var own = OwnDocument()
+    var own = OpenPrograms()
     var watchedLock = WatchedLock()
     var alerts = AlertState()
     var writes = FileWrites()

@@ -90,7 +90,7 @@ package struct WatchedFolders {
             throw Problem(.notWatched, directory)
         }
         // A running watcher removes the markers itself.
-        if !WatcherLock.isTaken(home: home) {
+        if !SingleInstanceLock.isTaken(home: home) {
             try FolderWatcher(home: home) { _ in }.cleanUp(entry.path)
         }
         settings.remove(entry)

@@ -2,7 +2,7 @@ internal import DocumentIO
 internal import Documents
 internal import Glibc
 
-/// The reads and writes of a folder's documents, in the order that ``FollowedFiles`` needs.
+/// The reads and writes of a folder's documents, in the order that ``MarkerlessSaves`` needs.
 struct DocumentEvents {
     let reads: Fanotify?
     private let clock: @Sendable () -> ContinuousClock.Instant
@@ -14,7 +14,7 @@ struct DocumentEvents {
     private var listings: [String: [Int]] = [:]
     private var report = Fanotify.Report()
     private var hasLostEvents = false
-    private var writes: [FollowedFiles.Observation] = []
+    private var writes: [MarkerlessSaves.Observation] = []
 
     init(
         clock: @escaping @Sendable () -> ContinuousClock.Instant,
@@ -95,11 +95,11 @@ struct DocumentEvents {
 
     mutating func markLostEvents() { hasLostEvents = true }
 
-    mutating func take() -> [FollowedFiles.Observation] {
+    mutating func take() -> [MarkerlessSaves.Observation] {
         let report = exchange(&report, with: Fanotify.Report())
         let now = clock()
         // A missed read may have come before or after any of the writes.
-        var before: [FollowedFiles.Observation] = report.hasGap ? [.lostReads] : []
+        var before: [MarkerlessSaves.Observation] = report.hasGap ? [.lostReads] : []
         var after = before
         for (file, reads) in report.files {
             guard let directory = paths[file.directory] else { continue }

@@ -15,7 +15,7 @@ final class WatchedFolder {
     /// The documents whose saves without a marker are followed.
     ///
     /// This state outlasts the tree, so that no open document is forgotten when a share stalls.
-    lazy var followed = FollowedFiles(
+    lazy var followed = MarkerlessSaves(
         isPolled: entry.mode == .share, isCarriedByGit: isCarriedByGit)
     /// Why the tree does not follow saves without a marker.
     private(set) var unfollowedCause: FolderLimitation?

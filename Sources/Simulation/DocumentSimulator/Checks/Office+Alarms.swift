@@ -14,7 +14,7 @@ internal import Documents
 /// LibreOffice, and a colleague runs `sed`. Ada's own `sed` then passes for a save from her window.
 extension Office {
     func check(_ alert: Alert, about name: String, on machine: Machine) {
-        checkFreeSave(alert, on: machine)
+        checkMarkerlessSave(alert, on: machine)
         let hasCause =
             switch alert {
             case .changed(let notice, let holder, let source, _):

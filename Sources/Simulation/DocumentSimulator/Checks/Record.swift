@@ -32,8 +32,8 @@ struct Record {
     var replacements: [ReplacedText] = []
     /// The saves of a free article that a watcher had to keep, and those of them that it had to
     /// report as stale.
-    var freeSaves: [Write] = []
-    var staleFreeSaves: [Write] = []
+    var markerlessSaves: [Write] = []
+    var staleMarkerlessSaves: [Write] = []
     var permissions: [Permission] = []
     var forks = 0
     var hasMoved = false

@@ -6,8 +6,8 @@ internal import Simulator
 /// The watcher's shell for the saves of programs without a marker.
 final class SimulatedFollower {
     private unowned let machine: Machine
-    private var followed: FollowedFiles
-    private var observations: [FollowedFiles.Observation] = []
+    private var followed: MarkerlessSaves
+    private var observations: [MarkerlessSaves.Observation] = []
     /// When it first saw a read of the article.
     private(set) var firstRead: Duration?
 
@@ -15,7 +15,7 @@ final class SimulatedFollower {
     init?(on machine: Machine) {
         guard machine.storage != .smb else { return nil }
         self.machine = machine
-        followed = FollowedFiles(
+        followed = MarkerlessSaves(
             isPolled: !machine.storage.isCopy, isCarriedByGit: machine.storage == .git)
     }
 
@@ -65,15 +65,15 @@ final class SimulatedFollower {
         exchangeReplacements()
     }
 
-    private func perform(_ effect: FollowedFiles.Effect, beside document: (String) -> Document?)
-        -> FollowedFiles.Observation?
+    private func perform(_ effect: MarkerlessSaves.Effect, beside document: (String) -> Document?)
+        -> MarkerlessSaves.Observation?
     {
         let source = (office.now, machine.index)
         office.effects?.mix(contentsOf: (source, effect))
         switch effect {
         case .look(let name):
             let isConflictFile = FileName.original(ofConflict: name) != nil
-            var signs = FollowedFiles.Status(
+            var signs = MarkerlessSaves.Status(
                 isConflictFile ? nil : machine.directory.files[name]?.stamp)
             signs.isExplained = document(name)?.explainsWrites == true
             return .found(name, signs)
@@ -85,10 +85,10 @@ final class SimulatedFollower {
             return .captured(name, read(name), prefix: prefix.map(Texts.revision))
         case .keep(_, let content, let obsolete):
             guard let text = Texts.text(of: content.revision) else { break }
-            if let old = Texts.text(of: obsolete), machine.freeSaves.remove(old) != nil {
+            if let old = Texts.text(of: obsolete), machine.markerlessSaves.remove(old) != nil {
                 machine.versions.remove(old)
             }
-            if machine.versions.insert(text).inserted { machine.freeSaves.insert(text) }
+            if machine.versions.insert(text).inserted { machine.markerlessSaves.insert(text) }
         case .alert(let name, let alert): machine.show(alert, about: name)
         case .announce(let name, let revision):
             let time = Timestamp(since1970: office.clock.wall)
@@ -98,11 +98,11 @@ final class SimulatedFollower {
         return nil
     }
 
-    private func read(_ name: String) -> FollowedFiles.Reading? {
+    private func read(_ name: String) -> MarkerlessSaves.Reading? {
         guard let file = machine.directory.files[name], let text = file.text else { return nil }
         var content = FileContent(digest: Texts.revision(of: text))
         content.stamp = file.stamp
-        return FollowedFiles.Reading(content, phrases: Phrases(office.texts.bytes(of: text)))
+        return MarkerlessSaves.Reading(content, phrases: Phrases(office.texts.bytes(of: text)))
     }
 
     private func exchangeReplacements() {
@@ -112,7 +112,7 @@ final class SimulatedFollower {
                     $0.text == text && $0.machine == machine.index && $0.author != .git
                 })
             else { continue }
-            machine.freeSaves.remove(text)
+            machine.markerlessSaves.remove(text)
             machine.show(
                 .overwritten(revision: replaced.revision, keptAt: replaced.at, by: sender),
                 about: replaced.article)

@@ -28,7 +28,7 @@ final class Machine {
     /// The base of the unsaved text that a reloading editor has left.
     var leftBase: Base?
     /// The texts that she has saved without a marker, and kept.
-    var freeSaves: Set<Int> = []
+    var markerlessSaves: Set<Int> = []
     /// The messages about replaced texts that wait for the daemon, and those that wait for the
     /// watcher.
     var unsentReplacements: [ReplacedText] = []

@@ -130,7 +130,7 @@ final class Office {
         run(.seconds(45))
         checkLocksAtRest()
         checkTextsAtRest()
-        checkFreeSavesAtRest()
+        checkMarkerlessSavesAtRest()
         resolveConflictsAtRest()
     }
 }

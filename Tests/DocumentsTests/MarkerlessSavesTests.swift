@@ -3,27 +3,27 @@ import Testing
 @testable import Documents
 
 /// The orders of events that neither the simulator nor a real kernel can be made to produce.
-@Suite struct FollowedFilesTests {
+@Suite struct MarkerlessSavesTests {
     private static let old = "The council met on Monday, and approved six new buses."
     private static let adas = old + " Residents had asked for ten more of them."
     private static let graces = old + " The union did not comment on that today."
 
-    private var followed = FollowedFiles(isPolled: false, isCarriedByGit: false)
+    private var followed = MarkerlessSaves(isPolled: false, isCarriedByGit: false)
     private var now = Duration.seconds(100)
     private var disk: [String: String] = [:]
     private var kept: [String] = []
     private var alerts: [String] = []
 
-    private func reading(of path: String) -> FollowedFiles.Reading? {
+    private func reading(of path: String) -> MarkerlessSaves.Reading? {
         guard let text = disk[path] else { return nil }
         var content = FileContent(digest: String(UInt(bitPattern: text.hashValue), radix: 16))
         content.stamp = FileMetadata(
             identity: .init(device: 1, inode: UInt64(UInt(bitPattern: text.hashValue))),
             size: Int64(text.utf8.count), modified: .zero, changed: .zero)
-        return FollowedFiles.Reading(content, phrases: Phrases(Array(text.utf8)))
+        return MarkerlessSaves.Reading(content, phrases: Phrases(Array(text.utf8)))
     }
 
-    private mutating func pass(_ observations: [FollowedFiles.Observation]) {
+    private mutating func pass(_ observations: [MarkerlessSaves.Observation]) {
         var queue = (observations + [.pass])[...]
         while let observation = queue.popFirst() {
             for effect in followed.reduce(observation, at: .init(monotonic: now, wall: now)) {

@@ -2,12 +2,12 @@ internal import BylineClient
 internal import DocumentIO
 internal import Documents
 
-/// The shell of ``FollowedFiles``, which keeps and judges the saves of programs without a marker.
+/// The shell of ``MarkerlessSaves``, which keeps and judges the saves of programs without a marker.
 extension WatchedFolder {
     func followSaves(in tree: FolderTree) {
         guard let events = tree.documentEvents?.take() else { return }
         let claims = files.values.compactMap { file in
-            file.document.claimByHand.map { FollowedFiles.Observation.claimed(file.path, $0) }
+            file.document.claimByHand.map { MarkerlessSaves.Observation.claimed(file.path, $0) }
         }
         var observations = (events + claims + [.pass])[...]
         while let observation = observations.popFirst() {
@@ -25,12 +25,12 @@ extension WatchedFolder {
         return events.seesAllReads ? nil : .readsUnseen
     }
 
-    private func perform(_ effect: FollowedFiles.Effect, in tree: FolderTree)
-        -> FollowedFiles.Observation?
+    private func perform(_ effect: MarkerlessSaves.Effect, in tree: FolderTree)
+        -> MarkerlessSaves.Observation?
     {
         switch effect {
         case .look(let path):
-            var signs = FollowedFiles.Status(stamp(ofFollowed: path))
+            var signs = MarkerlessSaves.Status(stamp(ofFollowed: path))
             signs.isExplained = files.values.contains {
                 $0.path == path && $0.document.explainsWrites
             }
@@ -69,17 +69,17 @@ extension WatchedFolder {
     ///
     /// The stamp is taken before the read, so that the next look detects a change made during the
     /// read.
-    private func read(_ path: String) -> FollowedFiles.Reading? {
+    private func read(_ path: String) -> MarkerlessSaves.Reading? {
         guard let before = stamp(ofFollowed: path),
             let (digest, bytes) = VersionStore.bytes(
                 of: folder.absolute(path), limit: DocumentLimits.comparedBytes)
         else { return nil }
         var content = FileContent(digest: digest)
         content.stamp = before
-        return FollowedFiles.Reading(content, phrases: bytes.flatMap(Phrases.init))
+        return MarkerlessSaves.Reading(content, phrases: bytes.flatMap(Phrases.init))
     }
 
-    private func capture(_ path: String, needsWords: Bool) -> FollowedFiles.Reading? {
+    private func capture(_ path: String, needsWords: Bool) -> MarkerlessSaves.Reading? {
         guard let before = stamp(ofFollowed: path) else { return nil }
         let words = before.size <= DocumentLimits.comparedBytes ? read(path) : nil
         guard words?.phrases != nil || !needsWords,
@@ -87,7 +87,7 @@ extension WatchedFolder {
         else { return nil }
         content.stamp = before
         let isSameText = words?.content.digest == content.digest
-        return FollowedFiles.Reading(content, phrases: isSameText ? words?.phrases : nil)
+        return MarkerlessSaves.Reading(content, phrases: isSameText ? words?.phrases : nil)
     }
 
     private func keep(_ content: FileContent, of article: String, replacing obsolete: String?) {
@@ -95,7 +95,7 @@ extension WatchedFolder {
             try context.versions.keep(content, of: article, because: .saved, isFree: true)
             if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
             context.hasCopied = true
-            if content.stamp?.size ?? 0 > FolderLimits.largeFreeSave {
+            if content.stamp?.size ?? 0 > FolderLimits.largeMarkerlessSave {
                 context.hasCopiedMuch = true
             }
         } catch {

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Ada and Grace use programs without a marker. A text is numbered when it is typed.
-@Suite(.long) struct FreeSaveTests {
+@Suite(.long) struct MarkerlessScenarioTests {
     private static let storages = [Scenario.Storage.nfs, .syncthing]
     private let programs = [Scenario.Program.unmarked, .unmarked]
     private let bothOpen = ada(.open) + grace(.open, after: 3_000)

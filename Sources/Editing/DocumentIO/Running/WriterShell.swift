@@ -2,7 +2,7 @@ package import BylineClient
 package import Documents
 
 /// The file of an agent, or of the command of `byline edit`, while its shell holds the lock.
-package final class WrittenFile {
+package final class WriterShell {
     private let runner: DocumentRunner
     /// Whether the folder is a synced copy, in which other machines' markers are ignored.
     private let isCopy: Bool

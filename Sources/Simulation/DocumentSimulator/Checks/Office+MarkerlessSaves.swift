@@ -28,8 +28,8 @@ extension Office {
                 machine.lastDisturbance ?? .zero < write.at, isFree(for: machine),
                 machine.lastDownload ?? .zero < write.at
             else { return }
-            record.freeSaves.append(write)
-            if isStale { record.staleFreeSaves.append(write) }
+            record.markerlessSaves.append(write)
+            if isStale { record.staleMarkerlessSaves.append(write) }
         }
     }
 
@@ -90,12 +90,12 @@ extension Office {
             own.at + Self.judgement > program.readAt
         else { return program.readAt }
         let isJudgedSave =
-            own.text == program.loaded && record.freeSaves.contains { $0.at == own.at }
+            own.text == program.loaded && record.markerlessSaves.contains { $0.at == own.at }
         return isJudgedSave && own.at > program.readAt ? own.at : nil
     }
 
-    func checkFreeSavesAtRest() {
-        for write in record.freeSaves {
+    func checkMarkerlessSavesAtRest() {
+        for write in record.markerlessSaves {
             // An autosave may give way to a later one of the same editor.
             let isKept = machines[write.machine].versions.contains {
                 texts.leads(write.text, to: $0)
@@ -107,7 +107,7 @@ extension Office {
                 fail(.freeSaveIsKept, "the save \(write.text) of \(write.machine) is not kept")
             }
         }
-        for write in record.staleFreeSaves {
+        for write in record.staleMarkerlessSaves {
             let isSaverTold = machines[write.machine].alerts.contains { alert, time in
                 if case .savedOverChanges = alert { time > write.at } else { false }
             }
@@ -130,7 +130,7 @@ extension Office {
 
     // MARK: D11
 
-    func checkFreeSave(_ alert: Alert, on machine: Machine) {
+    func checkMarkerlessSave(_ alert: Alert, on machine: Machine) {
         let hasCause =
             switch alert {
             case .savedOverChanges: hasSaved(on: machine) { _ in true }

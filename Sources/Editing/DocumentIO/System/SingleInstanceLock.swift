@@ -2,7 +2,7 @@ public import BylineClient
 internal import Glibc
 
 /// The right to watch a home's folders. One process has it, until it ends in any way.
-public final class WatcherLock: Sendable {
+public final class SingleInstanceLock: Sendable {
     private let descriptor: Int32
 
     /// Nil if another process has it.
@@ -16,7 +16,7 @@ public final class WatcherLock: Sendable {
     /// Whether a watcher runs.
     public static func isTaken(home: HomeLocation) -> Bool {
         do {
-            return try WatcherLock(home: home) == nil
+            return try SingleInstanceLock(home: home) == nil
         } catch {
             return false
         }

@@ -1,7 +1,7 @@
 internal import BylineClient
 
 /// The programs in which this editor has the document open, and her activity in them.
-struct OwnDocument: Sendable {
+struct OpenPrograms: Sendable {
     enum State {
         case open
         /// The programs have just closed the file, and inotify may still report their last write.

@@ -7,7 +7,7 @@ import Testing
 @testable import Folders
 
 /// Real watchers and the kernel's events, for programs that leave no marker.
-@Suite(.long, .timeLimit(.minutes(5))) struct FreeSaveWatcherTests {
+@Suite(.long, .timeLimit(.minutes(5))) struct MarkerlessWatcherTests {
     private static let seesReads = Fanotify {} != nil
     private let story = "Articles/story.md"
     private let office: TestOffice

@@ -13,7 +13,7 @@ package import BylineClient
 ///
 /// If unsure, it raises no alert. It makes no claim, and records no revision. All paths are
 /// relative to the folder.
-package struct FollowedFiles: Sendable {
+package struct MarkerlessSaves: Sendable {
     package enum Observation: Sendable {
         /// Another process has read a document. The kernel's report was collected `age` ago.
         case read(String, age: Duration)

@@ -29,7 +29,8 @@ extension Document {
     {
         let time = ClockReading(monotonic: .seconds(100 + second), wall: .seconds(1_000 + second))
         let records = Records(
-            lock: scan.newsroom.lock, revisions: RevisionList(last: nil, known: []), arrived: nil)
+            lock: scan.articleView.lock, revisions: RevisionList(last: nil, known: []), arrived: nil
+        )
         var effects = reduce(.scan(scan), at: time)
         var others = [Effect]()
         while !effects.isEmpty {

@@ -19,7 +19,7 @@ extension LSPServer {
             file.scan(at: mirror.view)
             await file.runner.flush()
             if file.document.buffer == nil { documents[uri] = nil }
-            if file.document.newsroom.isLive { file.livePasses += 1 }
+            if file.document.articleView.isLive { file.livePasses += 1 }
             if file.showsBars {
                 publishState(of: file, at: uri)
             } else {

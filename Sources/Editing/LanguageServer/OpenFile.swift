@@ -89,7 +89,7 @@ final class OpenFile {
     func scan(at newsroom: NewsroomMirror.View) {
         if isOpen { refreshSigns() }
         var scan = Scan(newsroom.view(of: document.article, in: file.folder), signs)
-        if !isCopy { scan.newsroom.viewers = newsroom.snapshot.viewers(of: document.article) }
+        if !isCopy { scan.articleView.viewers = newsroom.snapshot.viewers(of: document.article) }
         scan.hasNews = exchange(&hasNews, with: false)
         runner.receiveEvents()
         runner.observe(.scan(scan))

@@ -56,7 +56,7 @@ extension TrackedFile {
             claim.save?.isAnnounced = earlier.isAnnounced
             if earlier.isStored { storeSave() }
         }
-        if isByProgram, newsroom.blockingLock == nil { requestClaim() }
+        if isByProgram, articleView.blockingLock == nil { requestClaim() }
     }
 
     /// Queues a save that another process stored and could not report.
@@ -72,18 +72,18 @@ extension TrackedFile {
     /// - Parameter mayShareAgentsLock: whether the save can be recorded under a local agent's lock,
     ///   unless that is exclusive.
     mutating func placeSave(mayShareAgentsLock: Bool) -> SavePlacement {
-        let hasConfirmedLock = claim.isConfirmed && newsroom.isLive
+        let hasConfirmedLock = claim.isConfirmed && articleView.isLive
         guard let save = claim.save, !hasConfirmedLock else { return .done }
         let age = now.wall - .milliseconds(save.time)
         guard age < DocumentLimits.staleness else { return forgetSave() }
-        if !newsroom.isLive || age > DocumentLimits.flicker { storeSave() }
-        guard newsroom.isLive, !claim.isHeld else { return .done }
+        if !articleView.isLive || age > DocumentLimits.flicker { storeSave() }
+        guard articleView.isLive, !claim.isHeld else { return .done }
         if save.claim != nil {
             guard claim.nextReport <= now.monotonic else { return .done }
             _ = send(.save(save, remaining: nil))
             return .waiting
         }
-        if let lock = newsroom.blockingLock {
+        if let lock = articleView.blockingLock {
             let sharesLock = lock.holder.isSelf && mayShareAgentsLock && !claim.isExcluded
             if save.isRevert == true { return forgetSave() }
             return sharesLock ? .done : announce(save, under: lock, age: age)
@@ -154,7 +154,7 @@ extension TrackedFile {
         guard let inTouchSince = claim.inTouchSince else { return false }
         // Just after the daemons reconnect, the lock shown may already have ended.
         let isLockCurrent = !save.isAnnounced || age(of: inTouchSince) > DocumentLimits.catchUp
-        let hasListener = newsroom.isHolderWatching || newsroom.holdersHost != nil
+        let hasListener = articleView.isHolderWatching || articleView.holdersHost != nil
         let isHeard = hasListener || saveAge < DocumentLimits.failingClaim
         return isLockCurrent && isHeard
     }

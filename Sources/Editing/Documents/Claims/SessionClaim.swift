@@ -153,7 +153,7 @@ extension TrackedFile {
 
     /// Claims the article if the open programs need it, and reports their saves and changes.
     mutating func hold(_ demand: SessionClaim.Demand) -> Progress {
-        guard newsroom.isLive else { return .done }
+        guard articleView.isLive else { return .done }
         if needsClaim(demand) {
             openSession()
             scanAgain(within: DocumentLimits.retry)
@@ -177,7 +177,7 @@ extension TrackedFile {
             let isNewTenure = lock.since != claim.endedTenure
             if isWanted || isNewTenure { return true }
         }
-        return isWanted && newsroom.blockingLock == nil
+        return isWanted && articleView.blockingLock == nil
     }
 
     /// Whether to repeat the claim that the session already has.
@@ -194,7 +194,7 @@ extension TrackedFile {
     /// Reports a save, a change of the unsaved flag, or that the program cannot save before a
     /// hand-over.
     mutating func report(_ changes: ChangeState) -> Progress {
-        guard claim.isHeld, claim.session == .open, newsroom.isLive,
+        guard claim.isHeld, claim.session == .open, articleView.isLive,
             claim.nextReport <= now.monotonic
         else { return .done }
         if var save = claim.save, !claim.isPending {
@@ -210,14 +210,14 @@ extension TrackedFile {
     // MARK: Observations
 
     mutating func updateClaimFromLock() -> ClaimChange? {
-        let hearsHolder = newsroom.isConnected && newsroom.isHolderHere
-        let hearsHolderOrHost = hearsHolder || newsroom.holdersHost != nil
-        if newsroom.isLive, hearsHolderOrHost {
+        let hearsHolder = articleView.isConnected && articleView.isHolderHere
+        let hearsHolderOrHost = hearsHolder || articleView.holdersHost != nil
+        if articleView.isLive, hearsHolderOrHost {
             claim.inTouchSince = claim.inTouchSince ?? now.monotonic
         } else {
             claim.inTouchSince = nil
         }
-        guard newsroom.isLive else { return nil }
+        guard articleView.isLive else { return nil }
         if let lock, lock.isEditorsOwn {
             if case .pending(let own) = claim.hold { claim.hold = .held(own) }
             // The editor has regained the lock by other means, such as `byline undo`.
@@ -226,7 +226,7 @@ extension TrackedFile {
                 setClaimNeeded(true)
             }
         }
-        guard newsroom.blockingLock != nil else {
+        guard articleView.blockingLock != nil else {
             claim.isExcluded = false
             return nil
         }

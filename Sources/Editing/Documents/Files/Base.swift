@@ -65,7 +65,7 @@ extension TrackedFile {
     ///   - base: the revision that this editor's text was made from.
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
         // A save under somebody else's lock is reported as `savedWithoutLock` instead.
-        guard newsroom.blockingLock == nil else { return }
+        guard articleView.blockingLock == nil else { return }
         storeConflict(text(revision, by: .thisEditor, from: base), text(save?.revision))
         alert(.savedOverNewer(save))
         guard let save else { return }

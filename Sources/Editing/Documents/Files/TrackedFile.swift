@@ -11,7 +11,7 @@ struct TrackedFile: Sendable {
     let article: String
     let setup: Document.Setup
     private(set) var now = ClockReading(monotonic: .zero, wall: .zero)
-    private(set) var newsroom = ArticleView()
+    private(set) var articleView = ArticleView()
     var claim = SessionClaim()
     var history = SaveHistory()
 
@@ -45,8 +45,10 @@ struct TrackedFile: Sendable {
         case .scan(let scan):
             // The lock may already name a new save whose event has not arrived. Fetch the history
             // again in that case.
-            if scan.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
-            newsroom = scan.newsroom
+            if scan.articleView.lock?.lastRevision != lock?.lastRevision {
+                history.isCurrent = false
+            }
+            articleView = scan.articleView
             pause = DocumentLimits.idlePause
             if scan.hasNews { history.isCurrent = false }
             signs = scan.file
@@ -76,7 +78,7 @@ struct TrackedFile: Sendable {
     mutating func update(_ signs: FileStatus?) { self.signs = signs }
 
     /// Takes the lock from the daemon's answer to a claim, before its event arrives.
-    mutating func update(_ lock: Lock) { newsroom.lock = lock }
+    mutating func update(_ lock: Lock) { articleView.lock = lock }
 
     /// Sets the state against which the next change of the file is detected.
     mutating func setKnown(_ stamp: FileMetadata?, content: FileContent?) {
@@ -100,19 +102,19 @@ struct TrackedFile: Sendable {
     var conflictFiles: [ConflictFile] { signs?.conflictFiles ?? [] }
     var isSafeToRead: Bool { setup.access == .always }
 
-    var lock: Lock? { newsroom.lock }
+    var lock: Lock? { articleView.lock }
     var isMine: Bool { lock?.holder.isSelf == true }
     var isHeldByAgent: Bool { isMine && lock?.holder.agent != nil }
     /// Whether this editor holds the lock, and not a colleague or a local agent.
     var isEditorsOwn: Bool { isMine && !isHeldByAgent }
     var isDaemonAway: Bool {
-        guard let absence = newsroom.absence else { return false }
+        guard let absence = articleView.absence else { return false }
         return absence > DocumentLimits.briefAbsence
     }
 
     /// The holder whose lock forbids a save.
     var blockingHolder: Holder? {
-        isDaemonAway || claim.isHeld ? nil : newsroom.blockingLock?.holder
+        isDaemonAway || claim.isHeld ? nil : articleView.blockingLock?.holder
     }
 
     func age(of moment: Duration) -> Duration { now.monotonic - moment }

@@ -3,7 +3,7 @@ package import BylineClient
 /// The queries with which the calling code reads a document's state between two observations.
 extension Document {
     package var setup: Setup { file.setup }
-    package var newsroom: ArticleView { file.newsroom }
+    package var articleView: ArticleView { file.articleView }
     package var claim: SessionClaim { file.claim }
     /// How soon the next scan is needed.
     package var pause: Duration { file.pause }
@@ -48,7 +48,7 @@ extension Document {
     /// Whether a lock or a marker explains writes to this file, so that ``MarkerlessSaves`` ignores
     /// them.
     package var explainsWrites: Bool {
-        file.isMine || newsroom.blockingLock != nil || !programs.isEmpty
+        file.isMine || articleView.blockingLock != nil || !programs.isEmpty
     }
 
     /// This editor's claim by hand, unless she has the file open in a program with a marker.

@@ -4,7 +4,7 @@
 /// returned effects in order and passes back their results. The document reconciles actual and
 /// desired state after every observation, so a missed observation only causes a delay.
 ///
-/// The rules are in one type for each role: ``Watcher``, ``Buffer`` and ``Writer``. Each of them
+/// The rules are in one type for each role: ``WatcherRole``, ``Buffer`` and ``Writer``. Each of them
 /// has a ``TrackedFile``, with the state and the rules that all roles share.
 ///
 /// An observation is known if a program has reported it and the file confirms it, and otherwise
@@ -50,7 +50,7 @@ package struct Document: Sendable {
     }
 
     private enum State: Sendable {
-        case watcher(Watcher)
+        case watcher(WatcherRole)
         case buffer(Buffer)
         /// The document has the buffer role, but the program has not opened the file yet, or has
         /// closed it.
@@ -68,7 +68,7 @@ package struct Document: Sendable {
         let file = TrackedFile(article: article, setup: setup)
         state =
             switch setup.role {
-            case .watcher: .watcher(Watcher(file, isNew: isNew))
+            case .watcher: .watcher(WatcherRole(file, isNew: isNew))
             case .buffer: .noBuffer(file)
             case .writer: .writer(Writer(file: file))
             }
@@ -109,6 +109,6 @@ package struct Document: Sendable {
 
     /// The program's buffer; nil in another role, and while the program has no text of the file.
     package var buffer: Buffer? { if case .buffer(let buffer) = state { buffer } else { nil } }
-    var watcher: Watcher? { if case .watcher(let watcher) = state { watcher } else { nil } }
+    var watcher: WatcherRole? { if case .watcher(let watcher) = state { watcher } else { nil } }
     var writer: Writer? { if case .writer(let writer) = state { writer } else { nil } }
 }

@@ -26,7 +26,7 @@ extension DocumentRole {
     // changes the shared state only through `file`.
 
     var now: ClockReading { file.now }
-    var newsroom: ArticleView { file.newsroom }
+    var articleView: ArticleView { file.articleView }
     var lock: Lock? { file.lock }
     var isMine: Bool { file.isMine }
     var revision: String? { file.revision }

@@ -37,7 +37,7 @@ package enum Observation: Sendable {
 
 /// A snapshot of the article's lock, its file, and the programs that have the file open.
 package struct Scan: Sendable {
-    package var newsroom: ArticleView
+    package var articleView: ArticleView
     /// The file's metadata and markers; nil while the folder is unavailable.
     package var file: FileStatus?
     /// Whether the recorded saves may have changed since the last scan.
@@ -46,8 +46,8 @@ package struct Scan: Sendable {
     /// Whether this machine still holds the lock on the id that the file had before a rename.
     package var holdsFormerArticle = false
 
-    package init(_ newsroom: ArticleView, _ file: FileStatus?) {
-        self.newsroom = newsroom
+    package init(_ articleView: ArticleView, _ file: FileStatus?) {
+        self.articleView = articleView
         self.file = file
     }
 }

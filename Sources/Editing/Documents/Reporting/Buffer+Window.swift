@@ -22,7 +22,7 @@ extension Buffer {
         let shouldBeReadOnly = readOnlyReason != nil
         if shouldBeReadOnly != isReadOnly { return true }
         // On SMB, a reload could break the holder's save.
-        let isSafeToReload = file.isSafeToRead || newsroom.blockingLock == nil
+        let isSafeToReload = file.isSafeToRead || articleView.blockingLock == nil
         return isBehindFile && isSafeToReload
     }
 
@@ -46,7 +46,7 @@ extension Buffer {
         guard let window, !isDirty else { return nil }
         if window.isViewOnly { return .viewOnly }
         if !file.isDaemonAway {
-            if newsroom.blockingLock != nil { return .held }
+            if articleView.blockingLock != nil { return .held }
             if case .answered(.saved, let time) = window.yield,
                 age(of: time) < DocumentLimits.handover
             {
@@ -56,7 +56,7 @@ extension Buffer {
             // On a share, only one window can be editable. Give way to a colleague who opened
             // later.
             if !isMine, let earlier = window.earlierViewers,
-                !earlier.isSuperset(of: newsroom.viewers)
+                !earlier.isSuperset(of: articleView.viewers)
             {
                 return .laterViewer
             }
@@ -154,11 +154,11 @@ extension Buffer {
 
     mutating func advanceWindow() {
         guard var window else { return }
-        if newsroom.isLive {
-            window.earlierViewers = newsroom.viewers.intersection(
-                window.earlierViewers ?? newsroom.viewers)
+        if articleView.isLive {
+            window.earlierViewers = articleView.viewers.intersection(
+                window.earlierViewers ?? articleView.viewers)
         }
-        if let lock = newsroom.blockingLock {
+        if let lock = articleView.blockingLock {
             window.ignoresWarnings = false
             if case .answered(.saved, _) = window.yield {
                 window.yield = .none
@@ -180,7 +180,9 @@ extension Buffer {
         self.window = window
         // Ask the window to secure any changes that were typed while the lock moved, or while no
         // language server was running.
-        if newsroom.blockingLock != nil, !file.claim.isHeld, window.yield == .none { yieldWindow() }
+        if articleView.blockingLock != nil, !file.claim.isHeld, window.yield == .none {
+            yieldWindow()
+        }
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             close(isDiscarded: true)
         }
@@ -190,10 +192,10 @@ extension Buffer {
     private func canAnswerSave(askedAt since: Duration) -> Bool {
         // Just after the machine wakes, the daemon has yet to learn whether a colleague holds the
         // document, so wait for the lock to be verified.
-        let lock = newsroom.lock ?? file.claim.held
+        let lock = articleView.lock ?? file.claim.held
         let isVerified =
             if let lock { lock.isEditorsOwn && lock.state != .unverified } else { false }
-        let expectsNoNews = isVerified || newsroom.isOffline
+        let expectsNoNews = isVerified || articleView.isOffline
         let maySave = file.claim.isConfirmed && expectsNoNews
         let isDecided = refusal != nil || maySave
         let isOverdue = age(of: since) > DocumentLimits.savePermission

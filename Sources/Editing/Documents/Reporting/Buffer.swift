@@ -116,7 +116,7 @@ package struct Buffer: DocumentRole {
             return
         }
         guard let closed, age(of: closed.at) >= DocumentLimits.reload else {
-            if file.hold(demand) == .done, newsroom.isLive { _ = file.lookUp() }
+            if file.hold(demand) == .done, articleView.isLive { _ = file.lookUp() }
             return
         }
         finish(closedAt: closed.at, isDiscarded: closed.isDiscarded)
@@ -165,7 +165,7 @@ package struct Buffer: DocumentRole {
         file.setClaimNeeded(false)
         if isDiscarded { isDirty = false }
         // The editor may have saved and quit before the claim was made or acknowledged.
-        if file.claim.save != nil, newsroom.blockingLock == nil,
+        if file.claim.save != nil, articleView.blockingLock == nil,
             age(of: time) < DocumentLimits.lastSave
         {
             file.scanAgain(within: DocumentLimits.busyPause)

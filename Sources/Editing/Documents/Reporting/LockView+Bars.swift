@@ -38,7 +38,7 @@ extension LockView {
     private var absenceBar: Message {
         let text = words.join([
             words.t("Byline is not running, so a colleague may be editing this document too."),
-            file.newsroom.blockingLock.map { words.t("{name} had it last.", values($0.holder)) },
+            file.articleView.blockingLock.map { words.t("{name} had it last.", values($0.holder)) },
         ])
         var bar = Message(.unverified, .warning, text)
         bar.actions = [(.start, words.t("Start Byline"), nil)]
@@ -48,7 +48,7 @@ extension LockView {
     /// The error bar for unsaved changes that must not be saved to the file.
     private var dangerBar: Message? {
         let advice = words.t("Save a copy to keep your changes.")
-        let isLockedOut = file.claim.isLost || file.newsroom.blockingLock != nil
+        let isLockedOut = file.claim.isLost || file.articleView.blockingLock != nil
         var bar: Message
         if buffer.window?.saving == .refused, saveRefusal != nil {
             bar = Message(.refused, .error, words.join([refusalText, advice]))
@@ -116,7 +116,7 @@ extension LockView {
     }
 
     private var holderBar: Message? {
-        guard let lock = file.newsroom.blockingLock else { return nil }
+        guard let lock = file.articleView.blockingLock else { return nil }
         let holder = values(lock.holder, at: lock.since, note: lock.away?.note)
         let hasSaved = buffer.window?.savedForTenure == lock.since && !isDirty
         let isUnreachable = file.claim.mayTakeOffline(lock.claim)
@@ -189,7 +189,7 @@ extension LockView {
     }
 
     private var markerText: String {
-        if let last = lock?.handover?.from, file.newsroom.viewers.contains(last.member) {
+        if let last = lock?.handover?.from, file.articleView.viewers.contains(last.member) {
             return words.t(
                 "{name} still has this document open. You can edit it once that window is closed.",
                 values(last))
@@ -204,7 +204,7 @@ extension LockView {
 
     /// The bar for a claim of this editor that is unverified, pending or has failed.
     private var claimBar: Message? {
-        guard file.newsroom.blockingLock == nil else { return nil }
+        guard file.articleView.blockingLock == nil else { return nil }
         if lock?.state == .unverified {
             return Message(
                 .unverified, .warning,

@@ -97,7 +97,7 @@ package struct LockView {
     }
 
     private var lockDiagnostic: Message? {
-        let holding = file.newsroom.blockingLock.map(describe)
+        let holding = file.articleView.blockingLock.map(describe)
         if file.claim.isLost {
             let text = ["The lock was lost: \(loss).", holding].compactMap(\.self)
             return Message(.lost, .error, text.joined(separator: " "))

@@ -47,7 +47,7 @@ package struct Conflict: Hashable, Sendable {
     }
 }
 
-extension Watcher {
+extension WatcherRole {
     /// Tells the editor of each conflict that involves this editor's text or an open file.
     mutating func reportConflicts() -> Progress {
         guard let signs = file.signs else { return .done }
@@ -57,7 +57,7 @@ extension Watcher {
             writes.replaceConflicts(with: [])
             return .done
         }
-        guard writes.change == nil, newsroom.isLive else { return .done }
+        guard writes.change == nil, articleView.isLive else { return .done }
         guard file.lookUp() == .done else { return .waiting }
         let competing = files.filter { other in
             let otherRevision = other.revision ?? ""

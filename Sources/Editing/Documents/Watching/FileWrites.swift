@@ -98,7 +98,7 @@ struct PendingChange: Sendable {
     let at: Duration
     /// The article's lock when the change was first seen. It is stored because the lock may end
     /// right after a save, before the change is classified.
-    let newsroom: ArticleView
+    let articleView: ArticleView
     /// The id of this editor's claim when the change was seen, if she had one.
     let ownClaim: String?
     /// When the first write was seen, if more writes followed before it could be classified.

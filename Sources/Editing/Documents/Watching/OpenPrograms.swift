@@ -58,7 +58,7 @@ struct OpenPrograms: Sendable {
 
     mutating func update(with scan: Scan, quietTime: Duration, at now: ClockReading) {
         if programs.isEmpty { wasReportedOn = false }
-        if scan.newsroom.hasReporter { wasReportedOn = true }
+        if scan.articleView.hasReporter { wasReportedOn = true }
         if !scan.holdsFormerArticle { formerArticle = nil }
         for var signs in scan.programs {
             // The editor's own program may have deleted its marker while events were being missed.

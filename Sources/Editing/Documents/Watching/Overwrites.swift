@@ -1,7 +1,7 @@
 internal import BylineClient
 
 /// Reports a change that ignored a lock, once to each of the two editors.
-extension Watcher {
+extension WatcherRole {
     /// Alerts this editor to a change that ignored the lock. Also notifies the other watchers, if
     /// the change was made on this machine.
     mutating func raise(

@@ -1,7 +1,7 @@
 internal import BylineClient
 
 /// Detects a change of the file, and lets it finish before it is classified as a save or overwrite.
-extension Watcher {
+extension WatcherRole {
     mutating func compareWithLastScan() {
         let stamp = file.signs?.stamp
         // Where the file cannot be read, an inotify event may be the only sign of a save.
@@ -22,7 +22,7 @@ extension Watcher {
         // version.
         file.keep(earlier?.content, because: earlier?.author == .ownProgram ? .saved : .conflicting)
         let change = PendingChange(
-            stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
+            stamp: stamp, at: now.monotonic, articleView: earlier?.articleView ?? articleView,
             ownClaim: isMine ? lock?.claim : watchedLock.lastOwnClaim,
             unexplainedSince: earlier?.firstUnexplainedWrite)
         writes.beginChange(change)

@@ -1,7 +1,7 @@
 internal import BylineClient
 
 /// Tracks the base revision of each program that has a marker.
-extension Watcher {
+extension WatcherRole {
     /// Treats the file's first text as a save if a program wrote it before the watcher found the
     /// program, as with Save As. The kernel may report that write one scan later.
     mutating func detectSaveAs() {
@@ -53,7 +53,7 @@ extension Watcher {
     /// Records that git has discarded this editor's last save, so that colleagues stop waiting for
     /// that save to arrive.
     mutating func recordRevert() -> Progress {
-        guard file.setup.isCopy, newsroom.isLive, lock == nil, writes.change == nil,
+        guard file.setup.isCopy, articleView.isLive, lock == nil, writes.change == nil,
             file.claim.save == nil
         else { return .done }
         guard file.lookUp() == .done else { return .waiting }

@@ -26,7 +26,7 @@ package struct Transfer: Hashable, Sendable {
 }
 
 /// Follows renames and deletions.
-extension Watcher {
+extension WatcherRole {
     mutating func judgeDisappearance(_ change: PendingChange) -> Progress {
         if case .none = change.newName, let stamp = file.stamp {
             return file.ask(.newName, .findName(stamp))
@@ -36,7 +36,7 @@ extension Watcher {
         let stamp = file.stamp
         let origin = origin
         let isHeld = isMine
-        let lock = isHeld ? lock : change.newsroom.colleaguesLock
+        let lock = isHeld ? lock : change.articleView.colleaguesLock
         let isSuspect = mayBeRemovedHere(change)
         if !isHeld, lock != nil, isSuspect, file.setup.isCopy, change.git == .unasked {
             return file.ask(.git, .askGit)
@@ -73,7 +73,7 @@ extension Watcher {
         switch origin {
         case .local: true
         case .remote: false
-        case .unknown: file.isSafeToRead && change.newsroom.isHolderWatching
+        case .unknown: file.isSafeToRead && change.articleView.isHolderWatching
         }
     }
 

@@ -14,7 +14,7 @@ internal import BylineClient
 ///   possibly unsaved until the editor reloads or closes the file.
 /// - A save of the same size, within `DocumentLimits.lateTime` after a program has loaded or saved
 ///   the file, does not make that program stale.
-extension Watcher {
+extension WatcherRole {
     /// Whether inotify has reported a write since the file's last change was classified.
     var wasWrittenHere: Bool { writes.activity.lastWrite != nil }
 
@@ -64,7 +64,8 @@ extension Watcher {
         let wasUnderOwnClaim = isLocal && change.ownClaim != nil
         let wasMine = isMine || wasUnderOwnClaim
         var facts = WriteFacts(
-            holder: .init(isMe: wasMine, isColleague: newsroom.blockingLock != nil), origin: origin,
+            holder: .init(isMe: wasMine, isColleague: articleView.blockingLock != nil),
+            origin: origin,
             holderRecordsSaves: false)
         guard isLocal else {
             facts.isReported = alerts.has(.change(notice.outcome))
@@ -74,7 +75,7 @@ extension Watcher {
         if !own.programs.isEmpty, !file.isHeldByAgent, facts.holder != .colleague {
             facts.author = .ownProgram
         }
-        let hasReporter = newsroom.hasReporter || change.newsroom.hasReporter
+        let hasReporter = articleView.hasReporter || change.articleView.hasReporter
         if wasMine, hasReporter {
             facts.hasReporter = true
             facts.isLastRevision = mayBeReportersSave(change)
@@ -96,7 +97,7 @@ extension Watcher {
     /// Whether to attribute a local write to the program that reports its saves. The answer is yes,
     /// unless that program still reports the unsaved changes that it had before the write.
     private func mayBeReportersSave(_ change: PendingChange) -> Bool {
-        guard newsroom.isLive, let before = change.newsroom.lock?.changes,
+        guard articleView.isLive, let before = change.articleView.lock?.changes,
             before.state == .unsaved, lock?.changes == before
         else { return true }
         let written = now.wall - age(of: change.at)

@@ -1,11 +1,11 @@
 internal import BylineClient
 
 /// Warns of a colleague's lock or a stale copy, and blocks saves after the lock was lost.
-extension Watcher {
+extension WatcherRole {
     /// Warns the editor that a colleague holds the file that was just opened.
     mutating func warnOfHolder() {
         guard alerts.due.contains(.holder) else { return }
-        guard let lock = newsroom.blockingLock, !lock.holder.isSelf else {
+        guard let lock = articleView.blockingLock, !lock.holder.isSelf else {
             // Keep the check due while the claim is undecided, because a colleague may still win.
             if isMine || own.programs.isEmpty { alerts.finish(.holder) }
             // Do not warn of a foreign marker after a take-over: it is the previous holder's.
@@ -25,7 +25,7 @@ extension Watcher {
             alerts.stopExpecting()
         }
         guard alerts.due.contains(.staleCopy), writes.change == nil,
-            newsroom.colleaguesLock == nil
+            articleView.colleaguesLock == nil
         else {
             return .done
         }
@@ -41,19 +41,19 @@ extension Watcher {
             return .done
         }
         // A program that uses the language server shows its own warning about a stale copy.
-        if !newsroom.hasReporter { file.alert(.stale(save)) }
+        if !articleView.hasReporter { file.alert(.stale(save)) }
         return .done
     }
 
     /// Chooses the lock to show in the markers that Byline creates to warn local programs. A
     /// colleague's lock is shown until it has ended and her last save has arrived.
     mutating func updateShownLock() -> Progress {
-        if let lock = newsroom.colleaguesLock {
+        if let lock = articleView.colleaguesLock {
             watchedLock.show(.held(lock))
             return .done
         }
         guard let shown = watchedLock.shown.lock else { return .done }
-        if let absence = newsroom.absence {
+        if let absence = articleView.absence {
             if absence > DocumentLimits.daemonRestart { watchedLock.show(.nothing) }
             return .done
         }
@@ -75,7 +75,7 @@ extension Watcher {
         for program in own.programs
         where program.program == .libreOffice && program.closed == nil {
             if program.hasOwnMarker {
-                let isHolderKnown = isMine || newsroom.colleaguesLock != nil
+                let isHolderKnown = isMine || articleView.colleaguesLock != nil
                 if !isHolderKnown, file.lookUp() == .waiting { return .waiting }
                 own.allowResuming(false)
                 alerts.forget(.blockedSave)
@@ -86,7 +86,7 @@ extension Watcher {
                         since: since))
             } else if case .replaced(let base) = program.signs.marker {
                 let isFreeOrMine = lock == nil || isMine
-                guard isFreeOrMine, newsroom.isLive, writes.change == nil else {
+                guard isFreeOrMine, articleView.isLive, writes.change == nil else {
                     own.allowResuming(false)
                     continue
                 }
@@ -112,7 +112,7 @@ extension Watcher {
     /// Returns the colleague who holds the document, or who has saved it since the program opened
     /// it, with the time. This machine may have been asleep for as long as she held it.
     private func successor(of program: MarkedProgram) -> (Holder, Timestamp)? {
-        if let lock = newsroom.colleaguesLock { return (lock.holder, lock.since) }
+        if let lock = articleView.colleaguesLock { return (lock.holder, lock.since) }
         guard let last = isMine ? lock?.lastRevision : file.lastSave, !last.by.isSelf,
             last.isOfFile,
             last.revision != program.base, let marker = program.signs.markerStamp,

@@ -1,7 +1,7 @@
 internal import BylineClient
 
 /// Holds the article for as long as a program has its file open.
-extension Watcher {
+extension WatcherRole {
     mutating func updateClaim() -> Progress {
         let time = now.monotonic
         let isSettled = writes.change == nil || file.signs == nil
@@ -9,7 +9,7 @@ extension Watcher {
         let awaitsLastWrite = !isSettled && !own.programs.isEmpty
         let isOpen = hasOpenProgram || awaitsLastWrite || own.formerArticle != nil
         if hasOpenProgram, isSettled { own.removePrograms { $0.hasEnded(at: time) } }
-        let canRecordSave = file.claim.save != nil && newsroom.blockingLock == nil
+        let canRecordSave = file.claim.save != nil && articleView.blockingLock == nil
         if isOpen || canRecordSave {
             return holdForPrograms(isOpen: isOpen, isSettled: isSettled)
         }
@@ -28,13 +28,13 @@ extension Watcher {
         if !isSettled, !demand.changes.isUnsaved, let reported = file.claim.reported {
             demand.changes = reported
         }
-        if !newsroom.hasReporter, let program = own.programs.first {
+        if !articleView.hasReporter, let program = own.programs.first {
             demand.context = Lock.context(
                 program.program, revision: program.base, hashes: file.isSafeToRead)
         }
         let maySave = own.mayResume || !own.programs.contains(where: \.isBlocked)
         demand.mayClaim = isOpen && maySave
-        if newsroom.colleaguesLock != nil, !file.claim.isHeld {
+        if articleView.colleaguesLock != nil, !file.claim.isHeld {
             watchedLock.markOpenWithoutLock()
             // An editor who is only reading must not get the lock when the colleague releases it.
             if demand.changes != .unsaved { file.setClaimNeeded(false) }
@@ -69,7 +69,7 @@ extension Watcher {
             return .done
         }
         var releases = false
-        if file.claim.isHeld, newsroom.isLive {
+        if file.claim.isHeld, articleView.isLive {
             if !own.programs.contains(where: \.hasCrashed), file.report(.unchanged) == .waiting {
                 return .waiting
             }

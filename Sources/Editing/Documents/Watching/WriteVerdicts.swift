@@ -2,7 +2,7 @@ internal import BylineClient
 
 /// Classifies a write to the file as this editor's save, the arrival of a colleague's save, or an
 /// overwrite that ignored the lock.
-extension Watcher {
+extension WatcherRole {
     mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileMetadata)
         -> Progress
     {
@@ -55,7 +55,8 @@ extension Watcher {
     /// The wait counts from the first write, unless the writes may be the holder's saves. For
     /// example, a script that writes every second would otherwise delay the alert forever.
     private func startOfWait(for change: PendingChange) -> Duration {
-        let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != file.lastSave?.revision
+        let hasNewRecord =
+            change.articleView.lock?.lastRevision?.revision != file.lastSave?.revision
         let holderWritesThisFile = isMine || !file.setup.isCopy
         if hasNewRecord, holderWritesThisFile { return change.at }
         return change.unexplainedSince ?? change.at
@@ -96,7 +97,7 @@ extension Watcher {
         var base = old?.revision
         if facts.isSaveByOwnProgram, case let loaded?? = bases.first { base = loaded }
         let hasStaleWindow = bases.contains { $0 != old?.revision }
-        if hasStaleWindow || newsroom.blockingLock != nil { file.keep(old, because: .replaced) }
+        if hasStaleWindow || articleView.blockingLock != nil { file.keep(old, because: .replaced) }
         if base != old?.revision, !own.wasReportedOn, let save = file.othersSave(of: old?.revision)
         {
             file.reportStaleSave(over: save, from: base)
@@ -185,7 +186,7 @@ extension Watcher {
     private mutating func recordUndoing(
         of old: FileContent?, from bases: [String?], _ facts: WriteFacts
     ) {
-        guard let old, facts.isLastRevision, facts.origin != .remote, !newsroom.hasReporter,
+        guard let old, facts.isLastRevision, facts.origin != .remote, !articleView.hasReporter,
             let lastSave = file.lastSave, let written = old.stamp?.changed,
             written > lastSave.at.since1970
         else { return }
@@ -203,7 +204,7 @@ extension Watcher {
         if facts.predatesHandover { file.keep(file.content, because: .opened) }
         // A colleague held the article at the last contact. Keep this unknown text, because the
         // editor may have saved it in a program that leaves no marker.
-        if facts.holder == .nobody, newsroom.blockingLock != nil, facts.origin != .remote,
+        if facts.holder == .nobody, articleView.blockingLock != nil, facts.origin != .remote,
             !file.isKnown(revision)
         {
             file.keep(file.content, because: .conflicting)
@@ -216,7 +217,7 @@ extension Watcher {
         }
         alerts.stopExpecting()
         let mayBeAwaitedSave = facts.isLastRevision || facts.origin == .remote || awaited.isUnnamed
-        guard mayBeAwaitedSave, !newsroom.hasReporter else { return }
+        guard mayBeAwaitedSave, !articleView.hasReporter else { return }
         file.alert(.arrived(awaited))
         markAnnounced()
     }
@@ -228,12 +229,12 @@ extension Watcher {
         // edit`.
         let wasMine = isMine || writes.change?.ownClaim != nil
         var facts = WriteFacts(
-            holder: .init(isMe: wasMine, isColleague: newsroom.colleaguesLock != nil))
+            holder: .init(isMe: wasMine, isColleague: articleView.colleaguesLock != nil))
         facts.origin = origin
         facts.author = author
         facts.isReported = isReportedAsOverwrite(new)
         facts.isLastRevision = isLastRevision(new)
-        if !wasMine, let lock = newsroom.colleaguesLock {
+        if !wasMine, let lock = articleView.colleaguesLock {
             facts.isLateArrival = mayArriveLate(new, stamp, under: lock)
             facts.holderRecordsSaves = wouldHaveRecordedSave(holderOf: lock)
             return facts
@@ -241,7 +242,7 @@ extension Watcher {
         facts.bypassesLastKnownLock = !wasMine && bypassesLastKnownLock(new)
         // Another local program's write counts as an overwrite only while the buffer has unsaved
         // changes. Otherwise nothing is lost, and it may be a formatter.
-        facts.hasReporter = if let lock { newsroom.hasReporter && lock.isUnsaved } else { false }
+        facts.hasReporter = if let lock { articleView.hasReporter && lock.isUnsaved } else { false }
         let isAwaitedSave = file.isKnown(new.revision) && alerts.awaitedSave != nil
         // While the daemon is unreachable, raise no alert: the program may have recorded this save.
         let mayBeRecordedUnseen = facts.hasReporter && file.revisions == nil
@@ -279,7 +280,7 @@ extension Watcher {
 
     /// Whether a local program wrote a new text while the last known lock kept this editor out.
     private func bypassesLastKnownLock(_ new: FileContent) -> Bool {
-        guard newsroom.blockingLock != nil, isCertainlyLocal else { return false }
+        guard articleView.blockingLock != nil, isCertainlyLocal else { return false }
         return !file.isKnown(new.revision) && writes.change?.git != .checkout
     }
 
@@ -309,9 +310,9 @@ extension Watcher {
     /// unrecorded write cannot be hers.
     private func wouldHaveRecordedSave(holderOf lock: Lock) -> Bool {
         let recordsRevisions = file.setup.isCopy || !lock.savesWithoutRevision
-        if newsroom.isHolderWatching, recordsRevisions { return true }
+        if articleView.isHolderWatching, recordsRevisions { return true }
         // A guest's saves arrive as downloads, so a local write cannot be hers.
-        return newsroom.isHolderHostedElsewhere && isCertainlyLocal
+        return articleView.isHolderHostedElsewhere && isCertainlyLocal
     }
 
     /// Whether a new text may be a guest's save that has just been synced. This is judged by its

@@ -84,7 +84,7 @@ final class WatchedFile {
         scan.holdsFormerArticle =
             document.formerArticle.flatMap(newsroom.lock)?.holder.isSelf == true
         guard folder.isAvailable else { return scan }
-        if document.needsFreshListing(for: scan.newsroom.lock) {
+        if document.needsFreshListing(for: scan.articleView.lock) {
             folder.listings.invalidate(Path.split(absolutePath).directory)
         }
         var signs = FileStatus(
@@ -110,7 +110,7 @@ final class WatchedFile {
 
     private func checkOutsideMarkers() {
         let context = folder.context
-        guard let lock = document.newsroom.lock,
+        guard let lock = document.articleView.lock,
             lock.holder.isSelf || context.newsroom.isOwnGuest(lock.holder)
         else { return outside = nil }
         guard folder.isAvailable else { return }
@@ -126,7 +126,7 @@ final class WatchedFile {
 
     private func searchForReaders() {
         let wasOpened = exchange(&wasOpened, with: false) && probes.isEmpty
-        guard folder.isAvailable, document.newsroom.blockingLock?.holder.isSelf == false else {
+        guard folder.isAvailable, document.articleView.blockingLock?.holder.isSelf == false else {
             return readers = ReaderSearch()
         }
         if !probes.isEmpty { readers.skipRunningPrograms() }

@@ -81,7 +81,7 @@ extension Office {
 
     func isWarned(_ program: SimulatedProgram, on machine: Machine) -> Bool {
         if let document = program.server?.document {
-            return document.newsroom.blockingLock != nil || document.claim.isLost
+            return document.articleView.blockingLock != nil || document.claim.isLost
         }
         // A warning that was shown a moment before the program was opened again is not repeated.
         let since = program.opened - .seconds(20)

@@ -65,7 +65,7 @@ final class SimulatedServer {
         let viewers = machine.office.machines.filter {
             $0 !== machine && $0.isReachable && $0.program?.server != nil
         }
-        if !machine.storage.isCopy { scan.newsroom.viewers = Set(viewers.map(\.member)) }
+        if !machine.storage.isCopy { scan.articleView.viewers = Set(viewers.map(\.member)) }
         client.observe(.scan(scan))
         if !client.isBusy, document.shouldReload, program?.server === self { program?.loadWindow() }
     }

@@ -2,7 +2,7 @@ internal import BylineClient
 
 /// The role of the folder watcher, which observes programs only through their markers. It follows a
 /// file that is open on this machine, or held by anybody.
-struct Watcher: DocumentRole {
+struct WatcherRole: DocumentRole {
     private enum Phase { case awaitingFile, watching, abandoned }
 
     var file: TrackedFile
@@ -34,7 +34,7 @@ struct Watcher: DocumentRole {
     }
 
     var isSettling: Bool {
-        guard newsroom.isLive, file.claim.isHeld else { return false }
+        guard articleView.isLive, file.claim.isHeld else { return false }
         return writes.change != nil || own.programs.contains(where: \.isClosing)
     }
 
@@ -87,11 +87,11 @@ struct Watcher: DocumentRole {
             alerts.schedule(.holder)
             alerts.forget(.loss)
         // The watcher raises no alert for a lost lock, because the daemon notifies the desktop.
-        case .lost where newsroom.blockingLock == nil: alerts.markReported(.loss)
+        case .lost where articleView.blockingLock == nil: alerts.markReported(.loss)
         case .lost: alerts.forget(.loss)
         case .released:
             // After `byline give`, the colleague's lock may have been seen before this event.
-            if newsroom.colleaguesLock != nil, own.hasUnsavedChanges(at: now.monotonic) {
+            if articleView.colleaguesLock != nil, own.hasUnsavedChanges(at: now.monotonic) {
                 alerts.schedule(.holder)
             }
         }
@@ -107,7 +107,7 @@ struct Watcher: DocumentRole {
             returnToOldNames()
             detectSaveAs()
             takePrograms()
-            takeHolder()
+            handleHolderChange()
             if file.signs != nil { compareWithLastScan() }
         }
         guard file.signs == nil || judgeChange() == .done else { return }
@@ -143,7 +143,7 @@ struct Watcher: DocumentRole {
         for index in own.programs.indices {
             if own[index].takeFirstChange() {
                 file.requestClaim()
-                if newsroom.blockingLock != nil { alerts.schedule(.holder) }
+                if articleView.blockingLock != nil { alerts.schedule(.holder) }
             }
             guard own[index].takeOpening() else { continue }
             own[index].findBase(at: file.signs?.stamp, file)
@@ -161,8 +161,8 @@ struct Watcher: DocumentRole {
 
     /// Resets the warnings when the article's holder has changed, and keeps the file as a version
     /// when this editor gets the lock.
-    private mutating func takeHolder() {
-        guard newsroom.isLive else { return }
+    private mutating func handleHolderChange() {
+        guard articleView.isLive else { return }
         let earlier = watchedLock.follow(lock)
         if earlier == .unknown {
             recoverMissedSave()

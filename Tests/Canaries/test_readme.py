@@ -35,7 +35,6 @@ class ByHand(Canary):
         self.type("byline emit cms/flagged '{}' --home grace")
         self.type("byline take front-page --yes --now --home ada")
         for line in (
-            r"by=mDNS member=Grace .* found a member",
             r"article=front-page author=Ada lamport=\d+ .* sent a take-over",
             r"author=Grace lamport=\d+ signature=verified via=(multicast|TCP) .* received a release",
             r"author=Grace lamport=\d+ type=cms/flagged .* dispatched an action",

@@ -113,6 +113,9 @@ extension RuleTests {
         Example(
             .terms, shell, bad: ["enum Weather {"], good: ["// the weather", "let plain = 1"]),
         Example(
+            .retiredNames, shell, bad: ["let heir = 1", "struct FileStamp {"],
+            good: ["case wish(ArticleID)", "case waitRequest = \"wish\"", "let obstacle = 1"]),
+        Example(
             .deadCode, shell,
             bad: [
                 "func send() {}", "struct Link {}", "let cap = 5", "package func probe() {}",

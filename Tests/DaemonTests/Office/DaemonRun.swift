@@ -30,7 +30,7 @@ final class DaemonRun: @unchecked Sendable {
     private var visible = Refresher.VisibleState()
 
     init(_ machine: TestDaemon) async throws {
-        let logger = Self.logger
+        let logger = machine.logger
         let network = machine.world.network
         let location = machine.home
         let home = try Home.open(at: location.state)

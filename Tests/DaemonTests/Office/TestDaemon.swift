@@ -1,4 +1,5 @@
 import BylineClient
+import Logging
 import Newsroom
 import Node
 import Replication
@@ -22,6 +23,7 @@ final class TestDaemon: @unchecked Sendable {
     /// The setting `alone`, and the board, for the next start.
     var worksAlone = true
     var board = Board(ports: [])
+    var logger = DaemonRun.logger
     /// What its listeners and its discovery would report.
     let networkWarnings = Mutex<[DaemonWarning]>([])
     private var published: [Event] = []

@@ -4,7 +4,7 @@ extension LockLayer {
     package mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
-        if let reply = refusal(toClaiming: article, details, offline: offline) {
+        if let refusal = refusal(toClaiming: article, details, offline: offline) {
             return out.answer(refusal)
         }
         if answerOwnPending(article, details, &out) { return }

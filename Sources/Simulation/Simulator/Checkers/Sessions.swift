@@ -30,6 +30,9 @@ final class Sessions: Checker {
         var answered: Set<StampID> = []
         /// The waits that end with a session, as they were after the previous action.
         var waits: [ArticleID: Wait] = [:]
+        /// The articles that the board has requested. The daemon decides whether their claims pass
+        /// to a page, and the checker then expects their release on time.
+        var boardRequests: Set<ArticleID> = []
 
         func isInUse(by action: Action) -> Bool {
             switch action {
@@ -50,6 +53,7 @@ final class Sessions: Checker {
             guard runs[host.index]?.isInUse(by: action) == true, let state = host.process?.state
             else { return }
             updateSessions(action, effects, host, state)
+            followBoardRequests(action, host, state)
             if simulation.options.hasAgents { recordTurns(effects, host, state) }
             switch action {
             case .tick, .sleeping:
@@ -132,6 +136,22 @@ final class Sessions: Checker {
             for item in items { runs[host.index]?.owned[item.article] = nil }
         case (_, .released(let claim)): runs[host.index]?.owned[claim.article] = nil
         default: return
+        }
+    }
+
+    private func followBoardRequests(_ action: Action, _ host: Host, _ state: NewsroomState) {
+        guard case .command(_, let command) = action else { return }
+        switch command {
+        case .take(let article, let details, _, _) where details.untilPageCloses == true,
+            .wait(let article, let details, _) where details.untilPageCloses == true:
+            runs[host.index]?.boardRequests.insert(article)
+        case .ask(let article, let question) where question.untilPageCloses == true:
+            runs[host.index]?.boardRequests.insert(article)
+        default: break
+        }
+        for article in runs[host.index]?.boardRequests.sorted() ?? [] {
+            guard let owners = state.locking.sessionTable.claimOwners[article] else { continue }
+            runs[host.index]?.owned[article]?.isLasting = owners.isLasting
         }
     }
 

@@ -101,7 +101,7 @@ def steal_in_emacs(ada, grace):
 
 def emacs_reverts(ada, grace):
     before = steal_in_emacs(ada, grace)
-    ada.xdotool("key", "alt+x")
+    ada.xdotool("key", "Escape", "x")
     answer(ada, "revert-buffer\r", "yes\r")
     ada.xdotool("key", "ctrl+a", "ctrl+e", "type", SENTENCE)
     grace.machine.sees("Ada", "unsaved")
@@ -132,6 +132,7 @@ def emacs_undoes_during_stall(ada, grace):
         ada.xdotool("key", "ctrl+x", "u", "sleep", "1")
     grace.machine.sees_free(STORY)
     assert ada.program.poll() is None
+
 
 def kate(ada, grace):
     ada.open(["kate", "--block"])

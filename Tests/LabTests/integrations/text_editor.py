@@ -6,6 +6,7 @@ The scenarios look only at the article's metadata. A read would count as that of
 import contextlib
 import functools
 import hashlib
+import os
 import shutil
 import signal
 import subprocess
@@ -78,8 +79,18 @@ class Desk:
             time.sleep(2)
         self.sees_indexed("draft")
 
+    def give_indexer_usual_priority(self):
+        """Tracker runs only on an idle processor, and the other labs leave none."""
+        for pid, name in self.screen.processes().items():
+            if name.startswith("tracker-"):
+                for thread in map(int, os.listdir(f"/proc/{pid}/task")):
+                    with contextlib.suppress(ProcessLookupError):
+                        os.sched_setscheduler(thread, os.SCHED_OTHER, os.sched_param(0))
+                        os.setpriority(os.PRIO_PROCESS, thread, 0)
+
     def sees_indexed(self, word):
         def is_found():
+            self.give_indexer_usual_priority()
             found = self.screen.run("tracker3", "search", "--disable-snippets", "--disable-color", word)
             return self.machine.story.name in found.stdout
 

@@ -21,7 +21,8 @@ from screen import Screen
 DRAFT = "First draft."
 # Longer than a watcher needs to find a colleague's text, or to judge a save.
 SETTLING_SECONDS = 6
-TRACKER = ("/usr/libexec/tracker-miner-fs-3", "/usr/libexec/tracker-extract-3")
+# The extractor exits when it is idle, and this bus starts no services.
+TRACKER = ("/usr/libexec/tracker-miner-fs-3", "while sleep 1; do /usr/libexec/tracker-extract-3; done")
 
 
 def revision(line):
@@ -75,7 +76,8 @@ class Desk:
         """Starts GNOME's indexer with its default settings, for which the folder is her Documents."""
         self.screen.write(".config/user-dirs.dirs", 'XDG_DOCUMENTS_DIR="$HOME/Articles"\n')
         for program in TRACKER:
-            start(on_host(self.machine, program), stderr=subprocess.DEVNULL)
+            # Tracker skips the temporary directory, which here contains the folder.
+            start(on_host(self.machine, "sh", "-c", program, TMPDIR="/var/tmp"), stderr=subprocess.DEVNULL)
             time.sleep(2)
         self.sees_indexed("draft")
 

@@ -140,8 +140,12 @@ def stall(ada, grace):
 
 
 def indexed_overwrite(ada, grace):
+    def extract():
+        """Tracker 3.4 often takes Syncthing's replacement for a deletion, and then does not read it."""
+        assert "sentence" in grace.screen.run("tracker3", "extract", grace.machine.story).stdout
+
     grace.start_indexer()
-    overwrite(ada, grace, before_saving=lambda: grace.sees_indexed("sentence"))
+    overwrite(ada, grace, before_saving=extract)
 
 
 def indexed_cut(ada, grace):
@@ -151,7 +155,6 @@ def indexed_cut(ada, grace):
         ada.xdotool("key", "ctrl+End", "Return", "type", f"The city will pay for six new {word} in May.")
         ada.save()
         grace.receives_text_of(ada)
-        grace.sees_indexed(word)
     grace.open()
     grace.xdotool("key", "ctrl+End", "shift+Home", "BackSpace", "BackSpace")
     grace.save()

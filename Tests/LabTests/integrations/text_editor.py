@@ -145,7 +145,8 @@ def indexed_overwrite(ada, grace):
         assert "sentence" in grace.screen.run("tracker3", "extract", grace.machine.story).stdout
 
     grace.start_indexer()
-    overwrite(ada, grace, before_saving=extract)
+    # Where both append, the comparison of words needs five of Ada's.
+    overwrite(ada, grace, before_saving=extract, addition=" Ada adds a whole sentence here.")
 
 
 def indexed_cut(ada, grace):
@@ -164,18 +165,18 @@ def indexed_cut(ada, grace):
     assert text.endswith("buses in May.") and len(grace.versions()) == 1, text
 
 
-def overwrite(ada, grace, after_opening=lambda: None, before_saving=lambda: None):
+def overwrite(ada, grace, after_opening=lambda: None, before_saving=lambda: None, addition=" Ada's sentence."):
     ada.open()
     grace.open()
     after_opening()
-    ada.append(" Ada's sentence.")
+    ada.append(addition)
     ada.save()
     grace.receives_text_of(ada)
     assert ada.is_undisturbed() and grace.is_undisturbed()
     before_saving()
     grace.append(" Grace's reply.")
     grace.save()
-    lost = revision(f"{DRAFT} Ada's sentence.")
+    lost = revision(DRAFT + addition)
     grace.notifications.sees("Grace is told", lambda one: "lacks the changes that arrived" in one.text)
     told = ada.notifications.sees("Ada is told", lambda one: "over your version" in one.text)
     assert "Grace" in told.text and "Earlier versions" in told.text, told

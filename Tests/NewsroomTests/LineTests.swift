@@ -319,7 +319,7 @@ import Wire
         #expect(reply(ask(.unwait(first), at: 50)) == .leftLine)
         #expect(
             reply(ask(.wait(article, ClaimDetails(), isLasting: false), at: 60))
-                == .full(limit: NewsroomLimits.waitEntries), "a withdrawn request is remembered, too")
+                == .full(limit: NewsroomLimits.waitEntries), "a withdrawn one is remembered, too")
         #expect(
             reply(ask(.wait(first, ClaimDetails(), isLasting: false), at: 70))
                 == .waiting(first, place: 1), "in the same place of its namespace")

@@ -116,7 +116,7 @@ import Wire
         cluster.start(1)
         cluster.run(.seconds(3))
         #expect(cluster[0].state.locking.place(of: cluster[1].member, for: article) == 1)
-        #expect(cluster[1].state.locking.waitQueue.waits.count == 1, "its disk has kept the request")
+        #expect(cluster[1].state.locking.waitQueue.waits.count == 1, "its disk has kept it")
         cluster.crash(1)
         cluster.run(.seconds(22))
         cluster[0].release(article)

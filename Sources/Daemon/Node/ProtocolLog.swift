@@ -30,7 +30,8 @@ struct ProtocolLog {
         }
         switch action {
         case .discovered(let hints): for hint in hints { record(hint, in: state) }
-        case .linkUp(_, let member, let endpoint, isDialled: true) where discovered[endpoint] == nil:
+        case .linkUp(_, let member, let endpoint, isDialled: true)
+        where discovered[endpoint] == nil:
             logFound(member, at: endpoint, by: "address", in: state)
         case .datagram(let message, _): record(message, receivedBy: "multicast", in: state)
         case .message(_, let message): record(message, receivedBy: "TCP", in: state)

@@ -47,7 +47,9 @@ final class EventSink: Sendable {
             deliver(event)
             // After a stop, the loop that `taken` continues on may have shut down.
             guard owner.value.handler != nil else { return }
-            guard owner.value.pause.countWork(from: start, to: eventLoop.now) else { return taken() }
+            guard owner.value.pause.countWork(from: start, to: eventLoop.now) else {
+                return taken()
+            }
             let end = eventLoop.scheduleTask(in: TransportLimits.linkPause) {
                 for resume in self.owner.value.pause.finish() { resume() }
             }

@@ -24,7 +24,7 @@ struct PeersListCommand: AsyncParsableCommand {
         } else if lists.peers.isEmpty {
             try Output.lines([
                 "No addresses are configured. Daemons on one network find each other without them.",
-                "`byline who\(try daemon.home.location().option)` lists the colleagues who are here.",
+                "`byline who\(try daemon.home.location().option)` lists the colleagues here.",
                 "For a colleague on another network, run `byline peers add ADDRESS`.",
             ])
         } else {

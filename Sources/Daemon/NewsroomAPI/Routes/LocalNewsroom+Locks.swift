@@ -49,8 +49,8 @@ extension LocalNewsroom {
         }
         if !others.isEmpty, answer.warning == nil {
             answer.warning =
-                "\"\(recipient)\" could also mean \(others.joined(separator: " or ")); to choose such "
-                + "a name, type its accents"
+                "\"\(recipient)\" could also mean \(others.joined(separator: " or ")); to choose "
+                + "such a name, type its accents"
         }
         return answer
     }

@@ -4,8 +4,8 @@
 /// returned effects in order and passes back their results. The document reconciles actual and
 /// desired state after every observation, so a missed observation only causes a delay.
 ///
-/// The rules are in one type for each role: ``WatcherRole``, ``Buffer`` and ``Writer``. Each of them
-/// has a ``TrackedFile``, with the state and the rules that all roles share.
+/// The rules are in one type for each role: ``WatcherRole``, ``Buffer`` and ``Writer``. Each of
+/// them has a ``TrackedFile``, with the state and the rules that all roles share.
 ///
 /// An observation is known if a program has reported it and the file confirms it, and otherwise
 /// inferred. A message names a person as the author of a change only if that person's machine knows

@@ -68,8 +68,8 @@ extension Office {
         machine.apply(.rename(download, name))
     }
 
-    /// Each machine that has a text reads it, to send some of its blocks. Only the saves of a program
-    /// without a marker depend on that.
+    /// Each machine that has a text reads it, to send some of its blocks. Only the saves of a
+    /// program without a marker depend on that.
     private func serve(_ text: Int, to target: Machine) {
         guard scenario.programs.contains(.unmarked) else { return }
         for machine in machines where machine !== target && machine.isAwake && !machine.isAtHome {

@@ -18,8 +18,8 @@ enum TraceText {
             claim.isEstablished
             ? " established"
             : claim.certificate == nil ? "" : claim.past == nil ? " certified" : " past"
-        return
-            "\(claim.article)[\(name(claim.id)) term \(claim.term.number)\(word)\(recipient)\(seal)]"
+        return "\(claim.article)[\(name(claim.id)) term \(claim.term.number)"
+            + "\(word)\(recipient)\(seal)]"
     }
 
     static func name(_ claim: StampID) -> String { "\(claim.lamport.value)@\(short(claim.member))" }

@@ -165,7 +165,9 @@ def indexed_cut(ada, grace):
     assert text.endswith("buses in May.") and len(grace.versions()) == 1, text
 
 
-def overwrite(ada, grace, after_opening=lambda: None, before_saving=lambda: None, addition=" Ada's sentence."):
+def overwrite(
+    ada, grace, after_opening=lambda: None, before_saving=lambda: None, addition=" Ada's sentence."
+):
     ada.open()
     grace.open()
     after_opening()

@@ -59,8 +59,8 @@ extension Wording {
             ]
         case .released where lock != nil: return [t("You withdrew your claim."), holding(lock)]
         case .released:
-            let recipient = answer.next.map { t("{name} is next in line.", ["name": subject($0)]) }
-            return [t("You released {article}."), recipient ?? t("It is free.")]
+            let nextInLine = answer.next.map { t("{name} is next in line.", ["name": subject($0)]) }
+            return [t("You released {article}."), nextInLine ?? t("It is free.")]
         case .given: return [t("You gave {article} to {name}.", next)]
         case .free: return [t("{article} is free.")]
         case .waiting:

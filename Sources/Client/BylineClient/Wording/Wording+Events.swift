@@ -20,13 +20,13 @@ extension Wording {
             }
             return join([loss] + aftermath(of: event))
         case .yield:
-            let recipient = [
+            let values = [
                 "name": name(event.to), "duration": length(seconds: event.seconds ?? 0),
             ]
             if event.seconds == nil {
-                return t("Save {article} now: it goes to {name}.", recipient)
+                return t("Save {article} now: it goes to {name}.", values)
             }
-            return t("Save {article} now: it goes to {name} within {duration}.", recipient)
+            return t("Save {article} now: it goes to {name} within {duration}.", values)
         case .blocked: return join([t("You stay in line."), blockage(by: event.lock)])
         case .moved where event.goesOn == .nowhere:
             return t("You no longer hold {article}, but a program still has it open.")

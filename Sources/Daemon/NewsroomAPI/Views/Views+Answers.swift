@@ -163,9 +163,9 @@ extension Views {
             ? "; your unsaved changes are only on this machine" : ""
         switch command {
         case .give, .answer:
-            let recipient = next.map { " to \($0)" } ?? ""
+            let toRecipient = next.map { " to \($0)" } ?? ""
             return LockAnswer(
-                .given, "you gave \(article)\(recipient)\(unsaved)", lock: lock, next: next)
+                .given, "you gave \(article)\(toRecipient)\(unsaved)", lock: lock, next: next)
         default:
             let text =
                 lock.map { "you withdrew your claim of \(article), which \($0.holder) holds" }

@@ -107,10 +107,16 @@ public struct ActionWindow: Hashable, Sendable {
     /// Delivers an author's actions that have no gap below them. Returns those for open streams, in
     /// the author's order. If she is here, that includes expired ones, because her clock may have
     /// been set since she emitted them.
+    ///
+    /// For example, Ada's laptop wakes with its clock a day ahead. A colleague relays Grace's first
+    /// action, which seems expired and is withheld. Grace's second one comes from Grace herself and
+    /// seems expired too. Open streams then get both, or else the second would overtake the first.
     mutating func takeReady(
         of author: MemberID, in log: Log, by clock: AuthorClock, isHere: Bool
     ) -> [ApplicationAction] {
+        let lastStreamed = streamed[author] ?? .zero
         var ready: [ApplicationAction] = []
+        var hasOld = false
         for arrival in inboxes[author]?.take(upTo: log.contiguous) ?? [] {
             // Skip an action that was overwritten or whose stamp does not rise. The author caused
             // either.
@@ -122,9 +128,12 @@ public struct ActionWindow: Hashable, Sendable {
             let since = clock.emission(of: action)
             delivered[author, default: RecentActions()].append(action, at: since)
             let isOld = clock.now.monotonic - since > NewsroomLimits.actionAge
-            let isNew = action.id.lamport > streamed[author] ?? .zero
-            if isNew, isHere || !isOld { ready.append(action) }
             if isOld || clock.lead == nil { doubted.insert(author) }
+            guard action.id.lamport > lastStreamed else { continue }
+            if isOld { hasOld = true } else { ready.append(action) }
+        }
+        if isHere, hasOld, let all = delivered[author]?.all {
+            ready = all.map(\.action).filter { $0.id.lamport > lastStreamed }
         }
         delivered[author]?.trim()
         if let last = ready.last { streamed[author] = last.id.lamport }

@@ -7,7 +7,7 @@ import Testing
 @Suite struct BarTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
     private var document = Document("a.odt", .init(.buffer, access: .always))
-    private var signs = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
+    private var status = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
     private var digest = "0123456789abcdef"
     private var saveAnswers: [String?] = []
 
@@ -34,7 +34,7 @@ import Testing
     }
 
     private mutating func report(_ event: WindowEvent) {
-        observe(.buffer(.window(event), BufferText(nil), signs))
+        observe(.buffer(.window(event), BufferText(nil), status))
     }
 
     private mutating func see(_ lock: Lock?, absence: Duration? = nil) {
@@ -42,7 +42,7 @@ import Testing
         view.lock = lock
         view.absence = absence
         view.isConnected = true
-        observe(.scan(Scan(view, signs)))
+        observe(.scan(Scan(view, status)))
     }
 
     @Test mutating func `an agent's place in line is not shown as its editor's`() {
@@ -61,7 +61,7 @@ import Testing
         see(lock(of: .ada))
         report(.willSave)
         #expect(texts.first?.contains("not saved, because Ada holds it") == true)
-        signs.stamp?.size = 11
+        status.metadata?.size = 11
         digest = "fedcba9876543210"
         see(nil)
         #expect(texts.first?.contains("not saved, because the file may have changed") == true)

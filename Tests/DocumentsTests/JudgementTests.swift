@@ -38,16 +38,16 @@ import Testing
     }
 
     @Test func `a Kate document stays open for the quiet time after its marker has gone`() {
-        var signs = ProgramStatus(id: 1, .kate)
-        signs.marker = .own(isDirty: true, documentTime: nil)
-        var kate = MarkedProgram(signs, at: .zero)
+        var status = ProgramStatus(id: 1, .kate)
+        status.marker = .own(isDirty: true, documentTime: nil)
+        var kate = MarkedProgram(status, at: .zero)
         #expect(kate.changes(at: .zero) == .unsaved)
-        signs.marker = nil
+        status.marker = nil
         kate.update(
-            signs, at: .init(monotonic: .seconds(99), wall: .zero), quietTime: .seconds(100))
+            status, at: .init(monotonic: .seconds(99), wall: .zero), quietTime: .seconds(100))
         #expect(kate.changes(at: .seconds(99)) == .unchanged && kate.closed == nil)
         kate.update(
-            signs, at: .init(monotonic: .seconds(100), wall: .zero), quietTime: .seconds(100))
+            status, at: .init(monotonic: .seconds(100), wall: .zero), quietTime: .seconds(100))
         #expect(kate.closed != nil)
     }
 
@@ -80,9 +80,10 @@ import Testing
         let last = Revision(revision: "0123456789abcdef", by: .ada, at: Timestamp(since1970: saved))
         var list = RevisionList(last: last, known: ["base", "older", last.revision])
         list.saves = [Revision(revision: "older", by: .ada, at: last.at), last]
-        let stamp = FileMetadata.with(
+        let metadata = FileMetadata.with(
             modified: saved + .seconds(copy.modified), changed: saved + .seconds(copy.changed))
-        let missing = list.missingSave(from: copy.revision, stamp, now: saved + .seconds(copy.now))
+        let missing = list.missingSave(
+            from: copy.revision, metadata, now: saved + .seconds(copy.now))
         #expect(missing == (isStale ? last : nil))
     }
 

@@ -7,26 +7,26 @@ import Testing
 
 /// On a share, a colleague's program replaces or deletes Ada's marker.
 @Suite struct LostMarkerTests {
-    private var signs = ProgramStatus(id: 1, .nano)
+    private var status = ProgramStatus(id: 1, .nano)
     private var program: MarkedProgram?
     private var now = Duration.zero
 
     private mutating func open(_ kind: EditorProgram, tellsLocalChanges: Bool = true) {
-        signs = ProgramStatus(id: 1, kind)
-        signs.marker = .own(isDirty: true, documentTime: nil)
-        signs.tellsLocalChanges = tellsLocalChanges
-        program = MarkedProgram(signs, at: now)
+        status = ProgramStatus(id: 1, kind)
+        status.marker = .own(isDirty: true, documentTime: nil)
+        status.tellsLocalChanges = tellsLocalChanges
+        program = MarkedProgram(status, at: now)
     }
 
     /// Returns the state of the changes after five minutes; nil if the document counts as closed.
     private mutating func see(_ marker: ProgramStatus.Marker?, isDeletedHere: Bool = false)
         -> ChangeState?
     {
-        signs.marker = marker
+        status.marker = marker
         for isFirst in [true, false] {
-            signs.wasMarkerDeleted = isDeletedHere && isFirst
+            status.wasMarkerDeleted = isDeletedHere && isFirst
             now += .seconds(150)
-            program?.update(signs, at: .init(monotonic: now, wall: now), quietTime: .seconds(120))
+            program?.update(status, at: .init(monotonic: now, wall: now), quietTime: .seconds(120))
         }
         return program?.closed == nil ? program?.changes(at: now) : nil
     }
@@ -37,7 +37,7 @@ import Testing
     ) {
         open(kind)
         #expect(see(nil) == .unsaved)
-        signs.isRunning = false
+        status.isRunning = false
         #expect(see(nil) == nil)
     }
 
@@ -64,9 +64,9 @@ import Testing
 
     @Test mutating func `Kate stays unsaved while it has its swap file open`() {
         open(.kate)
-        signs.hasFileOpen = true
+        status.hasFileOpen = true
         #expect(see(nil) == .unsaved)
-        signs.hasFileOpen = false
+        status.hasFileOpen = false
         #expect(see(nil) == nil)
     }
 
@@ -105,13 +105,13 @@ import Testing
     @Test(arguments: [false, true])
     func `a marker that is missing after a gap in events shows no colleague`(hasGap: Bool) {
         var own = OpenPrograms()
-        var signs = ProgramStatus(id: 1, .emacs)
-        signs.tellsLocalChanges = true
+        var status = ProgramStatus(id: 1, .emacs)
+        status.tellsLocalChanges = true
         for second in [0, 1, 200] {
-            signs.marker = second == 0 ? .own(isDirty: true, documentTime: nil) : nil
+            status.marker = second == 0 ? .own(isDirty: true, documentTime: nil) : nil
             var scan = Scan(ArticleView(), FileStatus(nil))
             scan.file?.activity.hasGap = hasGap && second == 1
-            scan.programs = [signs]
+            scan.programs = [status]
             let time = ClockReading(monotonic: .seconds(second), wall: .seconds(second))
             own.update(with: scan, quietTime: .seconds(120), at: time)
         }

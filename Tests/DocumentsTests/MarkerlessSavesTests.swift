@@ -17,7 +17,7 @@ import Testing
     private func reading(of path: String) -> MarkerlessSaves.Reading? {
         guard let text = disk[path] else { return nil }
         var content = FileContent(digest: String(UInt(bitPattern: text.hashValue), radix: 16))
-        content.stamp = FileMetadata(
+        content.metadata = FileMetadata(
             identity: .init(device: 1, inode: UInt64(UInt(bitPattern: text.hashValue))),
             size: Int64(text.utf8.count), modified: .zero, changed: .zero)
         return MarkerlessSaves.Reading(content, phrases: Phrases(Array(text.utf8)))
@@ -29,7 +29,7 @@ import Testing
             for effect in followed.reduce(observation, at: .init(monotonic: now, wall: now)) {
                 switch effect {
                 case .look(let path):
-                    queue.append(.found(path, .init(reading(of: path)?.content.stamp)))
+                    queue.append(.found(path, .init(reading(of: path)?.content.metadata)))
                 case .hash(let path): queue.append(.hashed(path, reading(of: path)))
                 case .capture(let path, let count, _):
                     queue.append(.captured(path, reading(of: path), prefix: count.map { _ in "" }))

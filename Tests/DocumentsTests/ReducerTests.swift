@@ -6,7 +6,7 @@ import Testing
 /// Checks the exact effects that the reducer returns for each observation.
 @Suite struct ReducerTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
-    private let signs = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
+    private let status = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
     private let records = Records(
         lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
     private let note = HandoverReport(from: .ada, changes: nil, note: "check the quotes")
@@ -33,9 +33,9 @@ import Testing
     private func restartedServer() -> Document {
         var document = Document("a.md", .init(.buffer, access: .always))
         let steps: [(Observation, [Effect])] = [
-            (.buffer(.opened, BufferText(TextID(2)), signs), [.read(isIdle: false)]),
+            (.buffer(.opened, BufferText(TextID(2)), status), [.read(isIdle: false)]),
             (.read(content), []),
-            (.scan(Scan(view, signs)), [.openSession, .send(.lookUp)]),
+            (.scan(Scan(view, status)), [.openSession, .send(.lookUp)]),
             (.lookedUp(records), []),
             (
                 .session(.connected(hasArticle: false)),
@@ -59,7 +59,7 @@ import Testing
 
     @Test func `a report of a save that the file does not confirm has no effect`() {
         var document = restartedServer()
-        #expect(document.reduce(.buffer(.saved, BufferText(TextID(2)), signs), at: time) == [])
+        #expect(document.reduce(.buffer(.saved, BufferText(TextID(2)), status), at: time) == [])
         #expect(
             document.reduce(.session(.yield(to: .ada)), at: time) == [
                 .keep(.buffer, .unsaved), .alert(.yielding(to: .ada)),
@@ -75,7 +75,7 @@ import Testing
                 == [.keep(.buffer, .unsaved), .alert(.lost(cause: "taken"))])
         for (since, isLost) in [(Int64(1), true), (5, false)] {
             view.lock = held(since: since).lock
-            var scan = Scan(view, signs)
+            var scan = Scan(view, status)
             scan.hasNews = false
             let effects = document.reduce(.scan(scan), at: time)
             #expect(document.claim.isLost == isLost && effects.isEmpty == isLost)
@@ -104,11 +104,11 @@ import Testing
     @Test(arguments: [false, true])
     func `a restarted watcher does not report an already merged conflict`(isMerged: Bool) {
         var document = Document("a.md", .init(.watcher, access: .always))
-        var signs = signs
-        signs.conflictFiles = [ConflictFile(name: "a.sync-conflict.md", revision: "ab")]
-        signs.ownRevisions = ["ab"]
-        signs.mergedRevisions = isMerged ? ["ab"] : []
-        let steps: [Observation] = [.scan(Scan(view, signs)), .read(content), .lookedUp(records)]
+        var status = status
+        status.conflictFiles = [ConflictFile(name: "a.sync-conflict.md", revision: "ab")]
+        status.ownRevisions = ["ab"]
+        status.mergedRevisions = isMerged ? ["ab"] : []
+        let steps: [Observation] = [.scan(Scan(view, status)), .read(content), .lookedUp(records)]
         let effects = steps.flatMap { document.reduce($0, at: time) }
         #expect(
             effects.contains { if case .alert(.conflict) = $0 { true } else { false } } != isMerged)
@@ -117,7 +117,7 @@ import Testing
     @Test func `an agent may not write while the daemon is away`() {
         var document = Document("a.md", .init(.writer, access: .never))
         #expect(
-            document.reduce(.writer(.asksToWrite(claim: "1-bb", revision: nil), signs), at: time)
+            document.reduce(.writer(.asksToWrite(claim: "1-bb", revision: nil), status), at: time)
                 == [.send(.lookUp)])
         #expect(
             document.reduce(.lookedUp(nil), at: time) == [
@@ -129,7 +129,7 @@ import Testing
 
     @Test func `a stopping watcher waits while LibreOffice is closing the document`() {
         var document = Document("a.md", .init(.watcher, access: .never))
-        var scan = Scan(view, signs)
+        var scan = Scan(view, status)
         scan.programs = [ProgramStatus(id: 1, .libreOffice)]
         _ = document.reduce(.chose(.answer(held())), at: time)
         for marker in [ProgramStatus.Marker.own(isDirty: false, documentTime: nil), nil] {

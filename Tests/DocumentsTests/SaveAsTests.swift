@@ -35,7 +35,7 @@ import Testing
             program.hasWritten = second > 0
             scan.programs = [program]
             var content = FileContent(digest: "0123456789abcdef")
-            content.stamp = second == 0 ? read : Self.finished
+            content.metadata = second == 0 ? read : Self.finished
             for case .keep(_, let reason) in document.take(scan, atSecond: second, reading: content)
             {
                 kept.append(reason)

@@ -17,7 +17,7 @@ import Testing
             article: "a.md", state: .held, holder: .me, term: 1, token: 1, claim: "1-bb",
             since: Timestamp(milliseconds: 1), established: true)
         var content = FileContent(digest: "0123456789abcdef")
-        content.stamp = Self.old
+        content.metadata = Self.old
         var program = ProgramStatus(id: 1, .vim)
         program.marker = .own(isDirty: false, documentTime: nil)
         var alarms: [Int] = []

@@ -4,7 +4,7 @@ internal import Documents
 internal import PrivateFiles
 
 /// A file in a folder that the editor has open. It follows the editor's text, and collects the
-/// signs for the model, which makes every decision.
+/// file's status for the model, which makes every decision.
 final class OpenFile {
     let runner: DocumentRunner
     /// A marker of another machine means nothing in a copy.
@@ -34,7 +34,7 @@ final class OpenFile {
 
     private let home: HomeLocation
     private let show: (String, Severity) -> Void
-    private var signs = FileStatus(nil)
+    private var status = FileStatus(nil)
     private var nextListing = ContinuousClock.now
     private var fileUsesCRLF = false
     /// What became of the unsaved text that the model has just had kept.
@@ -69,9 +69,9 @@ final class OpenFile {
     func report(_ event: Buffer.Event) {
         lastUsed = .now
         // Typing goes on without a listing, but its beginning may be a reload.
-        if case .changed = event, isDirty { refreshSigns() } else { refreshSigns(isUrgent: true) }
+        if case .changed = event, isDirty { refreshStatus() } else { refreshStatus(isUrgent: true) }
         var reported = BufferText(text?.id)
-        if !isSafeToRead, let bytes, Int64(bytes.count) == signs.stamp?.size {
+        if !isSafeToRead, let bytes, Int64(bytes.count) == status.metadata?.size {
             reported.revision = bytes.revision
         }
         reported.isRestorable = showsState
@@ -81,14 +81,14 @@ final class OpenFile {
             reported.storedBase = runner.storedBase ?? left
         }
         runner.receiveEvents()
-        runner.observe(.buffer(event, reported, signs))
+        runner.observe(.buffer(event, reported, status))
         keptText = nil
         if !isDirty { keptAt = nil }
     }
 
     func scan(at newsroom: NewsroomMirror.View) {
-        if isOpen { refreshSigns() }
-        var scan = Scan(newsroom.view(of: document.article, in: file.folder), signs)
+        if isOpen { refreshStatus() }
+        var scan = Scan(newsroom.view(of: document.article, in: file.folder), status)
         if !isCopy { scan.articleView.viewers = newsroom.snapshot.viewers(of: document.article) }
         scan.hasNews = exchange(&hasNews, with: false)
         runner.receiveEvents()
@@ -96,16 +96,16 @@ final class OpenFile {
     }
 
     /// Lists the directory only as often as that does not keep its server busy.
-    private func refreshSigns(isUrgent: Bool = false) {
+    private func refreshStatus(isUrgent: Bool = false) {
         let start = ContinuousClock.now
-        if isSafeToRead { signs.stamp = FileMetadata(file.path) }
+        if isSafeToRead { status.metadata = FileMetadata(file.path) }
         let isDue = isUrgent || nextListing <= start
         if yield != nil, isDue || isSafeToRead {
-            signs.hasWindowMarker = file.hasForeignOfficeMarker
+            status.hasWindowMarker = file.hasForeignOfficeMarker
         }
         guard isDue else { return }
-        if !isSafeToRead { signs.stamp = file.stamp }
-        if !isCopy { signs.outside = file.findOutsideMarker(isTextEditor: true) }
+        if !isSafeToRead { status.metadata = file.metadata }
+        if !isCopy { status.outside = file.findOutsideMarker(isTextEditor: true) }
         nextListing =
             .now + max(DocumentLimits.idlePause, start.duration(to: .now) * FolderLimits.pollFactor)
     }

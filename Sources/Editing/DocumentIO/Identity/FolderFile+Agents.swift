@@ -99,7 +99,7 @@ extension FolderFile {
             .joined(separator: "/")
         for folder in folders(of: home) {
             let file = FolderFile(folder: folder, relativePath: folder.remainder(of: tail) ?? tail)
-            let exists = unlessHung { file.stamp?.isFile } == true
+            let exists = unlessHung { file.metadata?.isFile } == true
             let locked = lockedArticles.first {
                 folder.remainder(of: $0) != nil && $0.hasSuffix("/" + tail)
             }

@@ -20,11 +20,11 @@ public struct FolderFile: Hashable, Sendable {
     /// Whether it can be read at any time, unlike a file on SMB.
     public var isSafeToRead: Bool { Mount(of: path).isSafeToRead }
 
-    /// Its stamp, found without opening it.
-    package var stamp: FileMetadata? {
+    /// The file's metadata, found without opening the file.
+    package var metadata: FileMetadata? {
         let listings = Listings(on: Mount(of: path))
-        return listings.stamp(of: path)
-            ?? listings.stamp(of: folder.absolute(folder.spelling(of: relativePath)))
+        return listings.metadata(of: path)
+            ?? listings.metadata(of: folder.absolute(folder.spelling(of: relativePath)))
     }
 
     /// Whether it is a document, and not a temporary file or a file in a hidden directory.
@@ -54,13 +54,13 @@ public struct FolderFile: Hashable, Sendable {
     package static func named(_ argument: String) throws(FolderError) -> FolderFile? {
         try Path.checkLength(of: argument)
         fillCache(for: argument)
-        let stamp = FileMetadata(argument, followingLinks: true)
-        guard stamp?.isFile ?? looksLikePath(argument) else { return nil }
+        let metadata = FileMetadata(argument, followingLinks: true)
+        guard metadata?.isFile ?? looksLikePath(argument) else { return nil }
         guard let file = try at(argument) else {
             if let link = linkLeavingFolder(in: argument) { throw leavesFolder(link) }
             return nil
         }
-        return stamp == nil && file.folder.remainder(of: argument) != nil ? nil : file
+        return metadata == nil && file.folder.remainder(of: argument) != nil ? nil : file
     }
 
     package static func leavesFolder(_ link: String) -> FolderError {

@@ -46,7 +46,7 @@ package struct TypedArticle: Sendable {
         self.id = id
         isInFolder = file != nil
         parts = Self.parts(of: argument)
-        guard !parts.isEmpty, file?.stamp?.isFile != true else { return nil }
+        guard !parts.isEmpty, file?.metadata?.isFile != true else { return nil }
     }
 
     /// Whether another id contains the argument as whole path components, apart from letter case,

@@ -8,11 +8,12 @@ extension MarkerTable {
         guard let seen = markers[path], let marker = seen.marker, let document = seen.document,
             marker.program.rules.ignoresLeftover, marker.author == .editor,
             marker.host.map(user.isOn) == true,
-            seen.stamp.owner == geteuid(), .wallClock - seen.stamp.changed > FolderLimits.newMarker
+            seen.metadata.owner == geteuid(),
+            .wallClock - seen.metadata.changed > FolderLimits.newMarker
         else { return false }
         // After a restart of the machine, another program may have the marker's pid.
         let isOlder = { (process: LocalProcess) in
-            process.started < seen.stamp.changed + FolderLimits.newMarker
+            process.started < seen.metadata.changed + FolderLimits.newMarker
         }
         switch marker.program.rules.process {
         case .opensMarker where !marker.isDirty:

@@ -3,7 +3,7 @@ package import Documents
 /// A marker as it was last read.
 package struct SeenMarker {
     package let name: MarkerName
-    package let stamp: FileMetadata
+    package let metadata: FileMetadata
     package let bytes: [UInt8]
     /// Nil if it is truncated or garbage.
     package let marker: Marker?
@@ -41,9 +41,9 @@ package struct MarkerTable {
     /// Reads these markers again if they have changed.
     package mutating func refresh(_ paths: some Sequence<String>) {
         for path in paths {
-            let stamp = listings.stamp(of: folder.absolute(path))
-            guard stamp != markers[path]?.stamp else { continue }
-            markers[path] = stamp.flatMap { read(path, $0) }
+            let metadata = listings.metadata(of: folder.absolute(path))
+            guard metadata != markers[path]?.metadata else { continue }
+            markers[path] = metadata.flatMap { read(path, $0) }
         }
     }
 
@@ -53,30 +53,30 @@ package struct MarkerTable {
         refresh([path])
     }
 
-    private func read(_ path: String, _ stamp: FileMetadata) -> SeenMarker? {
+    private func read(_ path: String, _ metadata: FileMetadata) -> SeenMarker? {
         let (directory, fileName) = Path.split(path)
-        guard !stamp.isDirectory, let name = MarkerName(fileName) else { return nil }
+        guard !metadata.isDirectory, let name = MarkerName(fileName) else { return nil }
         let documents = name.documents(among: Files.names(in: folder.absolute(directory))).filter(
             FileName.isDocument
         ).map { folder.spelling(of: Path.join(directory, $0)) }
         var document = documents.first
         var leavesFolder = false
-        if let link = document.map(folder.absolute), listings.stamp(of: link)?.isLink == true {
+        if let link = document.map(folder.absolute), listings.metadata(of: link)?.isLink == true {
             document = Path.relative(Path.resolved(link), to: folder.root)
             leavesFolder = document == nil
         }
-        let (bytes, marker) = content(of: path, name.kind, stamp)
+        let (bytes, marker) = content(of: path, name.kind, metadata)
         return SeenMarker(
-            name: name, stamp: stamp, bytes: bytes, marker: marker, document: document,
+            name: name, metadata: metadata, bytes: bytes, marker: marker, document: document,
             alternatives: Array(documents.dropFirst()),
             leavesFolder: leavesFolder, seen: clock())
     }
 
     private func content(
-        of path: String, _ kind: MarkerName.Kind, _ stamp: FileMetadata
+        of path: String, _ kind: MarkerName.Kind, _ metadata: FileMetadata
     ) -> ([UInt8], Marker?) {
         guard listings.mount.isSafeToRead else {
-            return ([], Marker(unread: kind, size: stamp.size))
+            return ([], Marker(unread: kind, size: metadata.size))
         }
         guard let bytes = Marker.bytes(at: folder.absolute(path)) else {
             // Another user's swap file may be unreadable, but still shows that Vim has the file

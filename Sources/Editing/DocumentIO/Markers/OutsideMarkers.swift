@@ -9,13 +9,13 @@ extension SeenMarker {
     {
         guard let marker, marker.author == .editor, documents.contains(document) else { return nil }
         let isOwn =
-            marker.wasRead && stamp.owner == geteuid() && !marker.program.rules.namesUser
+            marker.wasRead && metadata.owner == geteuid() && !marker.program.rules.namesUser
             || marker.host.map(user.isOn) == true && marker.login ?? marker.user == user.login
         guard !isOwn else { return nil }
         var outside = FolderReport.OpenOutside(
             article: folder.article(of: document), program: marker.program.rawValue,
             user: marker.user.map { String($0.prefix(64)).withoutControls })
-        outside.since = Timestamp(since1970: stamp.modified)
+        outside.since = Timestamp(since1970: metadata.modified)
         let others = documents.filter { $0 != document }.prefix(FolderLimits.warnings)
         outside.alternatives = others.isEmpty ? nil : others.map(folder.article)
         return outside

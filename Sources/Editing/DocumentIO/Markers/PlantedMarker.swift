@@ -79,9 +79,10 @@ package struct PlantedMarker: Hashable, Sendable {
         var time = since.local
         var buffer = [CChar](repeating: 0, count: 32)
         let length = strftime(&buffer, buffer.count, "%d.%m.%Y %H:%M", &time)
-        let stamp = String(decoding: buffer[..<length].map(UInt8.init(bitPattern:)), as: UTF8.self)
+        let formattedTime = String(
+            decoding: buffer[..<length].map(UInt8.init(bitPattern:)), as: UTF8.self)
         let fields = [
-            "\(holder.editor) on \(holder.device)", "byline", holder.device, stamp, profile,
+            "\(holder.editor) on \(holder.device)", "byline", holder.device, formattedTime, profile,
         ]
         let escaped = fields.map { field in
             field.utf8.flatMap { ",;\\".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0] }

@@ -58,8 +58,8 @@ package final class DocumentRunner {
     private var mailbox = Mailbox()
     private var queue: [Effect] = []
     private var wasIdle = false
-    private var gitAnswer: (stamp: FileMetadata, isCheckedOut: Bool)?
-    private var revertAnswer: (stamp: FileMetadata, isRevert: Bool)?
+    private var gitAnswer: (metadata: FileMetadata, isCheckedOut: Bool)?
+    private var revertAnswer: (metadata: FileMetadata, isRevert: Bool)?
 
     package init(_ file: FolderFile, _ document: Document, services: Services) {
         self.file = file
@@ -126,7 +126,7 @@ package final class DocumentRunner {
         do {
             problem = nil
             var content = try capture()
-            content?.stamp = FileMetadata(file.path)
+            content?.metadata = FileMetadata(file.path)
             return content
         } catch {
             if FileMetadata(file.path) != nil { problem = error.description }
@@ -151,31 +151,31 @@ package final class DocumentRunner {
         }
     }
 
-    /// The file's stamp, if git has checked it out since a time. Git is asked once for each stamp.
+    /// The file's metadata, if git has checked it out since a time. Git is asked once per change.
     func checkout(since time: Timestamp) -> FileMetadata? {
         guard document.setup.access == .always, document.hasFolder,
-            let stamp = FileMetadata(file.path),
-            stamp.changed > time.since1970
+            let metadata = FileMetadata(file.path),
+            metadata.changed > time.since1970
         else { return nil }
-        if gitAnswer?.stamp != stamp { gitAnswer = (stamp, isCheckedOut) }
-        return gitAnswer?.isCheckedOut == true ? stamp : nil
+        if gitAnswer?.metadata != metadata { gitAnswer = (metadata, isCheckedOut) }
+        return gitAnswer?.isCheckedOut == true ? metadata : nil
     }
 
     private var isCheckedOut: Bool { Git.carrying(file.path)?.hasWritten(file.path) == true }
 
-    /// The file's stamp, if git has checked it out over a save that is in no commit.
+    /// The file's metadata, if git has checked it out over a save that is in no commit.
     func revert(of save: Revision) -> FileMetadata? {
-        guard let stamp = checkout(since: save.at) else { return nil }
-        if revertAnswer?.stamp != stamp {
+        guard let metadata = checkout(since: save.at) else { return nil }
+        if revertAnswer?.metadata != metadata {
             let copy = services.versions?.versions(of: document.article).last {
                 $0.revision == save.revision
             }
             revertAnswer = (
-                stamp,
+                metadata,
                 copy.flatMap { Git.carrying(file.path)?.lacks($0.path, at: file.path) } == true
             )
         }
-        return revertAnswer?.isRevert == true ? stamp : nil
+        return revertAnswer?.isRevert == true ? metadata : nil
     }
 
     private func updateConflict(_ change: (inout OpenConflict) -> Void) {

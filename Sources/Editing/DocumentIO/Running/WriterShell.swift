@@ -48,12 +48,12 @@ package final class WriterShell {
             do { try await Task.sleep(for: .milliseconds(2)) } catch { await Task.yield() }
         }
         defer { isBusy = false }
-        var signs = runner.file.folder.isAvailable ? FileStatus(runner.file.stamp) : nil
-        if signs != nil, !isCopy {
-            signs?.outside = runner.file.findOutsideMarker(isTextEditor: false)
+        var status = runner.file.folder.isAvailable ? FileStatus(runner.file.metadata) : nil
+        if status != nil, !isCopy {
+            status?.outside = runner.file.findOutsideMarker(isTextEditor: false)
         }
         runner.lastFailure = nil
-        runner.observe(.writer(event, signs))
+        runner.observe(.writer(event, status))
         await runner.flush()
         if let failure = runner.lastFailure { throw failure }
         return permission.take()

@@ -34,11 +34,12 @@ package enum Files {
             guard name != ".", name != ".." else { continue }
             let type = Int(entry.pointee.d_type)
             // Some network file systems do not say what an entry is.
-            let stamp = type == DT_UNKNOWN ? FileMetadata(Path.join(path, name)) : nil
+            let metadata = type == DT_UNKNOWN ? FileMetadata(Path.join(path, name)) : nil
             entries.append(
                 Entry(
-                    name: name, isDirectory: stamp?.isDirectory ?? (type == DT_DIR),
-                    isFile: stamp?.isFile ?? (type == DT_REG), inode: UInt64(entry.pointee.d_ino)))
+                    name: name, isDirectory: metadata?.isDirectory ?? (type == DT_DIR),
+                    isFile: metadata?.isFile ?? (type == DT_REG), inode: UInt64(entry.pointee.d_ino)
+                ))
         }
         guard errno == 0 else { throw FolderError(cannot: "read \(path)") }
         return (entries, undecodable)
@@ -159,7 +160,7 @@ package enum Files {
 
     /// Writes bytes into a regular file if it is empty.
     package static func fill(_ path: String, with bytes: [UInt8]) throws(FolderError) {
-        guard let stamp = FileMetadata(path), stamp.isFile, stamp.size == 0 else { return }
+        guard let metadata = FileMetadata(path), metadata.isFile, metadata.size == 0 else { return }
         let file = open(path, O_WRONLY | O_NOFOLLOW | O_CLOEXEC)
         guard file >= 0 else { throw FolderError(cannot: "write \(path)") }
         defer { close(file) }

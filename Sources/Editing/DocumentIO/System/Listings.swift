@@ -13,7 +13,7 @@ package final class Listings {
         let names: Set<String>
         let made = ContinuousClock.now
         var expiry: ContinuousClock.Instant
-        var stamps: [String: FileMetadata] = [:]
+        var cachedMetadata: [String: FileMetadata] = [:]
     }
 
     package let mount: Mount
@@ -22,21 +22,21 @@ package final class Listings {
     package init(on mount: Mount) { self.mount = mount }
 
     /// Nil unless the directory lists the file in exactly this spelling.
-    package func stamp(of path: String) -> FileMetadata? {
+    package func metadata(of path: String) -> FileMetadata? {
         guard mount.isOnNetwork else { return FileMetadata(path) }
         let (directory, name) = Path.split(path)
         if directories[directory].map({ !isUsable($0, for: name) }) ?? true { list(directory) }
         guard directories[directory]?.names.contains(name) == true else { return nil }
-        let stamp = directories[directory]?.stamps[name] ?? FileMetadata(path)
-        directories[directory]?.stamps[name] = stamp
-        return stamp
+        let metadata = directories[directory]?.cachedMetadata[name] ?? FileMetadata(path)
+        directories[directory]?.cachedMetadata[name] = metadata
+        return metadata
     }
 
     /// Has the next look-up list a directory again.
     package func invalidate(_ directory: String) { directories[directory]?.expiry = .now }
 
     private func isUsable(_ listing: Listing, for name: String) -> Bool {
-        let isKnown = listing.stamps[name] != nil || !listing.names.contains(name)
+        let isKnown = listing.cachedMetadata[name] != nil || !listing.names.contains(name)
         return .now < listing.expiry && (isKnown || .now < listing.made + DocumentLimits.settle)
     }
 

@@ -122,14 +122,14 @@ public struct SyncTool: Hashable, Sendable {
     /// that runs under its own account could not read a replacement.
     private func editRules(_ edit: (inout [ArraySlice<UInt8>]) -> Void) throws(FolderError) {
         guard let file = rulesFile.map(Path.resolved) else { return }
-        let stamp = FileMetadata(file)
+        let metadata = FileMetadata(file)
         let lineBreak = UInt8(ascii: "\n")
-        let old: [UInt8] = stamp == nil ? [] : try Files.read(file, limit: .max)
+        let old: [UInt8] = metadata == nil ? [] : try Files.read(file, limit: .max)
         var lines = old.split(separator: lineBreak, omittingEmptySubsequences: false)
         if lines.last?.isEmpty == true { lines.removeLast() }
         edit(&lines)
         let new: [UInt8] = lines.flatMap { $0 + [lineBreak] }
-        guard stamp != nil else {
+        guard metadata != nil else {
             try Files.makeDirectory(Path.split(file).directory)
             return try Files.replace(file, with: new, mode: 0o666)
         }

@@ -44,7 +44,7 @@ package struct ConflictStore: Sendable {
     }
 
     /// Changes whenever a conflict does.
-    package var stamp: FileMetadata? { FileMetadata(directory) }
+    package var metadata: FileMetadata? { FileMetadata(directory) }
 
     package func conflict(of article: String) -> OpenConflict? {
         entry(article.shortHash)?.conflict

@@ -80,7 +80,7 @@ public struct VersionStore: Sendable {
         }
         let path = paths.first { FileMetadata($0) == nil } ?? document
         let mode =
-            Listings(on: Mount(of: document)).stamp(of: document).map { $0.mode & 0o666 | 0o600 }
+            Listings(on: Mount(of: document)).metadata(of: document).map { $0.mode & 0o666 | 0o600 }
             ?? 0o666
         try Files.create(path, mode: mode) { file throws(FolderError) in
             let (digest, isCopied) = try Self.hash(version.path, isIdle: nil, copyingTo: file)
@@ -299,11 +299,11 @@ public struct VersionStore: Sendable {
             let path = Path.join(directory, name)
             guard parts.count == 3 || parts.count == 4, let time = Int64(parts[0]),
                 let reason = VersionReason(rawValue: String(parts[1])),
-                let stamp = FileMetadata(path)
+                let metadata = FileMetadata(path)
             else { return nil }
             return Version(
                 revision: String(parts[2].prefix(DocumentLimits.revisionDigits)),
-                at: Timestamp(milliseconds: time), reason: reason, bytes: stamp.size,
+                at: Timestamp(milliseconds: time), reason: reason, bytes: metadata.size,
                 digest: String(parts[2]), path: path, isFree: parts.count == 4)
         }.sorted { $0.at < $1.at }
     }

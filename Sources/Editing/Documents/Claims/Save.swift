@@ -48,7 +48,7 @@ extension TrackedFile {
     ) {
         let save = Save(
             revision: revision, base: claim.save?.base ?? reportedBase(base), claim: claimID,
-            bytes: revision == nil ? stamp?.size : nil,
+            bytes: revision == nil ? metadata?.size : nil,
             time: Timestamp(since1970: now.wall).milliseconds, isByProgram: isByProgram,
             isKept: isKept)
         history.restart = nil

@@ -16,9 +16,9 @@ struct ListedCopy: Codable, Hashable, Sendable {
     private var modified: Duration?
     private let taken: Duration
 
-    init(_ stamp: FileMetadata?, at time: ClockReading) {
-        size = stamp?.size
-        modified = stamp?.modified
+    init(_ metadata: FileMetadata?, at time: ClockReading) {
+        size = metadata?.size
+        modified = metadata?.modified
         taken = time.wall
     }
 
@@ -39,7 +39,7 @@ struct ListedCopy: Codable, Hashable, Sendable {
 extension TrackedFile {
     /// The base that a program's text would have if the program loaded the file now.
     var currentBase: Base {
-        Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(stamp, at: now))
+        Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(metadata, at: now))
     }
 
     /// Returns the recorded merge whose result has this revision, if there is one.

@@ -42,7 +42,7 @@ package struct FileMetadata: Hashable, Sendable {
 /// What can be learned about a file without opening it.
 package struct FileStatus: Sendable {
     /// The file's metadata; nil if the file does not exist.
-    package var stamp: FileMetadata?
+    package var metadata: FileMetadata?
     /// What the kernel has reported since the last scan.
     package var activity = FileActivity()
     /// Whether inotify reports all local changes and no remote ones, as on a network share.
@@ -60,7 +60,7 @@ package struct FileStatus: Sendable {
     /// no marker, so that no save was recorded.
     package var mayHaveUnseenSave = false
 
-    package init(_ stamp: FileMetadata?) { self.stamp = stamp }
+    package init(_ metadata: FileMetadata?) { self.metadata = metadata }
 }
 
 /// What the kernel has reported about a file.
@@ -98,7 +98,7 @@ package struct FileContent: Hashable, Sendable {
     /// The SHA-256 hash of the file's content.
     package let digest: String
     /// The file's metadata just after the read.
-    package var stamp: FileMetadata?
+    package var metadata: FileMetadata?
     /// Why the content could not be copied to be kept as a version; nil if there was no such error.
     package var problem: String?
     /// The hash of the text, if needed for comparison with a buffer.

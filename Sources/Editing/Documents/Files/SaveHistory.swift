@@ -39,21 +39,22 @@ extension TrackedFile {
     /// A guest's save that this copy may lack. A guest's saves have no revision, so the copy counts
     /// as old if it has not changed since she claimed the article.
     private var missingGuestSave: Revision? {
-        guard let save = revisions?.guestSave, revision != nil, let stamp,
-            stamp.modified < save.since.since1970 - DocumentLimits.fileClockLag,
-            stamp.changed < save.at.since1970,
+        guard let save = revisions?.guestSave, revision != nil, let metadata,
+            metadata.modified < save.since.since1970 - DocumentLimits.fileClockLag,
+            metadata.changed < save.at.since1970,
             now.wall - save.at.since1970 < DocumentLimits.guestSave
         else { return nil }
         return Revision(revision: "", by: save.by, at: save.at)
     }
 
-    private var isCheckout: Bool { history.records?.checkout == stamp }
+    private var isCheckout: Bool { history.records?.checkout == metadata }
 
     private var saveThatMayArrive: Revision? {
-        guard let revision, let stamp, history.arrived != lastSave?.revision else {
+        guard let revision, let metadata, history.arrived != lastSave?.revision else {
             return nil
         }
-        return revisions?.missingSave(from: revision, stamp, isCheckout: isCheckout, now: now.wall)
+        return revisions?.missingSave(
+            from: revision, metadata, isCheckout: isCheckout, now: now.wall)
     }
 
     /// Fetches the recorded saves from the daemon, unless the cached result is still current.
@@ -83,7 +84,7 @@ extension TrackedFile {
         // Detect an earlier text restored on purpose. The file must be unchanged since it was read,
         // because the last save may have arrived in the meantime.
         if let revision, revision != last.revision, revisions.known.contains(revision),
-            signs?.stamp == stamp, conflicts.isEmpty, !isCheckout,
+            status?.metadata == metadata, conflicts.isEmpty, !isCheckout,
             saveThatMayArrive == nil
         {
             history.restart = (revision, last.revision)
@@ -102,25 +103,25 @@ extension RevisionList {
     /// The colleague's save that a copy lacks; nil if the copy is current, or was changed outside
     /// Byline after that save.
     func missingSave(
-        from revision: String, _ stamp: FileMetadata, isCheckout: Bool = false, now: Duration
+        from revision: String, _ metadata: FileMetadata, isCheckout: Bool = false, now: Duration
     ) -> Revision? {
         guard let last, last.revision != revision, !last.by.isSelf, last.isOfFile,
             now - last.at.since1970 < DocumentLimits.staleness
         else { return nil }
         // Allow for the delay between writing a file and recording the save.
         let saved = last.at.since1970 - DocumentLimits.settle
-        guard stamp.changed >= saved else { return last }
+        guard metadata.changed >= saved else { return last }
         guard known.contains(revision) else { return nil }
         // An old modification time suggests a delayed sync, because sync tools preserve that time.
         // Git and cp set the current time.
-        let hasOldTime = stamp.modified < saved
+        let hasOldTime = metadata.modified < saved
         let isNeverSaved = saves?.contains { $0.revision == revision } == false
         if isNeverSaved, !isCheckout {
             // Nobody has saved this text, so it may be a template.
-            let cameSoonAfterSave = stamp.changed - saved < DocumentLimits.lateSync
+            let cameSoonAfterSave = metadata.changed - saved < DocumentLimits.lateSync
             return hasOldTime && cameSoonAfterSave ? last : nil
         }
-        let cameRecently = now - stamp.changed < DocumentLimits.lateSync
+        let cameRecently = now - metadata.changed < DocumentLimits.lateSync
         return hasOldTime || cameRecently ? last : nil
     }
 }

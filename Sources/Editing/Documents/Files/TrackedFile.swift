@@ -16,9 +16,9 @@ struct TrackedFile: Sendable {
     var history = SaveHistory()
 
     /// The file's metadata and markers at the last scan; nil while the folder is unavailable.
-    private(set) var signs: FileStatus?
+    private(set) var status: FileStatus?
     /// The file's metadata after the last processed change; nil if the file did not exist.
-    private(set) var stamp: FileMetadata?
+    private(set) var metadata: FileMetadata?
     /// The result of the last read; nil if the file is missing, unreadable, or must not be opened.
     private(set) var content: FileContent?
     /// When a change of the file was last detected.
@@ -51,7 +51,7 @@ struct TrackedFile: Sendable {
             articleView = scan.articleView
             pause = DocumentLimits.idlePause
             if scan.hasNews { history.isCurrent = false }
-            signs = scan.file
+            status = scan.file
             return updateClaimFromLock()
         case .session(let event): return handleSessionEvent(event)
         case .chose(let choice): handleChoice(choice)
@@ -75,14 +75,14 @@ struct TrackedFile: Sendable {
     mutating func advanceClock(to time: ClockReading) { now = time }
 
     /// Takes the status that comes with a program's event, between two scans.
-    mutating func update(_ signs: FileStatus?) { self.signs = signs }
+    mutating func update(_ status: FileStatus?) { self.status = status }
 
     /// Takes the lock from the daemon's answer to a claim, before its event arrives.
     mutating func update(_ lock: Lock) { articleView.lock = lock }
 
     /// Sets the state against which the next change of the file is detected.
-    mutating func setKnown(_ stamp: FileMetadata?, content: FileContent?) {
-        self.stamp = stamp
+    mutating func setKnown(_ metadata: FileMetadata?, content: FileContent?) {
+        self.metadata = metadata
         self.content = content
     }
 
@@ -98,8 +98,8 @@ struct TrackedFile: Sendable {
     /// The revision of the file as it was last read.
     var revision: String? { content?.revision }
     /// The marker of a program that has the file open without using Byline, if there is one.
-    var openOutside: FolderReport.OpenOutside? { signs?.outside }
-    var conflictFiles: [ConflictFile] { signs?.conflictFiles ?? [] }
+    var openOutside: FolderReport.OpenOutside? { status?.outside }
+    var conflictFiles: [ConflictFile] { status?.conflictFiles ?? [] }
     var isSafeToRead: Bool { setup.access == .always }
 
     var lock: Lock? { articleView.lock }
@@ -120,11 +120,11 @@ struct TrackedFile: Sendable {
     func age(of moment: Duration) -> Duration { now.monotonic - moment }
 
     mutating func readIfChanged() -> Progress {
-        guard let signs, signs.stamp != stamp else { return .done }
-        stamp = signs.stamp
+        guard let status, status.metadata != metadata else { return .done }
+        metadata = status.metadata
         content = nil
         written = now.monotonic
-        guard signs.stamp != nil, isSafeToRead else { return .done }
+        guard status.metadata != nil, isSafeToRead else { return .done }
         return ask(.content, .read(isIdle: false))
     }
 

@@ -48,8 +48,8 @@ struct FollowedFile: Sendable {
     var lastUse: Duration
     /// The start of the last tenure for which a claim by hand was checked.
     var checkedTenure: Timestamp?
-    /// The file's stamp when it was last hashed.
-    private(set) var stamp: FileMetadata?
+    /// The file's metadata when it was last hashed.
+    private(set) var metadata: FileMetadata?
     private var current: FollowedText?
     /// The texts that a window here may show: the first, and then the latest.
     private var bases: [FollowedText] = []
@@ -114,12 +114,12 @@ struct FollowedFile: Sendable {
     }
 
     /// Makes the next look read the file, even if it is unchanged.
-    mutating func forgetStamp() { stamp = nil }
+    mutating func forgetMetadata() { metadata = nil }
 
     mutating func see(_ new: MarkerlessSaves.Reading, at now: ClockReading) {
         defer { markUnchanged() }
         let revision = new.content.revision
-        stamp = new.content.stamp
+        metadata = new.content.metadata
         hasDroppedPhrases = false
         for index in bases.indices where bases[index].revision == revision {
             bases[index].phrases = new.phrases
@@ -131,7 +131,7 @@ struct FollowedFile: Sendable {
         if run?.lastRevision != revision { run = nil }
         let isFromElsewhere = current != nil && pendingWrite == nil
         current = FollowedText(
-            revision: revision, size: stamp?.size ?? 0,
+            revision: revision, size: metadata?.size ?? 0,
             arrived: isFromElsewhere ? Timestamp(since1970: now.wall) : nil, phrases: new.phrases)
         if mayBeRead || !isFromElsewhere { knownRevision = revision }
         if pendingWrite == .save { bases = [] }

@@ -30,8 +30,8 @@ struct LocalWrite: Sendable {
     private(set) var isOpen = false
     /// The text from another machine that the file had when the first change came.
     private(set) var replaced: ArrivedText?
-    /// The file's stamp after the last event; nil until it has been looked up.
-    var stamp: FileMetadata?
+    /// The file's metadata after the last event; nil until it has been looked up.
+    var metadata: FileMetadata?
     var isInBulkChange = false
     /// Whether a lock or a marker explains it, so that the document's watcher judges it.
     var isExplained = false
@@ -47,7 +47,7 @@ struct LocalWrite: Sendable {
     /// - Parameter file: the document, if it is followed.
     mutating func add(_ event: FileEvent, of file: FollowedFile?, at now: Duration) {
         last = now
-        stamp = nil
+        metadata = nil
         if kind == .none {
             began = now
             replaced = file?.arrival

@@ -34,7 +34,7 @@ struct LocalWrites: Sendable {
 
     /// Forgets the writes whose result has not been seen, because a later event may be missing.
     mutating func dropUnconfirmed() {
-        writes = writes.filter { $0.value.stamp != nil && !$0.value.isOpen }
+        writes = writes.filter { $0.value.metadata != nil && !$0.value.isOpen }
     }
 
     /// Marks the writes that have just begun together with too many others of their kind.

@@ -37,16 +37,16 @@ package struct MarkerlessSaves: Sendable {
     }
 
     package struct Status: Sendable {
-        package var stamp: FileMetadata?
+        package var metadata: FileMetadata?
         /// Whether a lock or a marker explains a write, which the document's watcher then judges.
         package var isExplained = false
         /// Whether the kernel reports the reads of the file.
         package var seesReads = true
 
-        package init(_ stamp: FileMetadata?) { self.stamp = stamp }
+        package init(_ metadata: FileMetadata?) { self.metadata = metadata }
     }
 
-    /// A file's content, and its words if it has any.
+    /// The result of reading a file: its content and, for a text document, its phrases.
     package struct Reading: Sendable {
         package var content: FileContent
         package let phrases: Phrases?
@@ -125,8 +125,8 @@ package struct MarkerlessSaves: Sendable {
             claims[path] = lock
             due.insert(path)
         case .pass: return pass()
-        case .found(let path, let signs):
-            return writes[path] == nil ? compare(path, signs) : judgeWrite(of: path, signs)
+        case .found(let path, let status):
+            return writes[path] == nil ? compare(path, status) : judgeWrite(of: path, status)
         case .hashed(let path, let reading):
             if let reading { files[path]?.see(reading, at: time) } else { files[path] = nil }
             files.limitPhrases()
@@ -152,7 +152,7 @@ package struct MarkerlessSaves: Sendable {
     private mutating func recordRead(of path: String, at time: Duration) {
         guard let file = files.followRead(of: path, at: now.monotonic) else { return }
         markRead(path)
-        if file.hasDroppedPhrases, !isInBurst { files[path]?.forgetStamp() }
+        if file.hasDroppedPhrases, !isInBurst { files[path]?.forgetMetadata() }
         let mayBeIndexer = arrivals[path].map { time - $0 < DocumentLimits.indexing } ?? false
         guard !mayBeIndexer, provisionalBases[path] == nil else { return }
         provisionalBases[path] = isPolled ? time : time + DocumentLimits.readBeforeDownload
@@ -194,7 +194,7 @@ package struct MarkerlessSaves: Sendable {
         for (path, write) in writes.sorted {
             if write.isIgnored {
                 if write.isOver(at: time) { ignore(write, of: path) }
-            } else if write.stamp == nil || write.isOver(at: time) {
+            } else if write.metadata == nil || write.isOver(at: time) {
                 due.insert(path)
             }
         }
@@ -213,7 +213,7 @@ package struct MarkerlessSaves: Sendable {
     private mutating func closeReads() {
         for path in exchange(&reads, with: []).sorted() {
             guard let file = files[path] else { continue }
-            if isPolled || file.stamp == nil { due.insert(path) }
+            if isPolled || file.metadata == nil { due.insert(path) }
             if !due.contains(path), writes[path] == nil { files[path]?.closeReads() }
         }
     }
@@ -236,17 +236,17 @@ package struct MarkerlessSaves: Sendable {
         markWritten(path, by: write.isExplained && write.kind == .save ? .save : .other)
     }
 
-    private mutating func judgeWrite(of path: String, _ signs: Status) -> [Effect] {
+    private mutating func judgeWrite(of path: String, _ status: Status) -> [Effect] {
         guard var write = writes[path], !write.isIgnored else { return [] }
-        if write.stamp == nil {
-            write.stamp = signs.stamp
-            write.isExplained = signs.isExplained
+        if write.metadata == nil {
+            write.metadata = status.metadata
+            write.isExplained = status.isExplained
             writes[path] = write
         }
         guard write.isOver(at: now.monotonic) else { return [] }
         // On a share, a colleague may have saved since.
-        guard let stamp = signs.stamp, stamp.hasSizeAndTime(of: write.stamp),
-            maySave(write, to: path, size: stamp.size)
+        guard let metadata = status.metadata, metadata.hasSizeAndTime(of: write.metadata),
+            maySave(write, to: path, size: metadata.size)
         else {
             ignore(write, of: path)
             return []
@@ -254,7 +254,7 @@ package struct MarkerlessSaves: Sendable {
         // People replace an export without opening it.
         let isComparedByReads = write.replaced?.isUnread ?? false && !FileName.isExport(path)
         let prefix = isComparedByReads ? write.replaced?.text.size : nil
-        if !signs.seesReads { writes[path]?.forgetReplacedText() }
+        if !status.seesReads { writes[path]?.forgetReplacedText() }
         return [.capture(path, prefix: prefix, needsWords: write.kind == .newFile)]
     }
 
@@ -286,13 +286,13 @@ package struct MarkerlessSaves: Sendable {
 
     // MARK: Texts from elsewhere
 
-    private mutating func compare(_ path: String, _ signs: Status) -> [Effect] {
-        guard let file = files[path], let stamp = signs.stamp else {
+    private mutating func compare(_ path: String, _ status: Status) -> [Effect] {
+        guard let file = files[path], let metadata = status.metadata else {
             files[path] = nil
             return finishLook(at: path)
         }
-        if !signs.seesReads { files[path]?.markRead() }
-        guard stamp == file.stamp else { return [.hash(path)] }
+        if !status.seesReads { files[path]?.markRead() }
+        guard metadata == file.metadata else { return [.hash(path)] }
         files[path]?.markUnchanged()
         return finishLook(at: path)
     }

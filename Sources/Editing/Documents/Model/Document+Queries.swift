@@ -9,7 +9,7 @@ extension Document {
     package var pause: Duration { file.pause }
     /// The revision of the file as it was last read.
     package var revision: String? { file.revision }
-    package var hasFolder: Bool { file.signs != nil }
+    package var hasFolder: Bool { file.status != nil }
     /// The base that a program's text would have if the program loaded the file now.
     package var currentBase: Base { file.currentBase }
     /// A colleague's save that has not reached this copy of the file.

@@ -104,9 +104,9 @@ package struct Records: Sendable {
     /// The latest of the colleagues' revisions that has arrived on this machine, as any Byline
     /// process has recorded it.
     package let arrived: String?
-    /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
+    /// The file's metadata, if git has checked it out since a colleague's save that is missing.
     package var checkout: FileMetadata?
-    /// The file's stamp, if git has checked it out over this editor's last, uncommitted save.
+    /// The file's metadata, if git has checked it out over this editor's last, uncommitted save.
     package var revert: FileMetadata?
     /// The article's recent merges, on this machine or another.
     package var merges: [Merge] = []

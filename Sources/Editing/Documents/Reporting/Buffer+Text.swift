@@ -26,7 +26,7 @@ extension Buffer {
 
     /// The hash of the file's text; nil if it cannot be compared with a buffer's.
     private var textOnDisk: TextID? {
-        guard file.stamp != nil else { return .empty }
+        guard file.metadata != nil else { return .empty }
         guard let content = file.content, content.isComparable else { return nil }
         return content.text
     }
@@ -80,7 +80,7 @@ extension Buffer {
         }
     }
 
-    mutating func followListing() { base.listed?.follow(file.stamp, at: file.now) }
+    mutating func followListing() { base.listed?.follow(file.metadata, at: file.now) }
 
     /// Makes the file the buffer's base, because both have the same text, as after a reload.
     private mutating func adoptFile() {

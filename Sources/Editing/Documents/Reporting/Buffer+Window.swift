@@ -7,7 +7,7 @@ extension Buffer {
     /// Whether the window must reload, to show a newer text or to switch between read-only and
     /// editable.
     var shouldReload: Bool {
-        guard let window, !isDirty, file.stamp != nil, !window.isSaving else {
+        guard let window, !isDirty, file.metadata != nil, !window.isSaving else {
             return false
         }
         if case .opening = window.mode { return false }
@@ -61,7 +61,7 @@ extension Buffer {
                 return .laterViewer
             }
         }
-        guard let signs = file.signs, signs.hasWindowMarker else { return nil }
+        guard let status = file.status, status.hasWindowMarker else { return nil }
         return window.mode == .editable || window.ignoresWarnings ? nil : .marker
     }
 
@@ -123,7 +123,7 @@ extension Buffer {
     }
 
     mutating func recordSave(of window: inout Window, from savedBase: String?) {
-        guard file.stamp != nil else { return }
+        guard file.metadata != nil else { return }
         // A stale save is possible if the program did not ask for permission, or did not wait.
         if let replaced = file.othersSave(of: endangered.take()), savedBase != nil,
             replaced.revision != savedBase

@@ -52,7 +52,7 @@ package struct Buffer: DocumentRole {
 
     /// Whether the file has changed since the buffer was loaded or saved.
     var isBehindFile: Bool {
-        if let listed = base.listed { return listed.isReplaced(by: file.stamp) }
+        if let listed = base.listed { return listed.isReplaced(by: file.metadata) }
         guard let revision else { return false }
         return revision != base.revision
     }
@@ -74,8 +74,8 @@ package struct Buffer: DocumentRole {
     // MARK: Observations
 
     mutating func apply(_ observation: Observation) {
-        if case .buffer(let event, let new, let signs) = observation {
-            file.update(signs)
+        if case .buffer(let event, let new, let status) = observation {
+            file.update(status)
             text = new
             due = event
         }

@@ -44,8 +44,8 @@ struct Writer: DocumentRole {
 
     mutating func apply(_ observation: Observation) {
         switch observation {
-        case .writer(let event, let signs):
-            file.update(signs)
+        case .writer(let event, let status):
+            file.update(status)
             file.invalidateHistory()
             due = event
             hasRead = false
@@ -93,20 +93,20 @@ struct Writer: DocumentRole {
 
     private mutating func read(for event: WriterEvent) -> Progress {
         guard !exchange(&hasRead, with: true) else { return .done }
-        file.setKnown(file.signs?.stamp, content: nil)
+        file.setKnown(file.status?.metadata, content: nil)
         let isIdle =
             switch event {
             case .claimed, .asksToWrite, .hookAsks, .inherits: false
             case .saved(let isIdle), .commandStarts(let isIdle), .commandEnded(let isIdle): isIdle
             }
-        guard file.stamp != nil else { return .done }
+        guard file.metadata != nil else { return .done }
         let isSafeNow = isIdle && file.setup.access == .whenIdle
         guard file.isSafeToRead || isSafeNow else { return .done }
         return file.ask(.content, .read(isIdle: isIdle))
     }
 
     private mutating func takeCopy() {
-        copy = Base(revision: revision, listed: ListedCopy(file.stamp, at: now))
+        copy = Base(revision: revision, listed: ListedCopy(file.metadata, at: now))
     }
 
     private var writeRefusal: Permission? {
@@ -115,9 +115,9 @@ struct Writer: DocumentRole {
 
     private mutating func permission(after check: CheckOutcome) -> Permission {
         guard check == .current else { return .unconfirmed(check) }
-        guard file.revisions != nil, file.signs != nil else { return .unconfirmed(.unverified) }
+        guard file.revisions != nil, file.status != nil else { return .unconfirmed(.unverified) }
         if let writeRefusal { return writeRefusal }
-        copy?.listed?.follow(file.stamp, at: file.now)
+        copy?.listed?.follow(file.metadata, at: file.now)
         guard let copy else { return .changed }
         let isUnchanged = file.isSafeToRead ? copy.revision == revision : isStillListed(copy)
         return isUnchanged ? .granted : .changed
@@ -126,7 +126,7 @@ struct Writer: DocumentRole {
     /// Whether the file still has the size and time that it had when the writer read it.
     private func isStillListed(_ copy: Base) -> Bool {
         guard let listed = copy.listed else { return false }
-        return !listed.isReplaced(by: file.stamp)
+        return !listed.isReplaced(by: file.metadata)
     }
 
     /// Records the save that the command of `byline edit` has made. The watcher may not see it in

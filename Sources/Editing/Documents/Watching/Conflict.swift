@@ -50,8 +50,8 @@ package struct Conflict: Hashable, Sendable {
 extension WatcherRole {
     /// Tells the editor of each conflict that involves this editor's text or an open file.
     mutating func reportConflicts() -> Progress {
-        guard let signs = file.signs else { return .done }
-        let files = signs.conflictFiles
+        guard let status = file.status else { return .done }
+        let files = status.conflictFiles
         alerts.forgetConflictFiles(except: files.map(\.name))
         guard !files.isEmpty else {
             writes.replaceConflicts(with: [])
@@ -61,14 +61,14 @@ extension WatcherRole {
         guard file.lookUp() == .done else { return .waiting }
         let competing = files.filter { other in
             let otherRevision = other.revision ?? ""
-            return file.stamp != nil && otherRevision != revision
+            return file.metadata != nil && otherRevision != revision
         }
-        let earlier = writes.replaceConflicts(with: competing.map { conflict(with: $0, signs) })
+        let earlier = writes.replaceConflicts(with: competing.map { conflict(with: $0, status) })
         for conflict in writes.conflicts where !earlier.contains(conflict) {
             file.emit(.storeConflict(conflict.texts))
         }
-        for conflict in writes.conflicts where concernsEditor(conflict, signs) {
-            let isMerged = signs.mergedRevisions.contains(conflict.file.revision ?? "")
+        for conflict in writes.conflicts where concernsEditor(conflict, status) {
+            let isMerged = status.mergedRevisions.contains(conflict.file.revision ?? "")
             if !isMerged, alerts.markReported(.conflictFile(conflict.file.name)) {
                 file.alert(.conflict(conflict))
             }
@@ -76,30 +76,30 @@ extension WatcherRole {
         return .done
     }
 
-    private func concernsEditor(_ conflict: Conflict, _ signs: FileStatus) -> Bool {
+    private func concernsEditor(_ conflict: Conflict, _ status: FileStatus) -> Bool {
         let authors = [conflict.displaced, conflict.current]
-        let mayBeAuthor = authors.contains(.unknown) && signs.mayHaveUnseenSave
+        let mayBeAuthor = authors.contains(.unknown) && status.mayHaveUnseenSave
         return authors.contains(.thisEditor) || mayBeAuthor || !own.programs.isEmpty
     }
 
-    private func conflict(with other: ConflictFile, _ signs: FileStatus) -> Conflict {
-        let displaced = author(of: other.revision, signs)
-        let current = author(of: revision, signs)
+    private func conflict(with other: ConflictFile, _ status: FileStatus) -> Conflict {
+        let displaced = author(of: other.revision, status)
+        let current = author(of: revision, status)
         var texts = [revision, other.revision].map {
             ConflictText($0, among: file.recordedSaves)
         }
         texts[0].author = current.stored
         texts[0].isBesideFile = true
-        texts[0].at = file.stamp.map { Timestamp(since1970: $0.modified) }
+        texts[0].at = file.metadata.map { Timestamp(since1970: $0.modified) }
         texts[1].author = displaced.stored
         texts[1].at = other.modified
         texts[1].file = other.name
         return Conflict(file: other, displaced: displaced, current: current, texts: texts)
     }
 
-    private func author(of revision: String?, _ signs: FileStatus) -> Conflict.Author {
+    private func author(of revision: String?, _ status: FileStatus) -> Conflict.Author {
         guard let revision else { return .unknown }
-        if signs.ownRevisions.contains(revision) { return .thisEditor }
+        if status.ownRevisions.contains(revision) { return .thisEditor }
         guard let save = file.recordedSaves.first(where: { $0.revision == revision }) else {
             return .unknown
         }

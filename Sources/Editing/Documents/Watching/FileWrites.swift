@@ -3,7 +3,7 @@ internal import BylineClient
 /// The watcher's record of the file's writes, renames and sync conflicts.
 struct FileWrites: Sendable {
     /// The file's metadata when watching began; nil once that content is known to be a Save As.
-    private(set) var firstStamp: FileMetadata?
+    private(set) var firstMetadata: FileMetadata?
     private(set) var change: PendingChange?
     /// The inotify events for the file since its last change was classified.
     private(set) var activity = FileActivity()
@@ -12,22 +12,22 @@ struct FileWrites: Sendable {
     private(set) var lastTouched = Duration.zero
     /// Whether this editor made the last save. Used only where the file cannot be read.
     private(set) var isOwnText = false
-    /// The article id to which the holder has renamed the file, and the file's stamp at that time.
-    private var movedTo: (article: String, stamp: FileMetadata?)?
+    /// The article id to which the holder has renamed the file, and the file's metadata then.
+    private var movedTo: (article: String, metadata: FileMetadata?)?
     private(set) var conflicts: [Conflict] = []
 
-    mutating func begin(with stamp: FileMetadata?, at now: Duration) {
-        firstStamp = stamp
+    mutating func begin(with metadata: FileMetadata?, at now: Duration) {
+        firstMetadata = metadata
         lastTouched = now
         activity = FileActivity()
     }
 
-    /// Resets ``firstStamp`` to a text that arrived while no program had the file open.
-    mutating func restart(with stamp: FileMetadata?) { firstStamp = stamp }
+    /// Resets ``firstMetadata`` to a text that arrived while no program had the file open.
+    mutating func restart(with metadata: FileMetadata?) { firstMetadata = metadata }
 
     /// Treats the text found at the first scan as a local write, as after Save As.
     mutating func judgeFirstText() {
-        firstStamp = nil
+        firstMetadata = nil
         activity = .written
     }
 
@@ -46,12 +46,12 @@ struct FileWrites: Sendable {
 
     mutating func markText(isOwn: Bool) { isOwnText = isOwn }
 
-    mutating func rememberMove(to article: String, _ stamp: FileMetadata?) {
-        movedTo = (article, stamp)
+    mutating func rememberMove(to article: String, _ metadata: FileMetadata?) {
+        movedTo = (article, metadata)
     }
 
     @discardableResult
-    mutating func takeMove() -> (article: String, stamp: FileMetadata?)? { movedTo.take() }
+    mutating func takeMove() -> (article: String, metadata: FileMetadata?)? { movedTo.take() }
 
     /// Replaces the list of conflicts, and returns the previous list.
     @discardableResult
@@ -93,7 +93,7 @@ struct PendingChange: Sendable {
     /// The answer to ``Effect/askGit``.
     enum GitAnswer { case unasked, checkout, noCheckout }
 
-    let stamp: FileMetadata?
+    let metadata: FileMetadata?
     /// When the file's metadata last changed.
     let at: Duration
     /// The article's lock when the change was first seen. It is stored because the lock may end

@@ -13,8 +13,8 @@ package struct MarkedProgram: Hashable, Sendable {
         case lost
     }
 
-    package var id: Int { signs.id }
-    private(set) var signs: ProgramStatus
+    package var id: Int { status.id }
+    private(set) var status: ProgramStatus
     /// The revision that the program's text was made from; nil until the file has been read.
     private(set) var base: String?
     private var storedBase: String?
@@ -22,7 +22,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private var hasLoadedChange = false
     /// For an unreadable file: whether another machine has written it since the program loaded it.
     private(set) var hasMissedWrite = false
-    /// The file's stamp when the editor was last warned that the program's text is outdated.
+    /// The file's metadata when the editor was last warned that the program's text is outdated.
     private(set) var announcedFile: FileMetadata?
     /// Whether the watcher has already reacted to this program opening the file, by requesting a
     /// claim and scheduling the checks for warnings.
@@ -55,27 +55,27 @@ package struct MarkedProgram: Hashable, Sendable {
     private var olderOutput: Int64?
     private var newerOutput: Int64?
 
-    init(_ signs: ProgramStatus, at now: Duration) {
-        self.signs = signs
+    init(_ status: ProgramStatus, at now: Duration) {
+        self.status = status
         lastSeenOpen = now
-        isSavingAs = signs.hasWritten
-        olderOutput = signs.bytesWritten
-        newerOutput = signs.bytesWritten
-        if signs.wasSaving { markerChanged = now }
-        if case .own(let isDirty, _) = signs.marker { self.isDirty = isDirty }
-        if case .replaced(let revision) = signs.marker { base = revision }
+        isSavingAs = status.hasWritten
+        olderOutput = status.bytesWritten
+        newerOutput = status.bytesWritten
+        if status.wasSaving { markerChanged = now }
+        if case .own(let isDirty, _) = status.marker { self.isDirty = isDirty }
+        if case .replaced(let revision) = status.marker { base = revision }
         if rules.process == .opensMarker { markerFate = fateOfMarker }
     }
 
-    var program: EditorProgram { signs.program }
+    var program: EditorProgram { status.program }
     var rules: EditorProgram.Rules { program.rules }
     /// Whether the document is closed or about to be: LibreOffice deletes its marker first.
     var isClosing: Bool {
         if closed != nil { return true }
-        return rules.opensDocument && signs.marker == nil
+        return rules.opensDocument && status.marker == nil
     }
-    var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
-    var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
+    var isBlocked: Bool { if case .replaced = status.marker { true } else { false } }
+    var hasOwnMarker: Bool { if case .own = status.marker { true } else { false } }
     /// Whether it is not known yet if the editor has reloaded the file before her latest change.
     var mayHaveReverted: Bool { markerReturned != nil }
     private var isMarkerLost: Bool { markerFate == .lost }
@@ -83,14 +83,14 @@ package struct MarkedProgram: Hashable, Sendable {
     /// The state of unsaved changes to report to colleagues.
     func changes(at now: Duration) -> ChangeState {
         // Report a clean close at once: the machine may shut down before the lock is released.
-        if let closed, !hasCrashed, signs.marker == nil, now - closed > DocumentLimits.busyPause {
+        if let closed, !hasCrashed, status.marker == nil, now - closed > DocumentLimits.busyPause {
             return .unchanged
         }
         let isUnknown =
             switch rules.changes {
             case .hidden: true
-            case .flag: !signs.readsMarker
-            case .stickyFlag: !signs.readsMarker || hasSaved
+            case .flag: !status.readsMarker
+            case .stickyFlag: !status.readsMarker || hasSaved
             case .presence: false
             }
         if isUnknown { return .possiblyUnsaved }
@@ -103,26 +103,26 @@ package struct MarkedProgram: Hashable, Sendable {
     func hasEnded(at now: Duration) -> Bool {
         guard let closed else { return false }
         // The kernel's report of the last write may come a scan after the end of the process.
-        let isCertain = !signs.isRunning && signs.readsMarker
+        let isCertain = !status.isRunning && status.readsMarker
         let patience = isCertain ? DocumentLimits.busyPause : DocumentLimits.flicker
         return now - closed >= patience
     }
 
     mutating func update(_ new: ProgramStatus, at time: ClockReading, quietTime: Duration) {
         let now = time.monotonic
-        if new.markerStamp != signs.markerStamp {
+        if new.markerMetadata != status.markerMetadata {
             wasUsed = true
             switch new.marker {
             case .planted?, .replaced?: break
             case .own?, .other?, nil: markerChanged = now
             }
         }
-        if case .own(_, let old?) = signs.marker, case .own(_, let time?) = new.marker, old != time
+        if case .own(_, let old?) = status.marker, case .own(_, let time?) = new.marker, old != time
         {
             newDocumentTime = time
         }
-        if signs.isWriting || new.isWriting { lastSeenWriting = now }
-        signs = new
+        if status.isWriting || new.isWriting { lastSeenWriting = now }
+        status = new
         if isMarkerLost, hasOwnMarker {
             // The program writes its marker only at a first change, so a marker that returns counts
             // as a new first change.
@@ -148,13 +148,13 @@ package struct MarkedProgram: Hashable, Sendable {
         if hasOwnMarker { return .present }
         switch rules.process {
         case .opensDocument, .none: return .deleted
-        case .opensMarker: return signs.isRunning && signs.hasFileOpen ? .lost : .deleted
+        case .opensMarker: return status.isRunning && status.hasFileOpen ? .lost : .deleted
         case .hasPID: break
         }
-        if signs.tellsLocalChanges, signs.wasMarkerDeleted { return .deletedHere }
-        guard signs.isRunning else { return .deleted }
-        switch (markerFate, signs.marker) {
-        case (.present, nil): return signs.tellsLocalChanges ? .lost : .deleted
+        if status.tellsLocalChanges, status.wasMarkerDeleted { return .deletedHere }
+        guard status.isRunning else { return .deleted }
+        switch (markerFate, status.marker) {
+        case (.present, nil): return status.tellsLocalChanges ? .lost : .deleted
         case (.present, .other?): return .lost
         // The colleague's nano first deletes the marker, and then creates its own.
         case (.deleted, .other?) where rules.changes == .stickyFlag: return .lost
@@ -164,9 +164,9 @@ package struct MarkedProgram: Hashable, Sendable {
 
     private mutating func updateDirtyFlag(at wall: Duration) {
         guard !isMarkerLost else { return }
-        let isCleanWithoutMarker = signs.marker == nil && rules.changes != .stickyFlag
+        let isCleanWithoutMarker = status.marker == nil && rules.changes != .stickyFlag
         guard hasOwnMarker || isCleanWithoutMarker else { return }
-        let isDirtyNow = if case .own(true, _) = signs.marker { true } else { false }
+        let isDirtyNow = if case .own(true, _) = status.marker { true } else { false }
         if !isDirty, isDirtyNow { becameDirty = true }
         if isDirty, !isDirtyNow { becameClean = wall }
         isDirty = isDirtyNow
@@ -184,7 +184,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private mutating func isOpen(at now: Duration, _ quietTime: Duration) -> Bool {
         switch (rules.process, rules.changes) {
         case (.opensDocument, _):
-            if signs.hasFileOpen { lastSeenOpen = now }
+            if status.hasFileOpen { lastSeenOpen = now }
             return now - lastSeenOpen < timeToReopen
         case (_, .presence):
             // Emacs and Kate delete their marker at each save, and give no sign of closing. Assume
@@ -193,16 +193,16 @@ package struct MarkedProgram: Hashable, Sendable {
             if hasChanges { lastSeenOpen = now }
             return hasChanges || now - lastSeenOpen < quietTime
         case (.opensMarker, _):
-            if signs.hasFileOpen { return true }
-            return hasOwnMarker && signs.readsMarker
-        default: return markerFate == .present || isMarkerLost || signs.marker == .planted
+            if status.hasFileOpen { return true }
+            return hasOwnMarker && status.readsMarker
+        default: return markerFate == .present || isMarkerLost || status.marker == .planted
         }
     }
 
     /// How long the document counts as open after the process has closed its file.
     private var timeToReopen: Duration {
         if hasOwnMarker { return DocumentLimits.abandonedMarker }
-        return signs.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
+        return status.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
     }
 
     // MARK: One-time events
@@ -223,16 +223,16 @@ package struct MarkedProgram: Hashable, Sendable {
     /// is used, unless the program seems to have reloaded the file since.
     ///
     /// - Parameters:
-    ///   - stamp: the file's current stamp.
+    ///   - metadata: the file's current metadata.
     ///   - known: the file's state after the last change that the watcher has processed.
-    mutating func findBase(at stamp: FileMetadata?, _ known: TrackedFile) {
+    mutating func findBase(at metadata: FileMetadata?, _ known: TrackedFile) {
         guard base == nil else { return }
-        guard let stamp else { return base = signs.storedBase ?? known.revision }
-        if let stored = signs.storedBase, !seemsToHaveRead(stamp) {
+        guard let metadata else { return base = status.storedBase ?? known.revision }
+        if let stored = status.storedBase, !seemsToHaveRead(metadata) {
             base = stored
         } else {
             base = known.revision
-            hasLoadedChange = stamp != known.stamp && isMarked(after: stamp)
+            hasLoadedChange = metadata != known.metadata && isMarked(after: metadata)
         }
     }
 
@@ -260,7 +260,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// After a scan that found the file unchanged, updates the base if the program has reloaded.
     mutating func detectReload(_ file: FileMetadata?, revision: String?, at now: Duration) {
         olderOutput = newerOutput
-        newerOutput = signs.bytesWritten
+        newerOutput = status.bytesWritten
         hasLoadedChange = false
         isSavingAs = false
         if let file, hasReloaded(file, at: now) {
@@ -274,7 +274,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private func hasReloaded(_ file: FileMetadata, at now: Duration) -> Bool {
         // A reload in Emacs or Kate cannot be detected. Assume one while there are no unsaved
         // changes, because both programs warn before an outdated text is edited.
-        if rules.changes == .presence, signs.marker == nil { return !isMarkerLost }
+        if rules.changes == .presence, status.marker == nil { return !isMarkerLost }
         guard !isMarkerLost else { return false }
         // Grace's Emacs has stolen Ada's marker. It returns when Ada edits a reverted buffer, but
         // also for a moment when she saves her old one.
@@ -288,7 +288,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Whether the program seems to have loaded this state of the file: it wrote its marker later,
     /// and has no unsaved changes that would explain that.
     func seemsToHaveRead(_ file: FileMetadata) -> Bool {
-        if case .own(_, let time?) = signs.marker, rules.saves == .documentTime,
+        if case .own(_, let time?) = status.marker, rules.saves == .documentTime,
             time != file.vimTime
         {
             return false
@@ -297,7 +297,7 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     func isMarked(after file: FileMetadata) -> Bool {
-        guard let marker = signs.markerStamp else { return false }
+        guard let marker = status.markerMetadata else { return false }
         return marker.changed > file.changed
     }
 
@@ -305,7 +305,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// disk after it has moved the old file aside, and again before its marker shows the save.
     func isSaving(_ new: FileMetadata?, over old: FileMetadata?, at now: Duration) -> Bool {
         guard closed == nil else { return false }
-        guard new != nil else { return signs.backup?.hasSizeAndTime(of: old) == true }
+        guard new != nil else { return status.backup?.hasSizeAndTime(of: old) == true }
         guard let lastSeenWriting else { return false }
         return now - lastSeenWriting < DocumentLimits.settle
     }
@@ -324,8 +324,8 @@ package struct MarkedProgram: Hashable, Sendable {
             // Vim writes its swap file after the document, or deletes it on exit. Typing also
             // updates the swap file, but leaves the document's old modification time in it.
             guard isMarked else { return false }
-            if let marker = signs.markerStamp, marker.changed < file.changed { return false }
-            return !isDirty || signs.marker == .own(isDirty: true, documentTime: file.vimTime)
+            if let marker = status.markerMetadata, marker.changed < file.changed { return false }
+            return !isDirty || status.marker == .own(isDirty: true, documentTime: file.vimTime)
         case .output:
             // Judge by bytes written: polling can miss a marker that exists only briefly before a
             // save.
@@ -336,7 +336,8 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Whether the process has recently written enough bytes to have produced this file. Always
     /// true for LibreOffice, which writes them long before the file changes.
     func hasWrittenEnough(for file: FileMetadata) -> Bool {
-        guard rules.saves != .renewedMarker, let olderOutput, let output = signs.bytesWritten else {
+        guard rules.saves != .renewedMarker, let olderOutput, let output = status.bytesWritten
+        else {
             return true
         }
         return output - olderOutput >= file.size
@@ -376,8 +377,8 @@ package struct MarkedProgram: Hashable, Sendable {
             lastSeenOpen = now
         }
         if closed == nil { markerChanged = nil }
-        olderOutput = signs.bytesWritten
-        newerOutput = signs.bytesWritten
+        olderOutput = status.bytesWritten
+        newerOutput = status.bytesWritten
     }
 }
 

@@ -60,19 +60,20 @@ struct OpenPrograms: Sendable {
         if programs.isEmpty { wasReportedOn = false }
         if scan.articleView.hasReporter { wasReportedOn = true }
         if !scan.holdsFormerArticle { formerArticle = nil }
-        for var signs in scan.programs {
+        for var status in scan.programs {
             // The editor's own program may have deleted its marker while events were being missed.
             if let activity = scan.file?.activity, activity.hasGap {
-                signs.tellsLocalChanges = false
+                status.tellsLocalChanges = false
             }
-            guard let index = programs.firstIndex(where: { $0.id == signs.id }) else {
-                programs.append(MarkedProgram(signs, at: now.monotonic))
+            guard let index = programs.firstIndex(where: { $0.id == status.id }) else {
+                programs.append(MarkedProgram(status, at: now.monotonic))
                 continue
             }
             if scan.file == nil {
-                programs[index].updateWithoutFolder(isRunning: signs.isRunning, at: now.monotonic)
+                programs[index].updateWithoutFolder(isRunning: status.isRunning, at: now.monotonic)
             } else {
-                programs[index].update(signs, at: now, quietTime: wasReportedOn ? .zero : quietTime)
+                programs[index].update(
+                    status, at: now, quietTime: wasReportedOn ? .zero : quietTime)
             }
         }
         if scan.file?.activity.lastWrite != nil, state == .closed { state = .rewritten }

@@ -3,26 +3,26 @@ internal import BylineClient
 /// Detects a change of the file, and lets it finish before it is classified as a save or overwrite.
 extension WatcherRole {
     mutating func compareWithLastScan() {
-        let stamp = file.signs?.stamp
+        let metadata = file.status?.metadata
         // Where the file cannot be read, an inotify event may be the only sign of a save.
-        let hasUnreadSave = !file.isSafeToRead && wasWrittenHere && stamp != nil
-        guard stamp != file.stamp || hasUnreadSave else {
+        let hasUnreadSave = !file.isSafeToRead && wasWrittenHere && metadata != nil
+        guard metadata != file.metadata || hasUnreadSave else {
             writes.conclude()
             own.updatePrograms { [revision, now] in
                 $0.detectReload(
-                    stamp, revision: revision, at: now.monotonic)
+                    metadata, revision: revision, at: now.monotonic)
             }
             return
         }
         file.scanAgain(within: DocumentLimits.busyPause)
         writes.updateChange(isMoving: false)
         let earlier = writes.change
-        guard earlier == nil || earlier?.stamp != stamp else { return }
+        guard earlier == nil || earlier?.metadata != metadata else { return }
         // This write has replaced content that was not classified yet, so keep that content as a
         // version.
         file.keep(earlier?.content, because: earlier?.author == .ownProgram ? .saved : .conflicting)
         let change = PendingChange(
-            stamp: stamp, at: now.monotonic, articleView: earlier?.articleView ?? articleView,
+            metadata: metadata, at: now.monotonic, articleView: earlier?.articleView ?? articleView,
             ownClaim: isMine ? lock?.claim : watchedLock.lastOwnClaim,
             unexplainedSince: earlier?.firstUnexplainedWrite)
         writes.beginChange(change)
@@ -33,28 +33,28 @@ extension WatcherRole {
     mutating func judgeChange() -> Progress {
         guard let change = writes.change, !change.isMoving else { return .done }
         let isUnfinished = own.programs.contains {
-            $0.isSaving(change.stamp, over: file.stamp, at: now.monotonic)
+            $0.isSaving(change.metadata, over: file.metadata, at: now.monotonic)
         }
         if isUnfinished, age(of: change.at) < DocumentLimits.slowSave { return .done }
-        guard let stamp = change.stamp else {
+        guard let metadata = change.metadata else {
             return age(of: change.at) < DocumentLimits.flicker ? .done : judgeDisappearance(change)
         }
         guard age(of: change.at) >= DocumentLimits.settle else { return .done }
-        guard file.isSafeToRead else { return judgeUnreadWrite(change, stamp) }
+        guard file.isSafeToRead else { return judgeUnreadWrite(change, metadata) }
         guard let new = change.content else { return file.ask(.change, .read(isIdle: false)) }
-        return file.lookUp() == .done ? judgeWrite(of: new, change, stamp) : .waiting
+        return file.lookUp() == .done ? judgeWrite(of: new, change, metadata) : .waiting
     }
 
     mutating func attachToPendingChange(_ content: FileContent?) {
         guard let content else { return accept(nil) }
-        if content.stamp != writes.change?.stamp {
+        if content.metadata != writes.change?.metadata {
             writes.updateChange(isMoving: true)
         } else if content.digest != file.content?.digest {
             writes.updateChange(content: content)
         } else {
             // The content is unchanged, so update only the metadata. A save may still be in
             // progress.
-            file.setKnown(content.stamp, content: file.content)
+            file.setKnown(content.metadata, content: file.content)
             writes.conclude()
         }
     }
@@ -67,11 +67,11 @@ extension WatcherRole {
 
     var origin: ChangeOrigin {
         if writes.activity.lastWrite == .download { return .remote }
-        guard !writes.activity.hasGap, let signs = file.signs, signs.tellsLocalChanges else {
+        guard !writes.activity.hasGap, let status = file.status, status.tellsLocalChanges else {
             return .unknown
         }
         if writes.activity.wasChanged { return .local }
-        return own.programs.contains(where: \.signs.bypassesWatch) ? .unknown : .remote
+        return own.programs.contains(where: \.status.bypassesWatch) ? .unknown : .remote
     }
 
     /// Makes the pending change the file's known state.
@@ -80,10 +80,10 @@ extension WatcherRole {
             $0.resetSignsOfSave(
                 new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
-        file.setKnown(writes.change?.stamp, content: new)
+        file.setKnown(writes.change?.metadata, content: new)
         writes.conclude()
         // The file exists again, so a later deletion or rename must be reported again.
-        if file.stamp != nil { alerts.forget(.change(ChangeMessage.nothing)) }
+        if file.metadata != nil { alerts.forget(.change(ChangeMessage.nothing)) }
     }
 
 }

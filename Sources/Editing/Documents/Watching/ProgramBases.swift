@@ -5,13 +5,14 @@ extension WatcherRole {
     /// Treats the file's first text as a save if a program wrote it before the watcher found the
     /// program, as with Save As. The kernel may report that write one scan later.
     mutating func detectSaveAs() {
-        guard let first = writes.firstStamp, first == file.stamp,
-            let stamp = file.signs?.stamp
+        guard let first = writes.firstMetadata, first == file.metadata,
+            let metadata = file.status?.metadata
         else { return }
         // Accept a file that was only renamed since the read, as the last step of the save.
-        let hasFirstText = stamp == first || file.content?.stamp?.isRename(of: stamp) == true
+        let hasFirstText =
+            metadata == first || file.content?.metadata?.isRename(of: metadata) == true
         guard hasFirstText,
-            let index = own.programs.firstIndex(where: \.signs.hasWritten)
+            let index = own.programs.firstIndex(where: \.status.hasWritten)
         else { return }
         file.setKnown(nil, content: nil)
         writes.judgeFirstText()
@@ -34,11 +35,11 @@ extension WatcherRole {
         for (index, program) in own.programs.enumerated()
         where program.closed == nil && !program.isBlocked && !program.mayHaveReverted {
             let isOutdated = program.base != revision || program.hasMissedWrite
-            guard isOutdated, program.announcedFile != file.stamp else { continue }
+            guard isOutdated, program.announcedFile != file.metadata else { continue }
             guard file.lookUp() == .done else { return .waiting }
             let save = file.othersSave(of: revision)
             guard save != nil || program.hasMissedWrite else { continue }
-            own[index].markAnnounced(of: file.stamp)
+            own[index].markAnnounced(of: file.metadata)
             file.alert(.outdated(save))
         }
         return .done
@@ -47,7 +48,7 @@ extension WatcherRole {
     /// Marks each open program as warned about the file's current text, so that
     /// ``warnOfOutdatedText()`` does not warn again.
     mutating func markAnnounced() {
-        own.updatePrograms { [file] in $0.markAnnounced(of: file.stamp) }
+        own.updatePrograms { [file] in $0.markAnnounced(of: file.metadata) }
     }
 
     /// Records that git has discarded this editor's last save, so that colleagues stop waiting for
@@ -58,7 +59,7 @@ extension WatcherRole {
         else { return .done }
         guard file.lookUp() == .done else { return .waiting }
         guard let revision, let last = file.lastSave, last.revision != revision,
-            file.history.records?.lock == nil, file.history.records?.revert == file.stamp
+            file.history.records?.lock == nil, file.history.records?.revert == file.metadata
         else { return .done }
         file.queueRevert(to: revision, from: last.revision)
         file.scanAgain(within: DocumentLimits.busyPause)

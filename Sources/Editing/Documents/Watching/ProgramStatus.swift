@@ -18,7 +18,7 @@ package struct ProgramStatus: Hashable, Sendable {
     package let id: Int
     package let program: EditorProgram
     package var marker: Marker?
-    package var markerStamp: FileMetadata?
+    package var markerMetadata: FileMetadata?
     /// Whether the kernel reports all local changes of the marker and no remote ones, as on a
     /// share.
     package var tellsLocalChanges = false
@@ -46,8 +46,8 @@ package struct ProgramStatus: Hashable, Sendable {
     package var storedBase: String?
     /// The name under which the program saves, if the file has been renamed since it was opened.
     package var oldName: NewName?
-    /// The stamp of the file that now has the old name, if there is one.
-    package var oldNameStamp: FileMetadata?
+    /// The metadata of the file that now has the old name, if there is one.
+    package var oldNameMetadata: FileMetadata?
 
     package init(id: Int, _ program: EditorProgram) {
         self.id = id

@@ -28,12 +28,12 @@ package struct Transfer: Hashable, Sendable {
 /// Follows renames and deletions.
 extension WatcherRole {
     mutating func judgeDisappearance(_ change: PendingChange) -> Progress {
-        if case .none = change.newName, let stamp = file.stamp {
-            return file.ask(.newName, .findName(stamp))
+        if case .none = change.newName, let metadata = file.metadata {
+            return file.ask(.newName, .findName(metadata))
         }
         let found = change.newName ?? nil
         let old = file.content
-        let stamp = file.stamp
+        let metadata = file.metadata
         let origin = origin
         let isHeld = isMine
         let lock = isHeld ? lock : change.articleView.colleaguesLock
@@ -44,11 +44,11 @@ extension WatcherRole {
         guard found == nil || file.lookUp() == .done else { return .waiting }
         accept(nil)
         let isKept = lock != nil && found == nil && file.keep(old, because: .replaced)
-        if let found { follow(to: found, stamp: stamp) }
+        if let found { follow(to: found, metadata: metadata) }
         // Syncthing normalizes the Unicode form of names. The article is the same, but the path
         // that the program has open no longer exists.
         guard found?.article != file.article else {
-            writes.rememberMove(to: file.article, stamp)
+            writes.rememberMove(to: file.article, metadata)
             return .done
         }
         guard lock != nil else { return .done }
@@ -78,7 +78,7 @@ extension WatcherRole {
     }
 
     /// Moves this editor's programs and lock to the file's new name.
-    private mutating func follow(to name: NewName, stamp: FileMetadata?) {
+    private mutating func follow(to name: NewName, metadata: FileMetadata?) {
         guard isMine || !own.programs.isEmpty, name.article != file.article else { return }
         var transfer = Transfer(
             name: name, programs: own.programs.filter { $0.closed == nil })
@@ -91,7 +91,7 @@ extension WatcherRole {
             } else if own.programs.isEmpty {
                 // Another program's session holds the old name. The new lock ends with that lock.
                 transfer.formerArticle = own.takeFormerArticle() ?? file.article
-                writes.rememberMove(to: name.article, stamp)
+                writes.rememberMove(to: name.article, metadata)
             }
         }
         own.removePrograms { $0.closed == nil }
@@ -102,12 +102,13 @@ extension WatcherRole {
     /// because it did not notice the rename.
     mutating func returnToOldNames() {
         for program in own.programs {
-            guard let name = program.signs.oldName, let stamp = program.signs.oldNameStamp else {
+            guard let name = program.status.oldName, let metadata = program.status.oldNameMetadata
+            else {
                 continue
             }
             // An unchanged file under the old name means that the rename was undone, not a new
             // save.
-            let isRenamedBack = stamp.hasSizeAndTime(of: file.stamp)
+            let isRenamedBack = metadata.hasSizeAndTime(of: file.metadata)
             own.removePrograms { $0.id == program.id }
             file.emit(
                 .transfer(
@@ -133,7 +134,7 @@ extension WatcherRole {
     /// Warns the editor if her save has recreated a renamed file under its old name.
     mutating func warnOfSaveUnderOldName(isOwnSave: Bool) {
         guard let moved = writes.takeMove(), isOwnSave,
-            let stamp = file.stamp, !stamp.hasSizeAndTime(of: moved.stamp)
+            let metadata = file.metadata, !metadata.hasSizeAndTime(of: moved.metadata)
         else {
             return
         }

@@ -18,17 +18,17 @@ extension WatcherRole {
     /// Whether inotify has reported a write since the file's last change was classified.
     var wasWrittenHere: Bool { writes.activity.lastWrite != nil }
 
-    mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileMetadata) -> Progress {
+    mutating func judgeUnreadWrite(_ change: PendingChange, _ metadata: FileMetadata) -> Progress {
         guard age(of: writes.lastTouched) > DocumentLimits.settle else { return .done }
-        if isKnownText(stamp) {
+        if isKnownText(metadata) {
             accept(nil)
             return .done
         }
-        let notice = ChangeMessage(article: file.article, kind: .written, bytes: stamp.size)
+        let notice = ChangeMessage(article: file.article, kind: .written, bytes: metadata.size)
         let facts = facts(aboutUnread: change, notice)
         if facts.verdict == .overwrite, age(of: change.at) < alarmDelay(facts) { return .done }
         let wasOutdated = own.programs.contains {
-            $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)
+            $0.hasMissedWrite && $0.hasWrittenEnough(for: metadata)
         }
         markUnreadWrite(isMissed: facts.origin != .local && facts.verdict != .ownSave)
         accept(nil)
@@ -51,11 +51,11 @@ extension WatcherRole {
         return .done
     }
 
-    /// Whether the file is assumed to have the text that it had before, although its stamp differs.
-    private func isKnownText(_ stamp: FileMetadata) -> Bool {
-        guard !wasWrittenHere, stamp.size == file.stamp?.size else { return false }
+    /// Whether the file is assumed to have its previous text, although its metadata differs.
+    private func isKnownText(_ metadata: FileMetadata) -> Bool {
+        guard !wasWrittenHere, metadata.size == file.metadata?.size else { return false }
         let mayBeLateTime = age(of: writes.lastTouched) < DocumentLimits.lateTime
-        return stamp.modified == file.stamp?.modified || mayBeLateTime
+        return metadata.modified == file.metadata?.modified || mayBeLateTime
     }
 
     private func facts(aboutUnread change: PendingChange, _ notice: ChangeMessage) -> WriteFacts {
@@ -88,10 +88,11 @@ extension WatcherRole {
     /// For example, Ada's laptop cannot reach the share while Grace saves, and then claims the
     /// article. The change that it finds on its return is not Ada's save.
     private func wasMissedBeforeClaim(_ change: PendingChange) -> Bool {
-        guard writes.activity.hasGap, !wasWrittenHere, let lock, let stamp = change.stamp else {
+        guard writes.activity.hasGap, !wasWrittenHere, let lock, let metadata = change.metadata
+        else {
             return false
         }
-        return stamp.modified < lock.since.since1970 - DocumentLimits.fileClockLag
+        return metadata.modified < lock.since.since1970 - DocumentLimits.fileClockLag
     }
 
     /// Whether to attribute a local write to the program that reports its saves. The answer is yes,
@@ -114,9 +115,9 @@ extension WatcherRole {
     /// Takes the file's current state as known when this editor gets the lock. For an unreadable
     /// file, the previous holder's last save would otherwise look like an overwrite.
     mutating func acceptPredecessorsSave() {
-        guard !file.isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
-        if signs.stamp?.size != file.stamp?.size { markUnreadWrite(isMissed: true) }
-        file.setKnown(signs.stamp, content: file.content)
+        guard !file.isSafeToRead, let status = file.status, !wasWrittenHere else { return }
+        if status.metadata?.size != file.metadata?.size { markUnreadWrite(isMissed: true) }
+        file.setKnown(status.metadata, content: file.content)
         writes.skipChange(at: now.monotonic)
     }
 
@@ -127,13 +128,13 @@ extension WatcherRole {
     /// Reads the editor's last save to keep it and record its revision. Reading is safe only after
     /// the program has exited and before the lock is released.
     mutating func keepLastSave() -> Progress {
-        guard file.setup.access == .whenIdle, file.signs != nil, file.stamp != nil,
+        guard file.setup.access == .whenIdle, file.status != nil, file.metadata != nil,
             writes.isOwnText,
             !own.programs.isEmpty
         else { return .done }
         guard file.lookUp() == .done else { return .waiting }
         writes.markText(isOwn: false)
-        guard own.state != .rewritten, !own.programs.contains(where: \.signs.isRunning),
+        guard own.state != .rewritten, !own.programs.contains(where: \.status.isRunning),
             let lock = file.history.records?.lock, lock.isEditorsOwn, lock.state == .held
         else { return .done }
         // After a manual claim, a program unknown to the watcher may still be saving.

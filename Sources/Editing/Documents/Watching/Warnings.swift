@@ -84,7 +84,7 @@ extension WatcherRole {
                     .blockSave(
                         program: program.id, revision: program.base ?? "", holder: holder,
                         since: since))
-            } else if case .replaced(let base) = program.signs.marker {
+            } else if case .replaced(let base) = program.status.marker {
                 let isFreeOrMine = lock == nil || isMine
                 guard isFreeOrMine, articleView.isLive, writes.change == nil else {
                     own.allowResuming(false)
@@ -115,7 +115,7 @@ extension WatcherRole {
         if let lock = articleView.colleaguesLock { return (lock.holder, lock.since) }
         guard let last = isMine ? lock?.lastRevision : file.lastSave, !last.by.isSelf,
             last.isOfFile,
-            last.revision != program.base, let marker = program.signs.markerStamp,
+            last.revision != program.base, let marker = program.status.markerMetadata,
             last.at.since1970 > marker.changed
         else { return nil }
         return (last.by, last.at)

@@ -4,7 +4,7 @@ internal import BylineClient
 extension WatcherRole {
     mutating func updateClaim() -> Progress {
         let time = now.monotonic
-        let isSettled = writes.change == nil || file.signs == nil
+        let isSettled = writes.change == nil || file.status == nil
         let hasOpenProgram = own.programs.contains { !$0.hasEnded(at: time) }
         let awaitsLastWrite = !isSettled && !own.programs.isEmpty
         let isOpen = hasOpenProgram || awaitsLastWrite || own.formerArticle != nil

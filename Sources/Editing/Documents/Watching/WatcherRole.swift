@@ -38,7 +38,7 @@ struct WatcherRole: DocumentRole {
         return writes.change != nil || own.programs.contains(where: \.isClosing)
     }
 
-    var shownLock: Lock? { file.stamp == nil ? nil : watchedLock.shown.lock }
+    var shownLock: Lock? { file.metadata == nil ? nil : watchedLock.shown.lock }
 
     var warnings: [String] {
         guard alerts.has(.failingClaim), let problem = file.claim.problem else { return [] }
@@ -108,15 +108,15 @@ struct WatcherRole: DocumentRole {
             detectSaveAs()
             takePrograms()
             handleHolderChange()
-            if file.signs != nil { compareWithLastScan() }
+            if file.status != nil { compareWithLastScan() }
         }
-        guard file.signs == nil || judgeChange() == .done else { return }
+        guard file.status == nil || judgeChange() == .done else { return }
         storeBases()
         guard placeSave() == .done, updateClaim() == .done, reportReplacements() == .done else {
             return
         }
         watchedLock.setLastOwnClaim(isMine ? lock?.claim : nil)
-        guard file.signs != nil else { return }
+        guard file.status != nil else { return }
         warnOfHolder()
         guard warnOfStaleCopy() == .done, updateShownLock() == .done, guardSaves() == .done,
             warnOfOutdatedText() == .done, reportConflicts() == .done
@@ -126,9 +126,9 @@ struct WatcherRole: DocumentRole {
 
     /// Starts watching at the first scan that can see the folder.
     private mutating func begin() -> Progress {
-        guard let signs = file.signs, phase == .awaitingFile else { return .done }
+        guard let status = file.status, phase == .awaitingFile else { return .done }
         phase = .watching
-        writes.begin(with: signs.stamp, at: now.monotonic)
+        writes.begin(with: status.metadata, at: now.monotonic)
         return file.readIfChanged()
     }
 
@@ -146,7 +146,7 @@ struct WatcherRole: DocumentRole {
                 if articleView.blockingLock != nil { alerts.schedule(.holder) }
             }
             guard own[index].takeOpening() else { continue }
-            own[index].findBase(at: file.signs?.stamp, file)
+            own[index].findBase(at: file.status?.metadata, file)
             file.keep(file.content, because: .opened)
             file.requestClaim()
             alerts.schedule(.holder, .staleCopy)
@@ -190,14 +190,14 @@ struct WatcherRole: DocumentRole {
 
     /// Records a write that followed a manual claim so quickly that the watcher did not see it.
     private mutating func recoverQuickSave() {
-        guard let lock, lock.isClaimedByHand, own.programs.isEmpty, let stamp = file.stamp,
+        guard let lock, lock.isClaimedByHand, own.programs.isEmpty, let metadata = file.metadata,
             let revision, revision != lock.lastRevision?.revision
         else { return }
         let start = lock.since.since1970 - DocumentLimits.fileClockLag
         // After a take-over, the write may be the previous holder's, so do not record it.
         if let handover = lock.handover, !handover.from.isSelf, handover.state.isUnsaved { return }
-        guard stamp.modified >= start, stamp.changed >= start,
-            stamp.changed - start < DocumentLimits.quickSave
+        guard metadata.modified >= start, metadata.changed >= start,
+            metadata.changed - start < DocumentLimits.quickSave
         else { return }
         let isKept = file.keep(file.content, because: .saved)
         file.queueSave(
@@ -214,7 +214,7 @@ struct WatcherRole: DocumentRole {
             let revision, ![opened, lock.lastRevision?.revision].contains(revision)
         else { return }
         let isKept = file.keep(file.content, because: .saved)
-        let base = own.programs.compactMap(\.signs.storedBase).first { $0 != revision }
+        let base = own.programs.compactMap(\.status.storedBase).first { $0 != revision }
         // The editor may also have reloaded the last revision while the watcher was not running,
         // and removed its changes. Record that, so that a merge does not restore them.
         if let base, let last = lock.lastRevision?.revision, last != base {

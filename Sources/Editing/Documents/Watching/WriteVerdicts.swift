@@ -3,11 +3,11 @@ internal import BylineClient
 /// Classifies a write to the file as this editor's save, the arrival of a colleague's save, or an
 /// overwrite that ignored the lock.
 extension WatcherRole {
-    mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileMetadata)
+    mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ metadata: FileMetadata)
         -> Progress
     {
-        if change.author != .ownProgram { attribute(stamp) }
-        let facts = facts(about: new, stamp)
+        if change.author != .ownProgram { attribute(metadata) }
+        let facts = facts(about: new, metadata)
         if awaitsExplanation(of: change, facts) { return .done }
         if mayBeCheckout(change, facts) { return file.ask(.git, .askGit) }
 
@@ -71,14 +71,14 @@ extension WatcherRole {
     }
 
     /// Records whether one of the editor's programs may have made the pending change.
-    private mutating func attribute(_ stamp: FileMetadata) {
+    private mutating func attribute(_ metadata: FileMetadata) {
         guard !own.programs.isEmpty else { return }
         let time = now.monotonic
         // On a share, assume a formatter only for a local write: a colleague's may look the same.
         let isHere = file.setup.isCopy || origin == .local
         let isByOwnProgram = own.programs.contains { program in
-            let mayBeFormatter = isHere && program.hasJustSaved(before: stamp)
-            return program.mayHaveSaved(stamp, at: time) || mayBeFormatter
+            let mayBeFormatter = isHere && program.hasJustSaved(before: metadata)
+            return program.mayHaveSaved(metadata, at: time) || mayBeFormatter
         }
         writes.updateChange(author: isByOwnProgram ? .ownProgram : .otherProgram)
     }
@@ -127,7 +127,7 @@ extension WatcherRole {
     private func unseenOwnSave(after old: FileContent?) -> String? {
         guard let lastSave = file.lastSave, lastSave.by.isSelf, lastSave.by.isThisEditor,
             let old, lastSave.base == old.revision,
-            let written = old.stamp?.changed, written < lastSave.at.since1970
+            let written = old.metadata?.changed, written < lastSave.at.since1970
         else { return nil }
         return lastSave.revision
     }
@@ -187,7 +187,7 @@ extension WatcherRole {
         of old: FileContent?, from bases: [String?], _ facts: WriteFacts
     ) {
         guard let old, facts.isLastRevision, facts.origin != .remote, !articleView.hasReporter,
-            let lastSave = file.lastSave, let written = old.stamp?.changed,
+            let lastSave = file.lastSave, let written = old.metadata?.changed,
             written > lastSave.at.since1970
         else { return }
         let mayHaveLoaded = bases.isEmpty ? facts.holder == .me : bases.contains(old.revision)
@@ -196,7 +196,7 @@ extension WatcherRole {
 
     private mutating func handleExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
         if own.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
-            writes.restart(with: file.stamp)
+            writes.restart(with: file.metadata)
         }
         if facts.isReported || !facts.holderRecordsSaves || !writes.conflicts.isEmpty {
             file.keep(old, because: .replaced)
@@ -224,7 +224,7 @@ extension WatcherRole {
 
     // MARK: The facts
 
-    private func facts(about new: FileContent, _ stamp: FileMetadata) -> WriteFacts {
+    private func facts(about new: FileContent, _ metadata: FileMetadata) -> WriteFacts {
         // Count the write as made under the lock even if that has just ended, as with `byline
         // edit`.
         let wasMine = isMine || writes.change?.ownClaim != nil
@@ -235,7 +235,7 @@ extension WatcherRole {
         facts.isReported = isReportedAsOverwrite(new)
         facts.isLastRevision = isLastRevision(new)
         if !wasMine, let lock = articleView.colleaguesLock {
-            facts.isLateArrival = mayArriveLate(new, stamp, under: lock)
+            facts.isLateArrival = mayArriveLate(new, metadata, under: lock)
             facts.holderRecordsSaves = wouldHaveRecordedSave(holderOf: lock)
             return facts
         }
@@ -246,8 +246,8 @@ extension WatcherRole {
         let isAwaitedSave = file.isKnown(new.revision) && alerts.awaitedSave != nil
         // While the daemon is unreachable, raise no alert: the program may have recorded this save.
         let mayBeRecordedUnseen = facts.hasReporter && file.revisions == nil
-        facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(stamp)
-        facts.predatesHandover = predatesHandover(stamp)
+        facts.isLateArrival = isAwaitedSave || mayBeRecordedUnseen || mayBeGuestSave(metadata)
+        facts.predatesHandover = predatesHandover(metadata)
         return facts
     }
 
@@ -285,25 +285,26 @@ extension WatcherRole {
     }
 
     /// Whether the file on a share was written before a colleague passed the lock to this editor.
-    private func predatesHandover(_ stamp: FileMetadata) -> Bool {
+    private func predatesHandover(_ metadata: FileMetadata) -> Bool {
         guard !file.setup.isCopy, watchedLock.isFromColleague, let lock else { return false }
         let wasSeenBeforeClaim = writes.change?.ownClaim == nil
-        return wasSeenBeforeClaim || stamp.changed < lock.since.since1970
+        return wasSeenBeforeClaim || metadata.changed < lock.since.since1970
     }
 
     /// Whether a write under a colleague's lock may only deliver a text that existed before.
     ///
     /// For example, Grace saves, and later claims the article again. Syncthing then delivers that
     /// save to Ada's copy. The file changes under Grace's lock, but nothing is overwritten.
-    private func mayArriveLate(_ new: FileContent, _ stamp: FileMetadata, under lock: Lock) -> Bool
+    private func mayArriveLate(_ new: FileContent, _ metadata: FileMetadata, under lock: Lock)
+        -> Bool
     {
         // A new file has overwritten nothing, unless the holder's text is known to differ.
         if file.content == nil, lock.openedRevision == nil { return true }
         guard file.setup.isCopy else { return false }
-        if file.isKnown(new.revision) || mayBeGuestSave(stamp) { return true }
+        if file.isKnown(new.revision) || mayBeGuestSave(metadata) { return true }
         if writes.change?.git == .checkout { return true }
         if let opened = lock.openedRevision { return opened == new.revision }
-        return stamp.modified < lock.since.since1970
+        return metadata.modified < lock.since.since1970
     }
 
     /// Whether a save by the colleague who holds the lock would have been recorded, so that an
@@ -317,10 +318,10 @@ extension WatcherRole {
 
     /// Whether a new text may be a guest's save that has just been synced. This is judged by its
     /// modification time, which sync tools preserve.
-    private func mayBeGuestSave(_ stamp: FileMetadata) -> Bool {
+    private func mayBeGuestSave(_ metadata: FileMetadata) -> Bool {
         guard let save = file.revisions?.guestSave, file.setup.isCopy else { return false }
-        let previous = file.stamp?.modified ?? .zero
+        let previous = file.metadata?.modified ?? .zero
         let latest = save.at.since1970 + DocumentLimits.fileClockLag
-        return previous < stamp.modified && stamp.modified < latest
+        return previous < metadata.modified && metadata.modified < latest
     }
 }

@@ -26,7 +26,7 @@ package struct ConflictEdit {
 
     private init(_ conflict: LocalConflict, rival: ConflictText, in session: String) async throws {
         let sides = try conflict.sides(with: rival)
-        guard let file = try FolderFile.at(sides.file.path), file.stamp != nil else {
+        guard let file = try FolderFile.at(sides.file.path), file.metadata != nil else {
             throw Problem(.fileMissing, conflict.article)
         }
         self.conflict = conflict

@@ -12,7 +12,7 @@ enum Replacement {
     static func write(
         _ text: [UInt8], to path: String, notes: DocumentNotes, check: () throws -> Void
     ) throws {
-        guard access(path, W_OK) == 0, let stamp = FileMetadata(path) else {
+        guard access(path, W_OK) == 0, let metadata = FileMetadata(path) else {
             throw FolderError(cannot: "write \(path)")
         }
         let directory = Path.split(path).directory
@@ -30,7 +30,7 @@ enum Replacement {
         try Files.create(temporary, mode: 0o600) { descriptor in
             // Colleagues on a share write through the file's group.
             _ = fchown(descriptor, .max, status.st_gid)
-            fchmod(descriptor, stamp.mode & 0o777)
+            fchmod(descriptor, metadata.mode & 0o777)
             return text.withUnsafeBytes { Files.write($0, to: descriptor) }
                 && fsync(descriptor) == 0
         }
@@ -47,8 +47,8 @@ enum Replacement {
             == true
         {
             let path = Path.join(directory, name)
-            if let stamp = FileMetadata(path),
-                .wallClock - stamp.modified > ActionLimits.abandonedFile
+            if let metadata = FileMetadata(path),
+                .wallClock - metadata.modified > ActionLimits.abandonedFile
             {
                 unlink(path)
             }

@@ -81,7 +81,7 @@ package struct WatchedDocument {
         guard let relative = Path.relative(resolved, to: folder.root) else { return false }
         // What is still a link has no target.
         return FolderFile(folder: folder, relativePath: relative).isDocument
-            && Listings(on: Mount(of: resolved)).stamp(of: resolved)?.isFile != false
+            && Listings(on: Mount(of: resolved)).metadata(of: resolved)?.isFile != false
     }
 
     private static func isProgram(_ start: [UInt8]) -> Bool {

@@ -19,7 +19,7 @@ final class FolderTree {
 
     private struct Directory {
         var watch: Int32?
-        var stamp: FileMetadata?
+        var metadata: FileMetadata?
         /// Whether the directory changed so close to its last scan that its time may not show a
         /// further change, so that it must be scanned again.
         var isRacy = false
@@ -152,7 +152,7 @@ final class FolderTree {
         for directory in restructured.sorted() where has(directory: directory) { scan(directory) }
         for (path, activity) in activity where activity.changes.wasChanged && !has(directory: path)
         {
-            recent.update(path, listings.stamp(of: Path.join(root, path)))
+            recent.update(path, listings.metadata(of: Path.join(root, path)))
         }
         if isPolled, nextPoll <= now { nextPoll = now + paced(poll) }
         if !uncounted.isEmpty, nextCount <= now { nextCount = now + paced(recount) }
@@ -181,7 +181,8 @@ final class FolderTree {
         }
         let directory = directories.keys[index]
         let absolute = Path.join(root, directory)
-        let isFile = { [listings] in listings.stamp(of: Path.join(absolute, $0))?.isFile == true }
+        let isFile = { [listings] in listings.metadata(of: Path.join(absolute, $0))?.isFile == true
+        }
         if isFile(name) { return Path.join(directory, name) }
         guard name.utf8.contains(where: { $0 >= 0x80 }) else { return nil }
         return Files.names(in: absolute).first { $0 == name && isFile($0) }
@@ -212,7 +213,7 @@ final class FolderTree {
     private func poll() {
         for path in isOnNetwork ? Array(directories.keys) : Array(unwatched) {
             guard let directory = directories[path],
-                directory.isRacy || directory.stamp != FileMetadata(Path.join(root, path))
+                directory.isRacy || directory.metadata != FileMetadata(Path.join(root, path))
             else { continue }
             scan(path)
         }
@@ -303,7 +304,8 @@ final class FolderTree {
         let absolute = Path.join(root, path)
         let old = directories[path] ?? Directory()
         // Add the watch before listing the directory, so that no change in between is missed.
-        var new = Directory(watch: watch(path, replacing: old.watch), stamp: FileMetadata(absolute))
+        var new = Directory(
+            watch: watch(path, replacing: old.watch), metadata: FileMetadata(absolute))
         var documents: [String] = []
         listings.invalidate(absolute)
         for entry in entries(of: path, noting: &new) {
@@ -327,7 +329,7 @@ final class FolderTree {
         conflictFiles.subtract(old.conflictFiles)
         conflictFiles.formUnion(new.conflictFiles)
         // FAT and some servers store times with a resolution of two seconds.
-        new.isRacy = new.stamp.map { abs(($0.changed - .wallClock) / .seconds(1)) < 2 } ?? false
+        new.isRacy = new.metadata.map { abs(($0.changed - .wallClock) / .seconds(1)) < 2 } ?? false
         if readingTimes { recent.replace(directory: path, of: root, with: documents) }
         changedMarkers.formUnion(old.markers.union(new.markers).map { Path.join(path, $0) })
         fileCount += new.fileCount - old.fileCount

@@ -5,7 +5,7 @@ internal import Glibc
 
 /// Infers moves from the names that have disappeared and appeared in one round of polling.
 ///
-/// Comparing stamps is not enough, because a file may have been saved just before it was moved.
+/// Comparing metadata is not enough, because a file may have been saved just before it was moved.
 struct PolledMoves {
     /// The inodes of the documents that have disappeared in this round, by path.
     private var gone: [String: UInt64] = [:]
@@ -29,12 +29,13 @@ struct PolledMoves {
         }
         guard moves.isEmpty, gone.count == 1, new.count == 1, let old = gone.keys.first,
             let path = new.keys.first,
-            let stamp = FileMetadata(Path.join(root, path))
+            let metadata = FileMetadata(Path.join(root, path))
         else { return moves }
         // Many programs save into a new inode, so the inodes may not match. A move after such a
         // save leaves the file's ctime later than its mtime.
         let wasSavedAndMoved =
-            stamp.modified >= start - DocumentLimits.flicker && stamp.changed > stamp.modified
+            metadata.modified >= start - DocumentLimits.flicker
+            && metadata.changed > metadata.modified
             && old.fileExtension == path.fileExtension
         return wasSavedAndMoved || Path.split(old).name == Path.split(path).name
             ? [(old, path)] : []

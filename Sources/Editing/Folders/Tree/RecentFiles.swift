@@ -20,13 +20,15 @@ struct RecentFiles {
             .sorted { ($1.1, $0.0) < ($0.1, $1.0) }
     }
 
-    /// Records a change of one file; `stamp` is nil if the file no longer exists.
-    mutating func update(_ path: String, _ stamp: FileMetadata?) {
+    /// Records a change of one file; `metadata` is nil if the file no longer exists.
+    mutating func update(_ path: String, _ metadata: FileMetadata?) {
         let (directory, name) = Path.split(path)
         version += 1
         if times[directory]?.removeValue(forKey: name) != nil { count -= 1 }
-        guard let stamp, stamp.isFile, floor.map({ stamp.modified > $0 }) ?? true else { return }
-        times[directory, default: [:]][name] = stamp.modified
+        guard let metadata, metadata.isFile, floor.map({ metadata.modified > $0 }) ?? true else {
+            return
+        }
+        times[directory, default: [:]][name] = metadata.modified
         count += 1
         guard count > 4 * FolderLimits.listedFiles else { return }
         let kept = newest.prefix(2 * FolderLimits.listedFiles)
@@ -45,10 +47,10 @@ struct RecentFiles {
         if count < FolderLimits.listedFiles { floor = nil }
         let absolute = Path.join(root, directory)
         for name in names {
-            guard let stamp = FileMetadata(Path.join(absolute, name)),
-                floor.map({ stamp.modified > $0 }) ?? true
+            guard let metadata = FileMetadata(Path.join(absolute, name)),
+                floor.map({ metadata.modified > $0 }) ?? true
             else { continue }
-            update(Path.join(directory, name), stamp)
+            update(Path.join(directory, name), metadata)
         }
     }
 }

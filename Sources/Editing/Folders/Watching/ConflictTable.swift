@@ -6,7 +6,7 @@ internal import Documents
 struct ConflictTable {
     private struct Entry {
         let document: String
-        let stamp: FileMetadata
+        let metadata: FileMetadata
         let file: ConflictFile
     }
 
@@ -44,12 +44,12 @@ struct ConflictTable {
         -> Bool
     {
         let recent = entries.values.filter {
-            $0.document == document && Self.isRecent($0.stamp.modified)
+            $0.document == document && Self.isRecent($0.metadata.modified)
         }
         let hasRecentText = Self.isRecent(modified) || !recent.isEmpty
         if hasRecentText, Self.isRecent(written[document]) { return true }
         let unlisted = recent.filter { !listed.contains($0.file.name) }
-        return unlisted.contains { isPolled || $0.stamp.modified < start }
+        return unlisted.contains { isPolled || $0.metadata.modified < start }
     }
 
     private static func isRecent(_ time: Duration?) -> Bool {
@@ -63,24 +63,24 @@ struct ConflictTable {
         let earlier = exchange(&entries, with: [:])
         if exchange(&known, with: paths) != paths {
             let times = paths.map {
-                (listings.stamp(of: folder.absolute($0))?.modified ?? .zero, $0)
+                (listings.metadata(of: folder.absolute($0))?.modified ?? .zero, $0)
             }
             newest = times.sorted(by: >).prefix(FolderLimits.conflictFiles).map(\.1)
         }
         for path in newest {
             let (directory, name) = Path.split(path)
-            guard let stamp = listings.stamp(of: folder.absolute(path)),
+            guard let metadata = listings.metadata(of: folder.absolute(path)),
                 let original = FileName.original(ofConflict: name)
             else { continue }
-            if let entry = earlier[path], entry.stamp == stamp {
+            if let entry = earlier[path], entry.metadata == metadata {
                 entries[path] = entry
                 continue
             }
             let revision = VersionStore.content(of: folder.absolute(path), isIdle: false)?.revision
             var file = ConflictFile(name: name, revision: revision)
-            file.modified = Timestamp(since1970: stamp.modified)
+            file.modified = Timestamp(since1970: metadata.modified)
             entries[path] = Entry(
-                document: Path.join(directory, original), stamp: stamp,
+                document: Path.join(directory, original), metadata: metadata,
                 file: file)
         }
     }

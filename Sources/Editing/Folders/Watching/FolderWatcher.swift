@@ -19,7 +19,7 @@ public final class FolderWatcher {
     ///
     /// A file belongs to the folder with the nearest `.byline`.
     private var innerEntries: [FolderSettings.Entry] = []
-    private var settingsStamp: FileMetadata?
+    private var settingsMetadata: FileMetadata?
     /// The watched folders by path, without those that have never been available.
     private var folders: [String: WatchedFolder] = [:]
     /// The reason why each unavailable folder is unavailable, by path.
@@ -46,7 +46,7 @@ public final class FolderWatcher {
         log: @escaping @Sendable (String) -> Void
     ) throws(FolderError) {
         self.home = home
-        settingsStamp = FileMetadata(home.folderSettings)
+        settingsMetadata = FileMetadata(home.folderSettings)
         settings = try FolderSettings.load(from: home)
         let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         self.wakes = wakes
@@ -183,8 +183,8 @@ public final class FolderWatcher {
     }
 
     private func reloadSettings() async {
-        let stamp = FileMetadata(home.folderSettings)
-        guard exchange(&settingsStamp, with: stamp) != stamp else { return }
+        let metadata = FileMetadata(home.folderSettings)
+        guard exchange(&settingsMetadata, with: metadata) != metadata else { return }
         do {
             settings = try FolderSettings.load(from: home)
         } catch {

@@ -92,7 +92,7 @@ final class MarkerPlanter {
             // Briefly spare a new marker that has no document: it may be the temporary file into
             // which a sync tool downloads a colleague's marker.
             let hasDocument = seen.document.flatMap { FileMetadata(folder.absolute($0)) } != nil
-            let age = Duration.wallClock - seen.stamp.changed
+            let age = Duration.wallClock - seen.metadata.changed
             if !hasDocument, (.zero..<DocumentLimits.flicker).contains(age) { continue }
             remove(path, from: &table)
             plantings[path] = nil
@@ -159,7 +159,7 @@ final class MarkerPlanter {
             guard seen.document == file.path, let marker = seen.marker, marker.author == .editor,
                 let host = marker.host, let since = file.document.shownLock?.since.since1970
             else { return false }
-            return !user.isOn(host: host) && seen.stamp.changed > since - FolderLimits.newMarker
+            return !user.isOn(host: host) && seen.metadata.changed > since - FolderLimits.newMarker
         }
         return hasArrived ? travellingProblem : nil
     }

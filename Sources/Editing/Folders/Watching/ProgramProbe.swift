@@ -1,7 +1,7 @@
 internal import DocumentIO
 internal import Documents
 
-/// Collects the signs of one of this editor's programs, from its marker and its process.
+/// Collects the status of one of this editor's programs, from its marker and its process.
 final class ProgramProbe {
     let id: Int
     let markerPath: String
@@ -64,46 +64,46 @@ final class ProgramProbe {
     }
 
     /// - Parameter path: where the document is now.
-    func signs(at path: String, in watched: WatchedFolder) -> ProgramStatus {
-        var signs = ProgramStatus(id: id, program)
-        signs.readsMarker = readsMarker
-        signs.bypassesWatch = bypassesWatch
-        signs.isRunning = process.isRunning
-        signs.bytesWritten = process.bytesWritten
-        signs.wasSaving = wasSaving
-        signs.storedBase = storedBase
+    func status(at path: String, in watched: WatchedFolder) -> ProgramStatus {
+        var status = ProgramStatus(id: id, program)
+        status.readsMarker = readsMarker
+        status.bypassesWatch = bypassesWatch
+        status.isRunning = process.isRunning
+        status.bytesWritten = process.bytesWritten
+        status.wasSaving = wasSaving
+        status.storedBase = storedBase
         // After a crash, the marker is older than the process.
-        signs.hasWritten =
+        status.hasWritten =
             program.rules.saves != .output && path == originalPath
             && watched.tree?.writes[markerPath].map { $0 > process.started } == true
-        guard watched.isAvailable else { return signs }
+        guard watched.isAvailable else { return status }
         // The marker of a program that has just ended may have gone since the kernel's last report.
-        if !signs.isRunning { watched.table.refresh(own: markerPath) }
+        if !status.isRunning { watched.table.refresh(own: markerPath) }
         let folder = watched.folder
         let seen = watched.table.markers[markerPath]
-        signs.marker = seen.map { kind(of: $0.marker) }
-        signs.markerStamp = seen?.stamp
+        status.marker = seen.map { kind(of: $0.marker) }
+        status.markerMetadata = seen?.metadata
         // A marker that inotify misses would always seem to be deleted by another machine.
-        signs.tellsLocalChanges = watched.tellsLocalChanges(of: markerPath) && !bypassesWatch
+        status.tellsLocalChanges = watched.tellsLocalChanges(of: markerPath) && !bypassesWatch
         if let tree = watched.tree {
-            signs.wasMarkerDeleted = tree.deletedMarkers.contains(markerPath)
+            status.wasMarkerDeleted = tree.deletedMarkers.contains(markerPath)
         }
         if program.rules.opensDocument {
-            signs.hasFileOpen = process.hasOpen(
+            status.hasFileOpen = process.hasOpen(
                 path, in: folder, forWriting: !readsMarker, known: &openFile)
         } else if program.rules.process == .opensMarker,
             !readsMarker || seen?.marker?.pid != process.pid
         {
-            signs.hasFileOpen = process.hasOpen(markerPath, in: folder)
+            status.hasFileOpen = process.hasOpen(markerPath, in: folder)
         }
         if program.rules.saves == .documentTime {
-            signs.isWriting = process.hasOpen(path, in: folder, forWriting: true)
-            signs.backup = watched.listings.stamp(of: folder.absolute(path) + "~")
+            status.isWriting = process.hasOpen(path, in: folder, forWriting: true)
+            status.backup = watched.listings.metadata(of: folder.absolute(path) + "~")
         }
-        guard path != originalPath else { return signs }
-        signs.oldName = NewName(path: originalPath, article: folder.article(of: originalPath))
-        signs.oldNameStamp = watched.listings.stamp(of: folder.absolute(originalPath))
-        return signs
+        guard path != originalPath else { return status }
+        status.oldName = NewName(path: originalPath, article: folder.article(of: originalPath))
+        status.oldNameMetadata = watched.listings.metadata(of: folder.absolute(originalPath))
+        return status
     }
 
     private func kind(of marker: Marker?) -> ProgramStatus.Marker {
@@ -143,7 +143,7 @@ final class ProgramProbe {
             // the clock of a file server.
             return marker.pid.flatMap(LocalProcess.init).flatMap {
                 $0.executable.contains(name)
-                    && $0.started < seen.stamp.changed + .seconds(300) ? $0 : nil
+                    && $0.started < seen.metadata.changed + .seconds(300) ? $0 : nil
             }
         case .none: return nil
         }

@@ -25,11 +25,11 @@ final class RootProbe: Sendable {
     /// When the pending call to the server began, if there is one, and the result of the last call.
     private let state = Mutex(
         (pending: ContinuousClock.Instant?.none, result: Result<Folder, Outage>?.none))
-    /// The folder as last read, with the stamp of its `.byline`.
+    /// The folder as last read, with the metadata of its `.byline`.
     ///
     /// That file is read again only when it changes, because on SMB an open file cannot be
     /// replaced.
-    private let known = Mutex<(stamp: FileMetadata, folder: Folder)?>(nil)
+    private let known = Mutex<(metadata: FileMetadata, folder: Folder)?>(nil)
     private let contact: @Sendable (String) -> Bool
 
     /// Creates a probe for the folder at `root`.
@@ -78,21 +78,22 @@ final class RootProbe: Sendable {
     }
 
     private func readName() -> Result<Folder, Outage> {
-        let stamp = FileMetadata(Path.join(root, Folder.nameFile), followingLinks: true)
-        if let known = known.withLock({ $0 }), known.stamp == stamp {
+        let metadata = FileMetadata(Path.join(root, Folder.nameFile), followingLinks: true)
+        if let known = known.withLock({ $0 }), known.metadata == metadata {
             return .success(known.folder)
         }
         do {
-            if let stamp, let folder = try Folder.at(root) {
-                known.withLock { $0 = (stamp, folder) }
+            if let metadata, let folder = try Folder.at(root) {
+                known.withLock { $0 = (metadata, folder) }
                 return .success(folder)
             }
         } catch {
-            guard Files.text(of: Path.join(root, Folder.nameFile)) != nil || stamp?.size == 0 else {
+            guard Files.text(of: Path.join(root, Folder.nameFile)) != nil || metadata?.size == 0
+            else {
                 return .failure(Outage(description: error.description))
             }
             let cure =
-                stamp?.size == 0 ? ", or run `byline folder add \(root.quotedForShell)`" : ""
+                metadata?.size == 0 ? ", or run `byline folder add \(root.quotedForShell)`" : ""
             return .failure(Outage(description: error.description + cure, isUnnamed: true))
         }
         // An unmounted share leaves an empty directory.

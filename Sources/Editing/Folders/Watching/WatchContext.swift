@@ -22,7 +22,7 @@ final class WatchContext {
     /// The time between the start of the previous pass and the start of this one.
     private(set) var gap = Duration.zero
     private var lastPass: ContinuousClock.Instant?
-    private var readConflicts = (stamp: FileMetadata?.none, all: [ConflictStore.Entry]())
+    private var readConflicts = (metadata: FileMetadata?.none, all: [ConflictStore.Entry]())
 
     init(
         home: HomeLocation, versions: VersionStore,
@@ -44,12 +44,13 @@ final class WatchContext {
 
     /// The open conflicts, the newest first. They are read again only after a change.
     var conflicts: [ConflictStore.Entry] {
-        let stamp = services.conflicts.stamp
+        let metadata = services.conflicts.metadata
         // Read a recently changed store again, because two changes in a row may leave the same
-        // stamp.
-        let isRecent = stamp.map { .wallClock - $0.changed < DocumentLimits.idlePause * 2 } == true
-        if stamp != readConflicts.stamp || isRecent {
-            readConflicts = (stamp, services.conflicts.all)
+        // metadata.
+        let isRecent =
+            metadata.map { .wallClock - $0.changed < DocumentLimits.idlePause * 2 } == true
+        if metadata != readConflicts.metadata || isRecent {
+            readConflicts = (metadata, services.conflicts.all)
         }
         return readConflicts.all
     }

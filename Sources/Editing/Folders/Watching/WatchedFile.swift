@@ -19,7 +19,7 @@ final class WatchedFile {
     private var outside: (tenure: Timestamp, openings: OutsideOpenings)?
     /// The path to which the file was seen to move, while it is missing from its own path.
     ///
-    /// A search by stamp would not find a file that was saved just before the move.
+    /// A search by metadata would not find a file that was saved just before the move.
     private(set) var movedTo: String?
 
     /// Starts tracking the file of an article.
@@ -80,31 +80,31 @@ final class WatchedFile {
         let newsroom = folder.context.newsroom
         var scan = Scan(newsroom.view(of: document.article, in: folder.folder), nil)
         // Count the bytes that each process has written before reading the file's metadata.
-        scan.programs = probes.map { $0.signs(at: path, in: folder) }
+        scan.programs = probes.map { $0.status(at: path, in: folder) }
         scan.holdsFormerArticle =
             document.formerArticle.flatMap(newsroom.lock)?.holder.isSelf == true
         guard folder.isAvailable else { return scan }
         if document.needsFreshListing(for: scan.articleView.lock) {
             folder.listings.invalidate(Path.split(absolutePath).directory)
         }
-        var signs = FileStatus(
-            folder.listings.stamp(of: absolutePath).flatMap { $0.isFile ? $0 : nil })
-        if signs.stamp != nil { movedTo = nil }
-        signs.activity = exchange(&activity, with: FileActivity())
-        signs.tellsLocalChanges = folder.tellsLocalChanges(of: path)
-        signs.outside = probes.isEmpty ? nil : folder.outsideMarker(of: path)
-        signs.conflictFiles = folder.conflicts.files(of: path)
-        if !signs.conflictFiles.isEmpty {
+        var status = FileStatus(
+            folder.listings.metadata(of: absolutePath).flatMap { $0.isFile ? $0 : nil })
+        if status.metadata != nil { movedTo = nil }
+        status.activity = exchange(&activity, with: FileActivity())
+        status.tellsLocalChanges = folder.tellsLocalChanges(of: path)
+        status.outside = probes.isEmpty ? nil : folder.outsideMarker(of: path)
+        status.conflictFiles = folder.conflicts.files(of: path)
+        if !status.conflictFiles.isEmpty {
             let versions = folder.context.versions.versions(of: document.article)
             let stored = runner.services.conflicts.conflict(of: document.article)
-            signs.mergedRevisions = stored?.endedTexts ?? []
-            signs.mayHaveUnseenSave = folder.conflicts.mayHaveSaved(
-                path, modified: signs.stamp?.modified,
+            status.mergedRevisions = stored?.endedTexts ?? []
+            status.mayHaveUnseenSave = folder.conflicts.mayHaveSaved(
+                path, modified: status.metadata?.modified,
                 listed: stored?.texts.compactMap(\.file) ?? [],
                 isPolled: folder.tree?.isPolled != false)
-            signs.ownRevisions = Set(versions.filter { $0.reason == .saved }.map(\.revision))
+            status.ownRevisions = Set(versions.filter { $0.reason == .saved }.map(\.revision))
         }
-        scan.file = signs
+        scan.file = status
         return scan
     }
 
@@ -143,7 +143,7 @@ final class WatchedFile {
 
     private func perform(_ effect: Effect) -> Observation? {
         switch effect {
-        case .findName(let stamp): return .foundName(folder.newName(of: self, stamp))
+        case .findName(let metadata): return .foundName(folder.newName(of: self, metadata))
         case .storeBase(let base, let id): probes.first { $0.id == id }.map { store(base, of: $0) }
         case .transfer(let transfer): folder.perform(transfer, from: self)
         case .keep: folder.context.hasCopied = true

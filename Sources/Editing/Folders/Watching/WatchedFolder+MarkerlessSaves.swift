@@ -30,12 +30,13 @@ extension WatchedFolder {
     {
         switch effect {
         case .look(let path):
-            var signs = MarkerlessSaves.Status(stamp(ofFollowed: path))
-            signs.isExplained = files.values.contains {
+            var status = MarkerlessSaves.Status(metadata(ofFollowed: path))
+            status.isExplained = files.values.contains {
                 $0.path == path && $0.document.explainsWrites
             }
-            signs.seesReads = tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
-            return .found(path, signs)
+            status.seesReads =
+                tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
+            return .found(path, status)
         case .hash(let path): return .hashed(path, read(path))
         case .capture(let path, let count, let needsWords):
             let reading = capture(path, needsWords: needsWords)
@@ -53,39 +54,39 @@ extension WatchedFolder {
         return nil
     }
 
-    /// Returns the current stamp of a followed file; nil for a file that is too large to keep, and
-    /// for a sync tool's conflict file.
+    /// Returns the current metadata of a followed file; nil for a file that is too large to keep,
+    /// and for a sync tool's conflict file.
     ///
-    /// It bypasses the cached listing, whose stamp may be from before the last read.
-    private func stamp(ofFollowed path: String) -> FileMetadata? {
-        guard let stamp = FileMetadata(folder.absolute(path)), stamp.isFile,
-            stamp.size >> 20 < context.versions.limits.fileMiB,
+    /// It bypasses the cached listing, whose metadata may be from before the last read.
+    private func metadata(ofFollowed path: String) -> FileMetadata? {
+        guard let metadata = FileMetadata(folder.absolute(path)), metadata.isFile,
+            metadata.size >> 20 < context.versions.limits.fileMiB,
             FileName.original(ofConflict: Path.split(path).name) == nil
         else { return nil }
-        return stamp
+        return metadata
     }
 
     /// Reads a followed file's hash and phrases.
     ///
-    /// The stamp is taken before the read, so that the next look detects a change made during the
-    /// read.
+    /// The metadata is taken before the read, so that the next look detects a change made during
+    /// the read.
     private func read(_ path: String) -> MarkerlessSaves.Reading? {
-        guard let before = stamp(ofFollowed: path),
+        guard let before = metadata(ofFollowed: path),
             let (digest, bytes) = VersionStore.bytes(
                 of: folder.absolute(path), limit: DocumentLimits.comparedBytes)
         else { return nil }
         var content = FileContent(digest: digest)
-        content.stamp = before
+        content.metadata = before
         return MarkerlessSaves.Reading(content, phrases: bytes.flatMap(Phrases.init))
     }
 
     private func capture(_ path: String, needsWords: Bool) -> MarkerlessSaves.Reading? {
-        guard let before = stamp(ofFollowed: path) else { return nil }
+        guard let before = metadata(ofFollowed: path) else { return nil }
         let words = before.size <= DocumentLimits.comparedBytes ? read(path) : nil
         guard words?.phrases != nil || !needsWords,
             var content = try? context.versions.capture(folder.absolute(path), size: 0)
         else { return nil }
-        content.stamp = before
+        content.metadata = before
         let isSameText = words?.content.digest == content.digest
         return MarkerlessSaves.Reading(content, phrases: isSameText ? words?.phrases : nil)
     }
@@ -95,7 +96,7 @@ extension WatchedFolder {
             try context.versions.keep(content, of: article, because: .saved, isFree: true)
             if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
             context.hasCopied = true
-            if content.stamp?.size ?? 0 > FolderLimits.largeMarkerlessSave {
+            if content.metadata?.size ?? 0 > FolderLimits.largeMarkerlessSave {
                 context.hasCopiedMuch = true
             }
         } catch {

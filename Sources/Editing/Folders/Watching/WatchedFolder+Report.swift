@@ -84,7 +84,8 @@ extension WatchedFolder {
             && table.markers.values.contains {
                 $0.name.kind == .libreOffice
                     && $0.documents.contains(where: seen.documents.contains)
-                    && abs(($0.stamp.modified - seen.stamp.modified) / DocumentLimits.settle) < 1
+                    && abs(($0.metadata.modified - seen.metadata.modified) / DocumentLimits.settle)
+                        < 1
             }
     }
 

@@ -290,25 +290,25 @@ final class WatchedFolder {
     }
 
     /// Where a file is now that has left its path.
-    func newName(of file: WatchedFile, _ stamp: FileMetadata) -> NewName? {
+    func newName(of file: WatchedFile, _ metadata: FileMetadata) -> NewName? {
         let moved = file.movedTo.flatMap { tree?.document(at: $0) }
-        return (newPath(of: stamp, from: file.path) ?? moved).map {
+        return (newPath(of: metadata, from: file.path) ?? moved).map {
             NewName(
                 path: $0, article: folder.article(of: $0),
                 isRespelled: folder.key($0) == folder.key(file.path))
         }
     }
 
-    private func newPath(of stamp: FileMetadata, from old: String) -> String? {
+    private func newPath(of metadata: FileMetadata, from old: String) -> String? {
         // A save may have changed its letter case.
         if case let path = folder.spelling(of: old), path != old { return tree?.document(at: path) }
         return tree?.findDocument { path, inode in
             // On SMB, a listing may have other inode numbers, and the last save's time may change.
-            guard inode == stamp.identity.inode || !isSafeToRead,
-                let new = listings.stamp(of: folder.absolute(path))
+            guard inode == metadata.identity.inode || !isSafeToRead,
+                let new = listings.metadata(of: folder.absolute(path))
             else { return false }
-            return new.isRename(of: stamp)
-                || !isSafeToRead && (new.identity, new.size) == (stamp.identity, stamp.size)
+            return new.isRename(of: metadata)
+                || !isSafeToRead && (new.identity, new.size) == (metadata.identity, metadata.size)
         }
     }
 

@@ -36,7 +36,9 @@ extension Office {
     }
 
     /// The index of the write that a file has. A sync tool carries the file's time over.
-    func write(in file: Directory.File?) -> Int { write(of: file?.text, by: file?.stamp.modified) }
+    func write(in file: Directory.File?) -> Int {
+        write(of: file?.text, by: file?.metadata.modified)
+    }
 
     /// The index of the last write of a text up to a wall time.
     func write(of text: Int?, by time: Duration?) -> Int {
@@ -46,7 +48,7 @@ extension Office {
 
     func write(of rival: ConflictText, on machine: Machine) -> Int {
         let file = rival.file.flatMap { machine.directory.files[$0] }
-        return write(of: Texts.text(of: rival.revision), by: file?.stamp.modified)
+        return write(of: Texts.text(of: rival.revision), by: file?.metadata.modified)
     }
 
     /// The daemon's answer, with the planted bug.

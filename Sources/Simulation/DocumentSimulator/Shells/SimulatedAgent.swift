@@ -47,7 +47,7 @@ final class SimulatedAgent {
             machine.later(.zero) { reply(permission) }
             return nil
         }
-        client.observe(.writer(event, client.signs()))
+        client.observe(.writer(event, client.status()))
     }
 
     func write() {
@@ -87,7 +87,7 @@ final class SimulatedAgent {
             claim: ProgramView.claimID(claim),
             changes: ChangeReport(.saved, session: client.session))
         client.observe(
-            .writer(.saved(isIdle: machine.lock(of: client.name)?.state == .held), client.signs()))
+            .writer(.saved(isIdle: machine.lock(of: client.name)?.state == .held), client.status()))
         machine.send(.saved(article, report))
     }
 

@@ -65,12 +65,12 @@ extension SimulatedClient {
                     arrived: machine.arrivals[name])
             }
             if isCheckedOut, records?.arrived != records?.revisions.last?.revision {
-                records?.checkout = machine.directory.files[name]?.stamp
+                records?.checkout = machine.directory.files[name]?.metadata
             }
             if let last = records?.revisions.last, last.by.isSelf, isCheckedOut,
                 office.record.discarded.contains(Texts.text(of: last.revision) ?? 0)
             {
-                records?.revert = machine.directory.files[name]?.stamp
+                records?.revert = machine.directory.files[name]?.metadata
             }
             records?.merges = machine.conflict.merges
             reply(.lookedUp(records))

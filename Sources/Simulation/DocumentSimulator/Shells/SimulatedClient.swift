@@ -63,13 +63,13 @@ final class SimulatedClient {
         return lastView
     }
 
-    func signs() -> FileStatus? {
+    func status() -> FileStatus? {
         guard machine.hasFolder else { return nil }
-        var signs = FileStatus(machine.directory.files[name]?.stamp)
+        var status = FileStatus(machine.directory.files[name]?.metadata)
         if office.isOpenInWord, name == Directory.article {
-            signs.outside = .init(article: name, program: "Microsoft Office", user: nil)
+            status.outside = .init(article: name, program: "Microsoft Office", user: nil)
         }
-        return signs
+        return status
     }
 
     func observe(_ observation: Documents.Observation) {
@@ -126,7 +126,7 @@ final class SimulatedClient {
         guard let file = machine.directory.files[name] else { return nil }
         // A file that has just been created is empty.
         var content = FileContent(digest: file.text.map(Texts.revision) ?? "e3b0c44298fc1c14")
-        content.stamp = file.stamp
+        content.metadata = file.metadata
         content.isComparable = true
         content.text = file.text.map { TextID(UInt64($0) + 1) } ?? .empty
         return content

@@ -73,10 +73,10 @@ final class SimulatedFollower {
         switch effect {
         case .look(let name):
             let isConflictFile = FileName.original(ofConflict: name) != nil
-            var signs = MarkerlessSaves.Status(
-                isConflictFile ? nil : machine.directory.files[name]?.stamp)
-            signs.isExplained = document(name)?.explainsWrites == true
-            return .found(name, signs)
+            var status = MarkerlessSaves.Status(
+                isConflictFile ? nil : machine.directory.files[name]?.metadata)
+            status.isExplained = document(name)?.explainsWrites == true
+            return .found(name, status)
         case .hash(let name): return .hashed(name, read(name))
         case .capture(let name, let count, _):
             let prefix = count.flatMap { size in
@@ -101,7 +101,7 @@ final class SimulatedFollower {
     private func read(_ name: String) -> MarkerlessSaves.Reading? {
         guard let file = machine.directory.files[name], let text = file.text else { return nil }
         var content = FileContent(digest: Texts.revision(of: text))
-        content.stamp = file.stamp
+        content.metadata = file.metadata
         return MarkerlessSaves.Reading(content, phrases: Phrases(office.texts.bytes(of: text)))
     }
 

@@ -32,7 +32,7 @@ final class SimulatedServer {
 
     func report(_ event: Buffer.Event) {
         guard let program else { return }
-        let signs = signs()
+        let status = status()
         let text = program.text
         var reported = BufferText(TextID(UInt64(text) + 1))
         reported.storedBase = machine.bases[program.id]
@@ -44,10 +44,11 @@ final class SimulatedServer {
         if case .saved = event, machine.office.bug == .savedIsTrue {
             reported.id = machine.directory.text(of: client.name).map { TextID(UInt64($0) + 1) }
         }
-        if machine.access != .always, signs?.stamp?.size == machine.office.texts.size(of: text) {
+        if machine.access != .always, status?.metadata?.size == machine.office.texts.size(of: text)
+        {
             reported.revision = Texts.revision(of: text)
         }
-        client.observe(.buffer(event, program.kind == .window ? BufferText(nil) : reported, signs))
+        client.observe(.buffer(event, program.kind == .window ? BufferText(nil) : reported, status))
     }
 
     private func poll() {
@@ -60,7 +61,7 @@ final class SimulatedServer {
 
     private func scan() {
         guard client.isRunning, !client.isBusy else { return }
-        var scan = Scan(client.view(), signs())
+        var scan = Scan(client.view(), status())
         scan.hasNews = exchange(&hasNews, with: false)
         let viewers = machine.office.machines.filter {
             $0 !== machine && $0.isReachable && $0.program?.server != nil
@@ -70,10 +71,10 @@ final class SimulatedServer {
         if !client.isBusy, document.shouldReload, program?.server === self { program?.loadWindow() }
     }
 
-    private func signs() -> FileStatus? {
-        var signs = client.signs()
-        signs?.hasWindowMarker =
+    private func status() -> FileStatus? {
+        var status = client.status()
+        status?.hasWindowMarker =
             program.map { SimulatedProgram.isTaken($0.markerName, on: machine) } == true
-        return signs
+        return status
     }
 }

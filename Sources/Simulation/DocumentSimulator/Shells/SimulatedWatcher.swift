@@ -15,7 +15,7 @@ final class SimulatedWatcher {
     var reports: [(notice: ChangeMessage, by: Holder)] = []
     private var lastReport: AncestryReport?
     private var hadFolder = true
-    /// Whether the folder is read anew, so that the processes are searched for open markers.
+    /// Whether this is the first scan of the folder, which searches processes for open markers.
     private var isFirstSearch = true
     private var nextPass: Duration?
     private var isRunning = true
@@ -165,13 +165,15 @@ final class SimulatedWatcher {
             .map {
                 var file = ConflictFile(
                     name: $0, revision: directory.text(of: $0).map(Texts.revision))
-                file.modified = directory.files[$0].map { Timestamp(since1970: $0.stamp.modified) }
+                file.modified = directory.files[$0].map {
+                    Timestamp(since1970: $0.metadata.modified)
+                }
                 return file
             }
     }
 
     private func scan(at file: SimulatedClient) -> Scan {
-        var scan = Scan(file.view(), file.signs())
+        var scan = Scan(file.view(), file.status())
         scan.file?.activity = activity[file.name] ?? FileActivity()
         scan.file?.activity.hasGap = !hadFolder
         scan.file?.tellsLocalChanges = !machine.storage.isCopy
@@ -182,43 +184,43 @@ final class SimulatedWatcher {
             machine.office.record.saves(on: machine).filter(machine.versions.contains).map(
                 Texts.revision))
         scan.programs = programs.filter { $0.name == file.name }.map {
-            signs(of: $0.program, at: $0.name)
+            status(of: $0.program, at: $0.name)
         }
         scan.holdsFormerArticle =
             file.document.formerArticle.flatMap(machine.lock)?.holder.isSelf == true
         return scan
     }
 
-    private func signs(of program: SimulatedProgram, at name: String) -> ProgramStatus {
+    private func status(of program: SimulatedProgram, at name: String) -> ProgramStatus {
         let kinds: [Scenario.Program: EditorProgram] = [.vim: .vim, .nano: .nano, .emacs: .emacs]
-        var signs = ProgramStatus(id: program.id, kinds[program.kind] ?? .libreOffice)
-        signs.isRunning = program.isRunning
-        signs.hasFileOpen = program.isRunning
-        signs.bytesWritten = program.isRunning ? program.output : nil
-        signs.readsMarker = machine.access == .always
-        signs.tellsLocalChanges = !machine.storage.isCopy
-        signs.wasMarkerDeleted = deletedFiles.contains(program.markerName)
-        signs.storedBase = machine.bases[program.id]?.revision
-        signs.hasWritten = exchange(&program.isSavingAs, with: false)
+        var status = ProgramStatus(id: program.id, kinds[program.kind] ?? .libreOffice)
+        status.isRunning = program.isRunning
+        status.hasFileOpen = program.isRunning
+        status.bytesWritten = program.isRunning ? program.output : nil
+        status.readsMarker = machine.access == .always
+        status.tellsLocalChanges = !machine.storage.isCopy
+        status.wasMarkerDeleted = deletedFiles.contains(program.markerName)
+        status.storedBase = machine.bases[program.id]?.revision
+        status.hasWritten = exchange(&program.isSavingAs, with: false)
         if let file = directory.files[program.markerName] {
-            signs.markerStamp = file.stamp
-            signs.marker = file.marker?.program == program.id ? file.marker?.state : .other
-            if !signs.readsMarker {
-                signs.marker = .own(isDirty: program.kind == .emacs, documentTime: nil)
+            status.markerMetadata = file.metadata
+            status.marker = file.marker?.program == program.id ? file.marker?.state : .other
+            if !status.readsMarker {
+                status.marker = .own(isDirty: program.kind == .emacs, documentTime: nil)
             }
         }
         if name != program.name {
-            signs.oldName = NewName(path: program.name, article: program.name)
-            signs.oldNameStamp = directory.files[program.name]?.stamp
+            status.oldName = NewName(path: program.name, article: program.name)
+            status.oldNameMetadata = directory.files[program.name]?.metadata
         }
-        return signs
+        return status
     }
 
     private func perform(_ effect: Documents.Effect, for name: String) -> Documents.Observation? {
         switch effect {
-        case .findName(let stamp):
+        case .findName(let metadata):
             let found = directory.documents.first {
-                directory.files[$0]?.stamp.isRename(of: stamp) == true
+                directory.files[$0]?.metadata.isRename(of: metadata) == true
             }
             return .foundName(found.map { NewName(path: $0, article: $0) })
 

@@ -20,7 +20,7 @@ enum FileOperation: CustomStringConvertible {
 /// The folder on one machine's disk, or on the file server.
 final class Directory {
     struct File {
-        var stamp: FileMetadata
+        var metadata: FileMetadata
         var text: Int?
         var marker: (program: Int, state: ProgramStatus.Marker)?
     }
@@ -47,17 +47,17 @@ final class Directory {
             inodes += 1
             let identity = FileMetadata.Identity(device: 1, inode: inodes)
             files[name] = File(
-                stamp: FileMetadata(identity: identity, size: 0, modified: now, changed: now))
+                metadata: FileMetadata(identity: identity, size: 0, modified: now, changed: now))
         case .write(let name):
             guard var file = files[name] else { return }
             file.text = text
-            file.stamp.size = text.map(texts.size) ?? 1_024
-            file.stamp.modified = now
-            file.stamp.changed = now
+            file.metadata.size = text.map(texts.size) ?? 1_024
+            file.metadata.modified = now
+            file.metadata.changed = now
             files[name] = file
         case .rename(let old, let new):
             guard var file = files.removeValue(forKey: old) else { return }
-            file.stamp.changed = now
+            file.metadata.changed = now
             files[new] = file
         case .delete(let name): files[name] = nil
         }

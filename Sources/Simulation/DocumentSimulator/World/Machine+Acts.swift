@@ -161,9 +161,11 @@ extension Machine {
         for operation in [FileOperation.delete(marker), .create(marker), .write(marker)] {
             apply(operation)
         }
-        let own = directory.files[marker]?.stamp.identity
+        let own = directory.files[marker]?.metadata.identity
         later(.milliseconds(Int.random(in: 50...2_000, using: &office.random))) { [unowned self] in
-            if hasFolder, directory.files[marker]?.stamp.identity == own { apply(.delete(marker)) }
+            if hasFolder, directory.files[marker]?.metadata.identity == own {
+                apply(.delete(marker))
+            }
         }
     }
 

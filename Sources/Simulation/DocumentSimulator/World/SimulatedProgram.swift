@@ -56,7 +56,7 @@ final class SimulatedProgram {
         readAt = machine.office.now
         self.text = text
         loaded = text
-        loadedTime = file.stamp.modified
+        loadedTime = file.metadata.modified
         isViewer =
             machine.office.isSettled && machine.lock(of: name).map { !$0.holder.isSelf } == true
         let marker = [FileOperation.create(markerName), .write(markerName)]
@@ -216,7 +216,7 @@ final class SimulatedProgram {
         readAt = machine.office.now
         text = new
         loaded = new
-        loadedTime = file.stamp.modified
+        loadedTime = file.metadata.modified
         switch kind {
         case .vim: run([.write(markerName)])
         case .libreOffice: run([.delete(markerName), .create(markerName), .write(markerName)])
@@ -249,7 +249,7 @@ final class SimulatedProgram {
                 output += isMarker ? 1_024 : machine.office.texts.size(of: text)
             }
             if let file = machine.directory.files[name], file.text == loaded {
-                loadedTime = file.stamp.modified
+                loadedTime = file.metadata.modified
             }
             if isMarker { mark(after: operation) }
             run(Array(operations.dropFirst()), then: done)

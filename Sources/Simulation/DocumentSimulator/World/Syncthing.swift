@@ -34,7 +34,7 @@ extension Office {
             guard known.text != file?.text else { continue }
             known.version[machine.index] += 1
             known.text = file?.text
-            known.modified = file?.stamp.modified ?? known.modified
+            known.modified = file?.metadata.modified ?? known.modified
             machine.syncIndex[name] = known
         }
     }
@@ -59,7 +59,7 @@ extension Office {
         }
         machine.apply(.create(download))
         machine.apply(.write(download), text: text)
-        machine.directory.files[download]?.stamp.modified = file.modified
+        machine.directory.files[download]?.metadata.modified = file.modified
         if let own, own.text != nil {
             let conflict =
                 name.dropLast(3) + ".sync-conflict-20270115-\(100_000 + nextNumber())-ABCDEFG.md"

@@ -50,6 +50,12 @@ import Testing
         #expect(result.texts(of: 0).contains { $0.contains("held by your agent") })
     }
 
+    @Test func `a program that is reopened at once is warned again of an agent's lock`() {
+        let reopening = ada(.close) + ada(.open, .type, after: 100)
+        let result = play(.syncthing, [.vim, .vim], ada(.agentClaims, .open), reopening)
+        #expect(result.texts(of: 0).count { $0.contains("your agent Scribe holds") } == 2)
+    }
+
     @Test func `an agent's write is no overwrite of its editor's open document`() {
         let result = play(.smb, [.libreOffice, .vim], ada(.agentClaims, .open, .agentWrites))
         #expect(result.alerts[0].map(\.event) == [.fileHeld])

@@ -150,6 +150,7 @@ struct WatcherRole: DocumentRole {
             file.keep(file.content, because: .opened)
             file.requestClaim()
             alerts.schedule(.holder, .staleCopy)
+            alerts.forget(.failingClaim)
         }
         own.advance()
         guard !own.programs.isEmpty else { return }

@@ -26,6 +26,14 @@ import Testing
             result.texts(of: 0).last?.contains("over your version") == true && result.forks == 2)
     }
 
+    @Test func `a stale save under a colleague's lock is reported to the text's author`() {
+        let cy = steps(2, [.open, .type, .save, .close], 25_000)
+        let result = play(
+            .syncthing, [.vim, .vim, .vim], ada(.open, .release), cy, grace(.open),
+            ada(.type, .saveAnyway))
+        #expect(result.texts(of: 2).contains { $0.contains("over your version") })
+    }
+
     @Test(arguments: [Scenario.Program.nano, .vim])
     func `on SMB, a script's write is not reported as a stale save`(program: Scenario.Program) {
         let result = play(.smb, [program, .vim], ada(.open), grace(.sed), ada(.sed))

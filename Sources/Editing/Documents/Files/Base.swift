@@ -60,14 +60,22 @@ extension TrackedFile {
     /// Warns both editors that this editor has overwritten a newer save with text based on an older
     /// revision.
     ///
+    /// Under somebody else's lock, this editor and the holder are warned of a save without the lock
+    /// instead. For example, Grace holds the article, and Ada saves over Cy's text. Only Cy is
+    /// warned here.
+    ///
     /// - Parameters:
     ///   - save: the overwritten save; nil if the file cannot be read.
     ///   - base: the revision that this editor's text was made from.
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
-        // A save under somebody else's lock is reported as `savedWithoutLock` instead.
-        guard articleView.blockingLock == nil else { return }
+        let holder = articleView.blockingLock?.holder
+        if let holder {
+            guard let author = save?.by, !author.isSelf, author.member != holder.member else {
+                return
+            }
+        }
         storeConflict(text(revision, by: .thisEditor, from: base), text(save?.revision))
-        alert(.savedOverNewer(save))
+        if holder == nil { alert(.savedOverNewer(save)) }
         guard let save else { return }
         var notice = ChangeMessage(article: article, kind: .written, revision: revision)
         notice.byEditor = true

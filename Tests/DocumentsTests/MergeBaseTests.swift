@@ -137,6 +137,36 @@ import Testing
         #expect(merges(run.result) == [[[1, nil]], [[1, nil]]])
     }
 
+    @Test func `no merge puts back a download that Ada's script has replaced at once`() {
+        var scenario = Scenario(
+            .syncthing, [.nano, .neovim],
+            [
+                Step(1, .power, after: 28_200), Step(0, .open, after: 37_600),
+                Step(1, .power, after: 1_000), Step(1, .open, after: 12_000),
+                Step(1, .type, after: 31_000), Step(1, .save, after: 4_000),
+                Step(0, .kill, after: 3_000), Step(0, .sed, after: 1_000),
+            ])
+        scenario.timing = 10_200_593
+        let run = DocumentRun(scenario)
+        #expect(run.violation?.text == nil)
+        #expect(merges(run.result)[0] == [[1, nil]])
+    }
+
+    /// Ada has undone her change at home, so Syncthing replaces her file without a conflict file.
+    @Test func `no merge puts back Grace's text that Ada has edited after her own undo`() {
+        let undone: [Scenario.Act] = [.open, .type, .saveAnyway, .revert, .saveAnyway]
+        let result = play(
+            .syncthing, [.libreOffice, .libreOffice], ada(.home),
+            steps(1, undone + [.type, .saveAnyway, .close], 25_000),
+            steps(0, undone + [.close, .home], 25_000), ada(.open, .type, .saveAnyway))
+        #expect(merges(result)[0] == [[2, nil]])
+    }
+
+    /// The text 3 was saved twice, so the rival's known ancestors end there.
+    @Test func `no merge puts back a cut text from a base beyond the known ancestors`() {
+        #expect(DocumentRun(Scenario(conflictSeed: 10_100_052)).violation?.text == nil)
+    }
+
     /// Grace's save is the last revision, but Syncthing has moved it into a conflict file.
     @Test func `a save that a restarted watcher finds has the base of Ada's program`() {
         var scenario = Scenario(

@@ -46,6 +46,7 @@ extension TrackedFile {
         of revision: String?, from base: String?, under claimID: String?, isKept: Bool,
         isByProgram: Bool = true
     ) {
+        recordHiddenBase(base)
         let save = Save(
             revision: revision, base: claim.save?.base ?? reportedBase(base), claim: claimID,
             bytes: revision == nil ? metadata?.size : nil,

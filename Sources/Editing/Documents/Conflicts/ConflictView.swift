@@ -103,8 +103,10 @@ package struct ConflictView: Sendable {
     private func mayHaveCut(from text: ConflictText, since base: String, by other: ConflictText)
         -> Bool
     {
-        let between = text.ancestors.firstIndex(of: base).map { text.ancestors[..<$0] } ?? []
+        // The known ancestors can end before the base, at a revision that was saved twice.
+        let between = text.ancestors.prefix { $0 != base }
         if (between + [text.key]).contains(where: conflict.undoneTexts.contains) { return true }
+        guard text.ancestors.contains(base) else { return false }
         return saves.contains { between.contains($0.revision) && TextAuthor($0.by) == other.author }
     }
 

@@ -72,7 +72,9 @@ package struct FileActivity: Sendable {
     }
 
     package var wasChanged = false
-    package var lastWrite: Write?
+    package var lastWrite: Write? { didSet { if lastWrite == .download { hasDownload = true } } }
+    /// Whether any of the writes was a download.
+    private(set) var hasDownload = false
     /// Whether events may have been missed: the folder was unavailable, or the kernel dropped some.
     package var hasGap = false
 
@@ -89,6 +91,7 @@ package struct FileActivity: Sendable {
     package mutating func add(_ later: FileActivity) {
         if later.wasChanged { wasChanged = true }
         lastWrite = later.lastWrite ?? lastWrite
+        if later.hasDownload { hasDownload = true }
         if later.hasGap { hasGap = true }
     }
 }

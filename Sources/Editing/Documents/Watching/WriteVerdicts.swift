@@ -13,6 +13,7 @@ extension WatcherRole {
 
         let old = file.content
         let bases = own.programs.map(\.base)
+        let hasDownload = writes.activity.hasDownload
         accept(new, isOwnSave: facts.isSaveByOwnProgram)
         // After a save by the holder, forget the reported overwrites, so that a repetition of the
         // same overwrite raises a new alert.
@@ -24,7 +25,8 @@ extension WatcherRole {
         case .expected:
             recordUndoing(of: old, from: bases, facts)
             handleExpectedWrite(over: old, facts)
-        case .ownSave: handleOwnSave(over: old, from: bases, change, facts)
+        case .ownSave:
+            handleOwnSave(over: old, from: bases, afterDownload: hasDownload, change, facts)
         case .overwrite: handleOverwrite(of: old, facts)
         }
         file.compareWithHistory()
@@ -90,9 +92,12 @@ extension WatcherRole {
     /// If Grace's save arrived while Ada's window still showed the earlier text, Ada's save has
     /// overwritten it. Grace's text is then kept too, and both are notified.
     ///
-    /// - Parameter bases: the base of each open program before this save.
+    /// - Parameters:
+    ///   - bases: the base of each open program before this save.
+    ///   - afterDownload: whether the save has replaced a download that was not classified yet.
     private mutating func handleOwnSave(
-        over old: FileContent?, from bases: [String?], _ change: PendingChange, _ facts: WriteFacts
+        over old: FileContent?, from bases: [String?], afterDownload: Bool,
+        _ change: PendingChange, _ facts: WriteFacts
     ) {
         var base = old?.revision
         if facts.isSaveByOwnProgram, case let loaded?? = bases.first { base = loaded }
@@ -105,18 +110,18 @@ extension WatcherRole {
         let isKept = file.keep(file.content, because: .saved)
         let mayBeWindowsText = facts.isSaveByOwnProgram && !own.wasReportedOn
         if !mayBeWindowsText, base == old?.revision { base = unseenOwnSave(after: old) ?? base }
-        if !mayBeWindowsText { recordMissedOverwrites(besides: base) }
+        let mayHaveUnseenBase = file.setup.isCopy ? afterDownload : !mayBeWindowsText
+        if mayHaveUnseenBase { recordMissedOverwrites(besides: base) }
         queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
     }
 
-    /// Marks the reported overwrites on a share as possibly undone, because this save may have been
-    /// made from one of them instead of from its assumed base.
+    /// Marks the reported overwrites as possibly undone, because this save may have been made from
+    /// one of them instead of from its assumed base.
     ///
     /// For example, Grace adds a sentence on a share in spite of Ada's lock. Ada's script cuts it
     /// before her watcher has read the file. A merge based on the text before both writes would put
     /// the sentence back.
     private mutating func recordMissedOverwrites(besides base: String?) {
-        guard !file.setup.isCopy else { return }
         for revision in alerts.reportedRevisions where revision != base {
             file.emit(.storeUndoneText(revision: revision))
         }

@@ -73,4 +73,27 @@ import Testing
         ]
         expectFalseAlarm(.git, [.window, .vim], steps, timing: 7_900_071, saying: "you saved")
     }
+
+    /// Ada has taken the article at home. Her watcher returns before it knows of Grace's last save.
+    @Test func `on a share, a colleague's save during her absence is not taken for hers`() {
+        let steps = [
+            Step(1, .open, after: 30_500), Step(0, .home, after: 3_000),
+            Step(0, .take, after: 1_400), Step(1, .type, after: 3_000), Step(1, .save, after: 100),
+            Step(1, .type, after: 3_000), Step(1, .save, after: 3_000),
+            Step(1, .power, after: 4_000), Step(1, .power, after: 400),
+        ]
+        expectFalseAlarm(
+            .nfs, [.neovim, .nano], steps, timing: 10_200_068, saying: "called a fork")
+    }
+
+    @Test func `the next in line is not warned of a rename that came before her turn`() {
+        let steps = [
+            Step(1, .open, after: 13_000), Step(1, .type, after: 1_000),
+            Step(2, .wait, after: 2_000), Step(0, .ask, after: 22_500),
+            Step(1, .close, after: 1_400), Step(2, .open, after: 86_000),
+            Step(2, .move, after: 400),
+        ]
+        expectFalseAlarm(
+            .nfs, [.nano, .neovim, .vim], steps, timing: 10_200_344, saying: "was renamed")
+    }
 }

@@ -46,6 +46,15 @@ import Testing
         #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
     }
 
+    @Test func `a merge with a text that only cuts is no overwrite`() {
+        let result = play(
+            .syncthing, [.vim, .vim], ada(.open, .revert, .saveAnyway, .close), ada(.home),
+            grace(.open, .type, .saveAnyway, .close), ada(.open, .revert, .saveAnyway, .home),
+            grace(.merge))
+        #expect(result.versions[1].contains(3))
+        #expect(!result.texts(of: 1).contains { $0.contains("lacks the changes") })
+    }
+
     /// Returns how many alerts each editor gets while both machines have a search indexer.
     private func alerts(selfReloading: [Int] = [], _ parts: [Step]...) -> [Int] {
         var scenario = Scenario(.syncthing, programs, parts.flatMap(\.self))

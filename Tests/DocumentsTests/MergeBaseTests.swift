@@ -162,6 +162,18 @@ import Testing
         #expect(merges(result)[0] == [[2, nil]])
     }
 
+    @Test func `no merge puts back Ada's sentence after her undo gave the file's own text`() {
+        let result = play(
+            .syncthing, [.nano, .libreOffice], grace(.open, .revert, .saveAnyway), ada(.home),
+            ada(.open, .revert, .type, .saveAnyway), grace(.revert, .saveAnyway, after: 2_000),
+            ada(.home, .revert, .saveAnyway, after: 3_000))
+        #expect(merges(result)[0] == [[2, nil]])
+    }
+
+    @Test func `no merge puts back a text that Ada has undone under a colleague's lock`() {
+        #expect(DocumentRun(Scenario(conflictSeed: 10_500_161)).violation?.text == nil)
+    }
+
     /// The text 3 was saved twice, so the rival's known ancestors end there.
     @Test func `no merge puts back a cut text from a base beyond the known ancestors`() {
         #expect(DocumentRun(Scenario(conflictSeed: 10_100_052)).violation?.text == nil)

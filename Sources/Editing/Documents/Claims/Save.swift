@@ -146,6 +146,7 @@ extension TrackedFile {
         notice.base = base
         emit(.broadcast(notice))
         setClaimNeeded(false)
+        if isKnown(save.revision) { recordCuts(byUnrecorded: save) }
         forgetSave()
         return .broadcast(notice)
     }

@@ -50,6 +50,8 @@ package struct MarkerlessSaves: Sendable {
     package struct Reading: Sendable {
         package var content: FileContent
         package let phrases: Phrases?
+        /// The article's last merge, which may have brought back what a colleague had cut.
+        package var lastMerge: Merge?
 
         package init(_ content: FileContent, phrases: Phrases?) {
             self.content = content
@@ -275,6 +277,11 @@ package struct MarkerlessSaves: Sendable {
         let obsolete = files.followSave(reading, of: path, at: now)
         let keep = Effect.keep(path, reading.content, replacing: obsolete)
         guard let replaced = write.replaced else { return [keep] }
+        if let merge = reading.lastMerge, merge.file == replaced.text.revision,
+            merge.result == reading.content.revision
+        {
+            return [keep]
+        }
         // A text that begins with the unread one has lost nothing, as after `echo >>`.
         let lacksUnreadText = prefix != nil && prefix != replaced.text.revision
         guard lacksUnreadText || replaced.isUndone(by: reading.phrases) else { return [keep] }

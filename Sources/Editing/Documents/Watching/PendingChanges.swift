@@ -55,7 +55,19 @@ extension WatcherRole {
             // The content is unchanged, so update only the metadata. A save may still be in
             // progress.
             file.setKnown(content.metadata, content: file.content)
+            recordUndoingByRewrite()
             writes.conclude()
+        }
+    }
+
+    /// Marks each outdated window's text as possibly undone, after a local write of the same text.
+    ///
+    /// For example, Grace's text replaces Ada's in her copy. Ada edits her old window until it
+    /// equals Grace's text, and saves. A merge would put back what she has cut.
+    private mutating func recordUndoingByRewrite() {
+        guard writes.activity.lastWrite == .local else { return }
+        for base in own.programs.compactMap(\.base) where base != revision {
+            file.emit(.storeUndoneText(revision: base))
         }
     }
 

@@ -88,7 +88,10 @@ extension WatchedFolder {
         else { return nil }
         content.metadata = before
         let isSameText = words?.content.digest == content.digest
-        return MarkerlessSaves.Reading(content, phrases: isSameText ? words?.phrases : nil)
+        var reading = MarkerlessSaves.Reading(content, phrases: isSameText ? words?.phrases : nil)
+        let conflict = context.services.conflicts.conflict(of: folder.article(of: path))
+        reading.lastMerge = conflict?.merges.last
+        return reading
     }
 
     private func keep(_ content: FileContent, of article: String, replacing obsolete: String?) {

@@ -102,7 +102,10 @@ final class SimulatedFollower {
         guard let file = machine.directory.files[name], let text = file.text else { return nil }
         var content = FileContent(digest: Texts.revision(of: text))
         content.metadata = file.metadata
-        return MarkerlessSaves.Reading(content, phrases: Phrases(office.texts.bytes(of: text)))
+        var reading = MarkerlessSaves.Reading(
+            content, phrases: Phrases(office.texts.bytes(of: text)))
+        reading.lastMerge = machine.conflict.merges.last
+        return reading
     }
 
     private func exchangeReplacements() {

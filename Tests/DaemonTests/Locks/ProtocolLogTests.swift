@@ -57,7 +57,9 @@ import Testing
         await office.advance(by: .seconds(10))
         let claims = fields(of: "sent a claim") + fields(of: "received a claim")
         let settled = try #require(fields(of: "settled a conflict").first)
-        #expect(claims.count == 2 && fields(of: "settled a conflict").count == 1)
+        // The winner claims a second time, for a token above the loser's.
+        #expect(Set(claims.map { [$0["author"], $0["lamport"]] }).count == claims.count)
+        #expect(fields(of: "settled a conflict").count == 1)
         for side in ["winner", "loser"] {
             let claim = try #require(claims.first { $0["author"] == settled[side] })
             #expect(claim["lamport"] == settled[side + "Lamport"])
@@ -71,7 +73,7 @@ import Testing
         var log = try #require(ProtocolLog(to: ada.logger))
         for _ in 0..<2 { log.record(.discovered([address]), [], in: state) }
         #expect(
-            fields(of: "found a member").filter { $0["by"] == "mDNS" } == [
+            fields(of: "found a member").filter { $0["at"] == "10.0.0.9:7947" } == [
                 ["member": "Grace", "at": "10.0.0.9:7947", "by": "mDNS"]
             ])
     }

@@ -100,9 +100,9 @@ extension TrackedFile {
 
     /// Marks a restored text as possibly undone, if the reported base does not descend from it.
     ///
-    /// For example, Ada and Grace save apart, and Grace's text replaces Ada's in her copy. Ada edits
-    /// it, and her save is reported as based on her own text. A merge with Grace's text would then
-    /// put back whatever Ada has cut from it.
+    /// For example, Ada and Grace save apart, and Grace's text replaces Ada's in her copy. Ada
+    /// edits it, and her save is reported as based on her own text. A merge with Grace's text would
+    /// then put back whatever Ada has cut from it.
     mutating func recordHiddenBase(_ base: String?) {
         guard let restart = history.restart, restart.base == base else { return }
         let ancestors = SaveGraph(Ancestry(recordedSaves)).lineage(of: restart.last)

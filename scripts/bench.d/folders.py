@@ -4,6 +4,7 @@ import argparse
 import importlib
 import itertools
 import os
+import random
 import subprocess
 import tempfile
 import time
@@ -17,6 +18,10 @@ FILES_PER_DIRECTORY = 25
 IDLE_SECONDS = 20
 # The most documents that a watcher follows.
 READ_FILES = 200
+# The largest text whose words it compares.
+COMPARED_BYTES = 2**20
+# Longer than the watcher waits for a save, and than the time in which a read is taken for an indexer's.
+SETTLING_SECONDS = 4
 # The watcher follows reads only where it can tell local writes, as in a copy that Syncthing carries.
 MODES = {
     "inotify": ["--share", "--no-poll"],
@@ -41,8 +46,8 @@ def read_documents(root: Path) -> None:
 
 
 def processor_seconds(pid: int) -> float:
-    tasks = Path(f"/proc/{pid}/task").iterdir()
-    return sum(int((task / "schedstat").read_text().split()[0]) for task in tasks) / 1e9
+    """Includes the threads that have ended, through the clock of clock_getcpuclockid(3)."""
+    return time.clock_gettime(~pid << 3 | 2)
 
 
 def peak_mib(pid: int) -> float:
@@ -96,6 +101,34 @@ def measure(daemons: list[Any], root: Path, count: int, mode: str, claims: int) 
         newsroom.on(1, "byline", "folder", "remove", str(root))
 
 
+def judge_overwrite(daemon: Any, root: Path) -> float:
+    """The watcher's processor time in milliseconds for a save that only its words show to be an overwrite."""
+    (root / ".stfolder").mkdir(parents=True)
+    words = random.Random(1).choices([f"w{number}" for number in range(20_000)], k=COMPARED_BYTES // 5)
+    text = " ".join(words)[: COMPARED_BYTES - 100]
+    file, download = root / "book.md", root / ".syncthing.book.md.tmp"
+    file.write_text(text)
+    newsroom.on(1, "byline", "folder", "add", str(root), *MODES["fanotify"])
+    watcher = newsroom.begin(1, "byline", "folder", "watch")
+    try:
+        time.sleep(SETTLING_SECONDS)
+        file.read_bytes()
+        time.sleep(SETTLING_SECONDS)
+        download.write_text(f"A colleague has added this first sentence. {text}")
+        download.rename(file)
+        time.sleep(1)
+        file.read_bytes()
+        time.sleep(SETTLING_SECONDS)
+        before = processor_seconds(watcher.pid)
+        file.write_text(f"{text} The old window has another ending.")
+        newsroom.wait("the overwrite is reported", lambda: daemon.ask("/v1/folders")["alerts"], pause=0.1)
+        return 1000 * (processor_seconds(watcher.pid) - before)
+    finally:
+        watcher.terminate()
+        watcher.wait()
+        newsroom.on(1, "byline", "folder", "remove", str(root))
+
+
 def bench(chosen: argparse.Namespace) -> None:
     claims = max(1, chosen.claims // 10)
     print(f"{FILES_PER_DIRECTORY} files a directory, in the page cache; {claims} documents opened")
@@ -110,6 +143,9 @@ def bench(chosen: argparse.Namespace) -> None:
                     root = Path(os.path.realpath(scratch)) / "Articles"
                     fill(root, count)
                     print(f"{count:<8}{mode:9}{measure(daemons, root, count, mode, claims)}", flush=True)
+        with tempfile.TemporaryDirectory(prefix="byline-bench-", dir="/var/tmp") as scratch:
+            spent = judge_overwrite(daemons[0], Path(os.path.realpath(scratch)) / "Articles")
+            print(f"judging and keeping an overwrite of 1 MiB: {spent:.0f} ms of processor time")
     finally:
         for daemon in daemons:
             daemon.process.terminate()

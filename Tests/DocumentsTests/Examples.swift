@@ -25,8 +25,10 @@ extension ArticleView {
 
 extension Document {
     /// Takes a scan and answers its questions. Returns the other effects.
-    mutating func take(_ scan: Scan, atSecond second: Int, reading content: FileContent) -> [Effect]
-    {
+    mutating func take(
+        _ scan: Scan, atSecond second: Int, reading content: FileContent,
+        finding newName: NewName? = nil
+    ) -> [Effect] {
         let time = ClockReading(monotonic: .seconds(100 + second), wall: .seconds(1_000 + second))
         let records = Records(
             lock: scan.articleView.lock, revisions: RevisionList(last: nil, known: []), arrived: nil
@@ -37,7 +39,8 @@ extension Document {
             switch effects.removeFirst() {
             case .read: effects += reduce(.read(content), at: time)
             case .send(.lookUp): effects += reduce(.lookedUp(records), at: time)
-            case .findName: effects += reduce(.foundName(nil), at: time)
+            case .findName: effects += reduce(.foundName(newName), at: time)
+            case .askGit: effects += reduce(.askedGit(isCommitted: false), at: time)
             case let other: others.append(other)
             }
         }

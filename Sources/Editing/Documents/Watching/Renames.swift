@@ -37,7 +37,7 @@ extension WatcherRole {
         let origin = origin
         let isHeld = isMine
         let lock = isHeld ? lock : change.articleView.colleaguesLock
-        let isSuspect = mayBeRemovedHere(change)
+        let isSuspect = mayBeRemovedHere(change, isRename: found != nil)
         if !isHeld, lock != nil, isSuspect, file.setup.isCopy, change.git == .unasked {
             return file.ask(.git, .askGit)
         }
@@ -68,12 +68,15 @@ extension WatcherRole {
     /// Whether this machine may have renamed or deleted the file.
     ///
     /// A change of unknown origin counts only if the file may be read and the holder runs a
-    /// watcher, because that watcher would announce her own rename.
-    private func mayBeRemovedHere(_ change: PendingChange) -> Bool {
-        switch origin {
+    /// watcher, because that watcher would announce her own rename. It announces none once
+    /// she has released the old name, which VS Code does right after a rename.
+    private func mayBeRemovedHere(_ change: PendingChange, isRename: Bool) -> Bool {
+        let mayBeUnannouncedRename = isRename && articleView.colleaguesLock == nil
+        return switch origin {
         case .local: true
         case .remote: false
-        case .unknown: file.isSafeToRead && change.articleView.isHolderWatching
+        case .unknown:
+            file.isSafeToRead && change.articleView.isHolderWatching && !mayBeUnannouncedRename
         }
     }
 

@@ -181,7 +181,8 @@ final class FolderTree {
         }
         let directory = directories.keys[index]
         let absolute = Path.join(root, directory)
-        let isFile = { [listings] in listings.metadata(of: Path.join(absolute, $0))?.isFile == true
+        let isFile = { [listings] in
+            listings.metadata(of: Path.join(absolute, $0))?.isFile == true
         }
         if isFile(name) { return Path.join(directory, name) }
         guard name.utf8.contains(where: { $0 >= 0x80 }) else { return nil }

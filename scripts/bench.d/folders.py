@@ -11,6 +11,8 @@ import time
 from pathlib import Path
 from typing import Any
 
+from processor import processor_seconds
+
 # This module has no type annotations.
 newsroom: Any = importlib.import_module("newsroom")
 
@@ -43,11 +45,6 @@ def read_documents(root: Path) -> None:
     for file in itertools.islice(root.rglob("*.md"), READ_FILES):
         file.read_bytes()
         time.sleep(0.25)
-
-
-def processor_seconds(pid: int) -> float:
-    """Includes the threads that have ended, through the clock of clock_getcpuclockid(3)."""
-    return time.clock_gettime(~pid << 3 | 2)
 
 
 def peak_mib(pid: int) -> float:

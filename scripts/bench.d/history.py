@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 import journal
+from processor import processor_seconds
 
 # This module has no type annotations.
 newsroom: Any = importlib.import_module("newsroom")
@@ -76,16 +77,11 @@ def stop(daemon: Any) -> None:
     daemon.process.wait()
 
 
-def processor_seconds(daemon: Any) -> float:
-    """Includes the threads that have ended, through the clock of clock_getcpuclockid(3)."""
-    return time.clock_gettime(~daemon.process.pid << 3 | 2)
-
-
 def wait_for_rest(daemon: Any) -> None:
     def is_at_rest() -> bool:
-        before = processor_seconds(daemon)
+        before = processor_seconds(daemon.process.pid)
         time.sleep(REST_S)
-        return processor_seconds(daemon) - before < REST_S * REST_SHARE
+        return processor_seconds(daemon.process.pid) - before < REST_S * REST_SHARE
 
     newsroom.wait("the daemon answers", daemon.present)
     newsroom.wait("the daemon is at rest", is_at_rest, limit=900)
@@ -99,9 +95,9 @@ def memory_mib(daemon: Any, field: str = "VmRSS") -> float:
 def measure(step: Step, daemon: Any) -> None:
     # This resets the peak, VmHWM.
     Path(f"/proc/{daemon.process.pid}/clear_refs").write_text("5")
-    memory, processor, start = memory_mib(daemon), processor_seconds(daemon), time.monotonic()
+    memory, processor, start = memory_mib(daemon), processor_seconds(daemon.process.pid), time.monotonic()
     found = step.read(daemon)
-    seconds, spent = time.monotonic() - start, processor_seconds(daemon) - processor
+    seconds, spent = time.monotonic() - start, processor_seconds(daemon.process.pid) - processor
     fault = "" if found == step.expected else f", WRONG: expected {step.expected:,}"
     print(f"  {step.name:21}{1000 * seconds:7.0f} ms, {1000 * spent:6.0f} ms of processor time, "
           f"{memory_mib(daemon, 'VmHWM') - memory:+6.1f} MiB, {found:,} tenures{fault}", flush=True)
@@ -129,7 +125,8 @@ def bench_size(count: int) -> None:
     daemon = newsroom.Daemon(1)
     seconds = newsroom.wait("the daemon answers", daemon.present)
     wait_for_rest(daemon)
-    print(f"  first start: answers after {seconds:.1f} s, rests after {processor_seconds(daemon):.1f} s "
+    spent = processor_seconds(daemon.process.pid)
+    print(f"  first start: answers after {seconds:.1f} s, rests after {spent:.1f} s "
           f"of processor time, with {memory_mib(daemon):.0f} MiB", flush=True)
     for step in reads:
         # Memory that an earlier step has left to the allocator would hide this one's.

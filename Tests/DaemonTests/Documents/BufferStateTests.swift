@@ -25,6 +25,8 @@ import Testing
         private let pipes = (toServer: Pipe(), toEditor: Pipe())
         private let connection: Connection
         private let server: Task<Bool, Never>
+        /// The notifications that have arrived and that no test has read, by method.
+        private var unread: [String: ArraySlice<Call>] = [:]
         let uri: String
 
         init(at desk: TestDesk, text: String) {
@@ -57,14 +59,22 @@ import Testing
         func next<Value: Decodable>(_ method: String, where isWanted: (Value) -> Bool) async
             -> Value?
         {
-            while let call = await connection.next() {
-                #expect(call.method != "textDocument/publishDiagnostics")
-                guard call.method == method, let value = try? call.parameters(as: Value.self) else {
-                    continue
+            while let call = await notification(method) {
+                if let value = try? call.parameters(as: Value.self), isWanted(value) {
+                    return value
                 }
-                if isWanted(value) { return value }
             }
             return nil
+        }
+
+        /// Keeps the notifications of other methods, because a lock may be listed before or after
+        /// the file's new state.
+        private func notification(_ method: String) async -> Call? {
+            while unread[method, default: []].isEmpty, let call = await connection.next() {
+                #expect(call.method != "textDocument/publishDiagnostics")
+                unread[call.method, default: []].append(call)
+            }
+            return unread[method]?.popFirst()
         }
 
         func state(where isWanted: (State) -> Bool) async -> State? {

@@ -175,8 +175,8 @@ import Web
         try await TestServer.run(board: first) { _ in
             try await TestServer.run(board: second) { server async throws in
                 let url = try #require(second.status.url)
+                // Either may have fallen back: another process can free the port between them.
                 #expect(first.status.url != nil && url != first.status.url)
-                #expect(url != "http://127.0.0.1:\(Board.defaultPorts[0])/")
                 let port = try #require(URL(string: url)?.port)
                 #expect(try await server.client.boardLink().url.contains(":\(port)/#"))
                 #expect(second.warnings.isEmpty)

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.17.0
+  version: 0.18.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.17.0`.
+      version, as in `bylined/0.18.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.
@@ -275,8 +275,8 @@ paths:
         Repeating a report has no effect. With `claim`, the save is recorded even if that claim has just
         ended, so that the next holder learns of it.
 
-        Two saves from one revision are a fork, unless the first was reverted. A save starts from the `revision`
-        of its claim or check, or else from the last known one.
+        Two editors who go on from one revision make a fork, unless the first change was reverted. A save starts
+        from the `revision` of its claim or check, or else from the last known one.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -554,7 +554,7 @@ paths:
       tags: [Waiting and hand-over]
       summary: Takes an article over from its holder, who is notified.
       description: If the lock has unsaved changes, the request waits up to 5 s for the holder's programs to save. The result is in the `handover` field of the returned lock.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -575,7 +575,7 @@ paths:
         has no `more`. The stream counts as a connection of the given session, and opens that session if
         necessary. A client that loses the stream keeps its place if it repeats the request with the same
         session within ten seconds. DELETE /v1/sessions/{session} leaves the line immediately.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`; or a stream' }
@@ -621,7 +621,7 @@ paths:
         An unanswered request expires 15 seconds after its deadline, even across restarts and sleep. This
         member then receives `answered` with the answer `expired`. After the answer `later`, it stays in line
         until an hour after the promised time.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, untilPageCloses: { $ref: '#/components/schemas/LockRequest/properties/untilPageCloses' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '202': { $ref: '#/components/responses/LockAnswer', description: '`asked`; or `pending`: this member''s own claim is waiting for acknowledgements (policy quorum)' }
@@ -799,7 +799,7 @@ paths:
       description: |
         Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
         from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`. Since 0.16.0' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`. Since 0.16.0' }, alerts: { type: [array, 'null'], items: { type: integer, format: int64 }, description: 'Also marks the alerts with these `alert` numbers as seen, and no others. Since 0.18.0' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The notices that had not been marked as seen before, content: { application/json: { schema: { type: object, required: [seen], properties: { seen: { type: array, items: { type: string } } } } } } }
@@ -1008,7 +1008,7 @@ paths:
         - `base`: the revision that the new text was made from, if that is known.
         - `replaced`: after a save from a stale window, the revision that it has overwritten.
 
-        `byline-folder/replaced` says that the sender's editor has saved a free article over a text that no process on her machine had read. A watcher that has kept that text as its editor's save warns her. It is repeated for 30 days, and exists since 0.17.0. Its payload has:
+        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns her, once. It is repeated for 30 days, and exists since 0.17.0. Its payload has:
 
         - `article`: the article's id.
         - `revision`: the replaced text's revision.
@@ -1269,7 +1269,7 @@ components:
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
     EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message. Since 0.11.0' }
     AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent. Since 0.11.0' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody, unless the editor has read it. Since 0.16.0' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own. Since 0.17.0' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it. Since 0.17.0' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody, unless the editor has read it. Since 0.16.0' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own. Since 0.17.0' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it. Since 0.17.0' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it. Since 0.18.0' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`. Since 0.18.0' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
     LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
@@ -1278,8 +1278,8 @@ components:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
         openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest, since 0.11.0: her own alerts, until she has seen them' }
-        unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Since 0.16.0' }
-        lastAlert: { type: integer, description: 'The number of the newest alert, for `POST /v1/notices/seen`. Since 0.16.0' }
+        unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Up to 100 of the type `fileChanged` outlast later alerts and restarts. Since 0.16.0' }
+        lastAlert: { type: integer, format: int64, description: 'The number of the newest alert, for `POST /v1/notices/seen`. Since 0.16.0' }
         declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest. Since 0.11.0' }
         openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest. Since 0.11.0' }
         protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of her host. She is protected if both this and `protection` in her seat''s DaemonSummary say so' }
@@ -1292,6 +1292,8 @@ components:
         mode: { type: string, examples: [share, copy] }
         state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
         unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` is missing or has no valid name. Since 0.16.0' }
+        limitation: { type: [string, 'null'], description: 'A sentence on why saves without a marker are not kept here, or their overwrites not reported; absent if both work. It is no warning. Since 0.18.0' }
+        editorLimitation: { type: [string, 'null'], description: 'The `limitation` in the editor''s language. Since 0.18.0' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }
@@ -1478,6 +1480,7 @@ components:
         sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
         now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
         undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
+        untilPageCloses: { type: [boolean, 'null'], default: false, description: 'take, ask, wait, outside a session: the first session of a browser that claims the resulting lock becomes its owner, so the lock ends with that page. That does not apply to a folder''s file, or while a script reports unsaved changes. A later claim outside a session makes the lock last, and so does a restart of the daemon before a page has claimed it. Since 0.18.0' }
     ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }
     BatchAnswer:
       type: object
@@ -1836,6 +1839,8 @@ components:
         changes: { type: string, examples: [unchanged, saved, possiblyUnsaved, unsaved], description: 'lost: the state of this editor''s text, if a program had reported it. Since 0.11.0' }
         savedBy: { $ref: '#/components/schemas/Holder', description: 'lost: the colleague who has saved the article meanwhile. Since 0.11.0' }
         takenBack: { type: boolean, description: 'lost: true if the previous holder took the article back; otherwise absent. Since 0.11.0' }
+        alert: { type: integer, format: int64, description: 'In the lists of `GET /v1/folders`: the alert''s number, for `POST /v1/notices/seen`. Numbers rise, also across restarts, but not by one. Since 0.18.0' }
+        keptVersion: { type: boolean, description: 'fileChanged: true if this editor''s overwritten text is among her kept versions; otherwise absent. Since 0.18.0' }
         ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         saves: { type: array, items: { $ref: '#/components/schemas/Revision' }, description: 'revisionForked: this editor''s save, and then the colleague''s' }

@@ -4,6 +4,12 @@ internal import Replication
 /// I20: each editor of a fork gets exactly one notice, which stays listed until she has seen it. No
 /// notice names two saves of which one descends from the other.
 ///
+/// A notice is due if two members have saved from one revision, each in one run, and a node holds:
+///
+/// - its own member's first save after that revision;
+/// - the other member's last save;
+/// - the save of that revision, if it is in the other member's run.
+///
 /// It is judged from all the saves that the editors have made, of which a node may know only a few.
 /// Exempt are folders' files, articles in which a text recurs, and the machines that
 /// ``Reliability`` exempts.

@@ -57,10 +57,12 @@ export function setUpList(byline, store, open) {
   store.subscribe(() => {
     const state = store.getState();
     const { status, cause } = state.byline.connection;
-    show("#status", status);
-    show("#cause", cause);
+    // The connection is only to this machine's daemon, which may hear no colleague.
+    const isCutOff = status === "live" && state.byline.daemon?.cutOff;
+    show("#status", isCutOff ? "offline" : status);
+    show("#cause", isCutOff ? "Offline: a colleague may be editing too." : cause);
     show("#problem", state.order.problem);
-    const people = status === "live" ? [...byline.selectors.whoIsHere(state)] : [];
+    const people = status === "live" && !isCutOff ? [...byline.selectors.whoIsHere(state)] : [];
     people.sort((one, other) => one.editor.localeCompare(other.editor));
     find("#people").replaceChildren(...people.map(personItem));
     // A row that moves loses the focus.

@@ -502,7 +502,10 @@ export interface LockElement extends HTMLElement {
    */
   load?(article: string, signal: AbortSignal): Revision | void | Promise<Revision | void>;
 }
-/** The attributes of `<byline-holder>`. It sets `state` to `free`, `mine`, `locked` or `offline`. */
+/**
+ * The attributes of `<byline-holder>`. It sets `state` to `free`, `mine` or `locked`, and to `offline` while the
+ * daemon cannot be reached or is cut off.
+ */
 export interface HolderAttributes { article?: string | number | null; class?: string }
 /** The attributes of `<byline-lock>`. */
 export interface LockAttributes extends HolderAttributes {

@@ -43,3 +43,11 @@ test("a row names the holder without directional marks, and says when that may b
   assert.equal(holderView(stateOf(null, lock, { status: "away" }), "budget").text, "Last seen with Grace");
   assert.equal(holderView(stateOf(null, { ...lock, state: "orphaned" }), "budget").state, "free");
 });
+
+test("while the daemon is cut off, a row says neither that an article is free nor that it is being edited", () => {
+  const view = (holder) =>
+    holderView({ ...stateOf(null, holder && { holder, state: "held" }), daemon: { cutOff: true } }, "budget");
+  assert.deepEqual(view(grace), { state: "offline", text: "Last seen with Grace" });
+  assert.deepEqual(view(ada), { state: "offline", text: "Last seen with you" });
+  assert.deepEqual(view(null), { state: "offline", text: "" });
+});

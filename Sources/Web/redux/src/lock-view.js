@@ -52,11 +52,11 @@ const hasUnsavedChanges = ({ changes }) => changes?.state === "unsaved";
  */
 export function holderView(state, article) {
   const lock = findEntity(state.locks, article);
-  const isLive = state.connection.status === "live";
-  if (!lock || !isActive(lock)) return { state: isLive ? "free" : "offline", text: "" };
+  const isCurrent = state.connection.status === "live" && !state.daemon?.cutOff;
+  if (!lock || !isActive(lock)) return { state: isCurrent ? "free" : "offline", text: "" };
   const holder = named(lock.holder);
   const isUnsaved = hasUnsavedChanges(lock);
-  if (!isLive) {
+  if (!isCurrent) {
     return { state: "offline", text: lock.holder.self ? t("Last seen with you") : t("Last seen with {name}", holder) };
   }
   if (lock.holder.self) {

@@ -49,7 +49,8 @@ test("the log words an event from its fields, and shows an unknown one in Englis
 
 test("a colleague who is called “you” is not the reader", () => {
   assert.equal(conflictState({ others: ["you", "Grace"] }), "two texts: you's and Grace's");
-  const reading = (...who) => freeState({ article: "a" }, { members: who.map((one) => ({ ...one, viewing: ["a"] })) });
+  const reading = (...who) =>
+    freeState({ article: "a" }, { daemon: {}, members: who.map((one) => ({ ...one, viewing: ["a"] })) });
   assert.deepEqual(
     [reading(ada), reading({ ...grace, editor: "you" }), reading(ada, linus)],
     ["you are reading it", "you is reading it", "you and Linus are reading it"]);

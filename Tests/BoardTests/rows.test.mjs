@@ -70,8 +70,16 @@ test("a colleague's row says what she is doing", () => {
   }
   assert.equal(graces({ activity: "idle", lastActive: local("14:30") }).state, "Grace, idle since 14:30");
   assert.equal(graces({ away: { note: "lunch" } }).state, "Grace, away: “lunch”");
-  assert.equal(graces({ state: "orphaned", changes: { state: "unsaved" } }).state, "Grace, left; unsaved changes");
+});
+
+test("a row does not say that an unreachable colleague has left, or is reading", () => {
+  const orphan = { state: "orphaned", changes: { state: "unsaved" } };
+  const gone = { ...grace, state: "gone", lastHeard: local("14:30") };
+  assert.equal(graces(orphan).state, "Grace, not connected; unsaved changes");
+  assert.equal(graces({}, { members: [ada, gone] }).state, "Grace, last seen at 14:30");
   assert.equal(graces({}, { daemon: { cutOff: true } }).state, "Grace, when last seen");
+  const members = [ada, grace].map((one) => ({ ...one, viewing: [lead] }));
+  assert.equal(row({ documents: [lead], members, daemon: { cutOff: true } }).state, "you are reading it");
 });
 
 test("a reader who waits sees her place, and can leave the line", () => {

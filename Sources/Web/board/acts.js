@@ -168,16 +168,17 @@ export class Acts {
    * @param {ListedLock} lock
    */
   #give(sheet, lock) {
+    const { daemon, members } = this.#board();
     const line = lock.line.map(({ who }) => who.member);
     const place = (/** @type {{member: string}} */ { member }) => line.indexOf(member) + 1 || line.length + 1;
-    const options = this.#board()
-      .members.filter((one) => !one.self && one.state === "here")
+    const options = members
+      .filter((one) => !one.self && one.state === "here" && !daemon.cutOff)
       .sort((a, b) => place(a) - place(b))
       .map((one) => [
         one.member,
         line.includes(one.member) ? t("{name} (waiting)", { name: words.subject(one) }) : words.subject(one),
       ]);
-    if (options.length === 0) return sheet.fill([paragraph(t("No colleague is in. Release it instead."))]);
+    if (options.length === 0) return sheet.fill([paragraph(t("No colleague is connected. Release it instead."))]);
     return sheet.fill(
       [
         isGuestFile(lock, this.#board())

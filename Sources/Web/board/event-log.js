@@ -29,7 +29,7 @@ function articleText({ event, article = "", lock, to, line = [] }) {
     case "restored":
       return isOwn ? t("{article} is yours.", values) : t("{name} is back with {article}.", values);
     case "orphaned":
-      return t("{name} has left without releasing {article}.", values);
+      return t("{article} is held by {name}, who is not connected.", { ...values, name: words.holder(who) });
     case "released":
       return t("{article} is free.", values);
     case "pending":

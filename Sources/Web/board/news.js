@@ -77,7 +77,7 @@ function heldText({ article, holder, since, state }) {
   const values = { article, name: words.holder(holder), time: words.time(since) };
   if (state === "held") return t("{article} is held by {name} since {time}.", values);
   return state === "orphaned"
-    ? t("{article} is held by {name}, who has left.", values)
+    ? t("{article} is held by {name}, who is not connected.", values)
     : t("{article} is held by {name} since {time}, but that is not confirmed.", values);
 }
 

@@ -30,11 +30,16 @@ export function avatar(who) {
   return make("span", { class: "avatar", "data-colour": String(colour), "aria-hidden": "true" }, letters);
 }
 
-/** @param {Person} one */
-function whereabouts({ self, host, state, away, activity, lastActive, lastHeard }) {
+/**
+ * A machine that has fallen silent may be switched off or only unreachable.
+ * @param {Person} one
+ * @param {Board["daemon"]} daemon
+ */
+export function whereabouts({ self, host, state, away, activity, lastActive, lastHeard }, { cutOff }) {
   if (away) return t("away: “{note}”", { note: away.note });
   if (self) return host ? tc("label", "you") : t("this machine");
-  if (state === "gone") return lastHeard ? t("left {when}", { when: words.at(lastHeard) }) : t("not seen yet");
+  if (state === "gone" || cutOff)
+    return lastHeard ? t("last seen {when}", { when: words.at(lastHeard) }) : t("not seen yet");
   return activity === "idle" && lastActive ? t("in, idle since {time}", { time: words.time(lastActive) }) : t("in now");
 }
 
@@ -66,7 +71,7 @@ export class People {
   }
 
   /** @param {Board} board */
-  render({ members, self }) {
+  render({ daemon, members, self }) {
     if (members === this.#members) return;
     this.#members = members;
     const editors = editorsOf(members);
@@ -77,8 +82,9 @@ export class People {
       .map(({ machines, label, ...editor }) => ({
         ...editor,
         face: avatar(machines[0]),
+        isHere: daemon.cutOff ? editor.isSelf : editor.isHere,
         isAway: hasAwayNote(machines),
-        label: `${label}, ${machines.map(whereabouts).join("; ")}`,
+        label: `${label}, ${machines.map((one) => whereabouts(one, daemon)).join("; ")}`,
       }));
     if (editors.length > shown.length) {
       const face = make("span", { class: "avatar", text: `+${editors.length - shown.length}` });
@@ -148,7 +154,7 @@ export class People {
  * @param {boolean} isNamed
  */
 async function machineView(one, board, isNamed) {
-  const { members, self } = board();
+  const { daemon, members, self } = board();
   const mayChange = self.role === "admin" && !one.self;
   const isRemovable = mayChange && (await mayRemove(one));
   const host = members.find(({ member }) => member === one.host);
@@ -173,7 +179,7 @@ async function machineView(one, board, isNamed) {
   return make(
     "li",
     {},
-    make("p", {}, `${label}: ${whereabouts(one)}`, make("small", { text: facts.filter(Boolean).join(", ") })),
+    make("p", {}, `${label}: ${whereabouts(one, daemon)}`, make("small", { text: facts.filter(Boolean).join(", ") })),
     ...acts.filter(Boolean),
   );
 }

@@ -31,9 +31,9 @@ export function conflictState({ authors = [], own, others = [] }) {
  * @param {Facts} facts
  * @param {Board} board
  */
-export function freeState({ article, outside, past, modified }, { members }) {
+export function freeState({ article, outside, past, modified }, { daemon, members }) {
   if (outside) return markerState(outside);
-  const viewers = members.filter(({ viewing }) => viewing.includes(article));
+  const viewers = members.filter(({ self, viewing }) => viewing.includes(article) && (self || !daemon.cutOff));
   if (viewers.length) return readingState(viewers);
   const moment = modified || past?.at;
   if (!moment) return "";
@@ -128,7 +128,7 @@ function colleagueState(lock, board) {
   if (lock.away) return t("{name}, away: “{note}”", { name, note: lock.away.note });
   if (lock.state === "orphaned" || member?.state === "gone") {
     const when = member?.lastHeard && words.at(member.lastHeard);
-    return when ? t("{name}, left {when}", { name, when }) : t("{name}, left", { name });
+    return when ? t("{name}, last seen {when}", { name, when }) : t("{name}, not connected", { name });
   }
   if (lock.activity === "idle" && lock.lastActive)
     return t("{name}, idle since {time}", { name, time: words.time(lock.lastActive) });

@@ -88,6 +88,12 @@ test("a reader who waits sees her place, and can leave the line", () => {
   assert.equal(verbs[0], "unwait");
 });
 
+test("a holder who is gone or cannot be reached cannot be asked", () => {
+  assert.deepEqual(graces({}).verbs, ["ask", "wait", "take", "history"]);
+  for (const room of [{ members: [ada, { ...grace, state: "gone" }] }, { daemon: { cutOff: true } }])
+    assert.deepEqual(graces({}, room).verbs, ["wait", "take", "history"]);
+});
+
 test("an orphaned article needs a take-over if it has unsaved changes or the reader is offline", () => {
   assert.equal(graces({ state: "orphaned" }).verbs[0], "claim");
   assert.equal(graces({ state: "orphaned", changes: { state: "unsaved" } }).verbs[0], "take");

@@ -5,7 +5,7 @@ import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { articlesAt, parsePath } from "./paths.js";
 import { conflictState, freeState, lockState, saveSlack } from "./row-states.js";
-import { conflictsOf } from "./state.js";
+import { conflictsOf, isOutOfReach } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -217,7 +217,8 @@ function describe(facts, board) {
  * @param {Facts} facts
  * @param {Board} board
  */
-function verbsOf({ article, lock, ownPending, isFile, conflict }, { daemon, folders, openedKinds, unopenable }) {
+function verbsOf({ article, lock, ownPending, isFile, conflict }, board) {
+  const { daemon, folders, openedKinds, unopenable } = board;
   // A shortened id has a hash after the extension.
   const name = article.toLowerCase().replace(/~[0-9a-f]{16}$/, "");
   const isOpenedKind = openedKinds?.some((kind) => name.endsWith(`.${kind}`)) ?? true;
@@ -234,8 +235,10 @@ function verbsOf({ article, lock, ownPending, isFile, conflict }, { daemon, fold
   }
   const line = lock.line.some(({ who }) => who.self) ? "unwait" : "wait";
   if (lock.state === "pending") return ["take", ...open, ...rest];
-  if (lock.state !== "orphaned")
-    return [...(line === "wait" ? ["ask", line] : [line, "ask"]), "take", ...merge, ...open, ...rest];
+  if (lock.state !== "orphaned") {
+    const ask = isOutOfReach(lock, board) ? [] : ["ask"];
+    return [...(line === "wait" ? [...ask, line] : [line, ...ask]), "take", ...merge, ...open, ...rest];
+  }
   if (words.isUnsaved(lock) || daemon.cutOff) return ["take", line, ...merge, ...open, ...rest];
   return [...merge, ...open, "claim", ...(line === "unwait" ? [line] : []), ...rest];
 }

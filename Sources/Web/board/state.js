@@ -174,6 +174,13 @@ export function selectBoard({ byline, page }) {
 export const hasWarning = ({ daemon }, code) => (daemon.warningDetails ?? []).some((one) => one.code === code);
 
 /**
+ * Whether the holder cannot get a message from this machine.
+ * @type {(lock: ListedLock, board: Board) => boolean}
+ */
+export const isOutOfReach = ({ holder }, { daemon, members }) =>
+  daemon.cutOff || members.some(({ member, state }) => member === holder.member && state === "gone");
+
+/**
  * Whether the holder is known to be at work on the article. Activity alone may be only her claim.
  * @param {ListedLock} lock
  * @param {Board} board

@@ -47,6 +47,11 @@ test("the log words an event from its fields, and shows an unknown one in Englis
     ["lead zajmuje Grace.", "Zajmujesz lead.", "It is new."]);
 });
 
+test("the log does not call a colleague's verified lock the reader's", () => {
+  const line = (holder) => logText({ event: "verified", article: "lead", lock: lock("lead", holder) });
+  assert.deepEqual([line(ada), line(grace)], ["lead is yours.", "Grace's claim of lead is confirmed."]);
+});
+
 test("a colleague who is called “you” is not the reader", () => {
   assert.equal(conflictState({ others: ["you", "Grace"] }), "two texts: you's and Grace's");
   const reading = (...who) =>

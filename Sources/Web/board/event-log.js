@@ -36,7 +36,7 @@ function articleText({ event, article = "", lock, to, line = [] }) {
     case "unverified":
       return t("A claim of {article} is not confirmed.", values);
     case "verified":
-      return t("{article} is yours.", values);
+      return isOwn ? t("{article} is yours.", values) : t("{name}'s claim of {article} is confirmed.", values);
     case "withdrawn":
       return t("A claim of {article} was withdrawn.", values);
     case "line": {

@@ -233,6 +233,22 @@ test("the news of a colleague's unsaved changes outlasts failed loads and a requ
     assert.equal(page.control.view.text, "");
   }));
 
+test("the holder's answer goes when she gets the article on the board, and a new stream does not bring it back", () =>
+  withTabs({}, async ({ ada, grace }) => {
+    await grace.load();
+    const page = await ada.load();
+    await mount(page);
+    const bridge = receiverOf(StoreBridge, "listen", page.byline.listen);
+    const answer = () => bridge.deliver(actionOfEvent({ event: "answered", article: "budget", editorText: "Later." }));
+    answer();
+    assert.equal(page.control.view.text, "Grace is editing this article. Later.");
+    await ada.daemon.fetch("/v1/locks/budget/take", { method: "POST", body: "{}", signal: new AbortController().signal });
+    await pass(5000);
+    assert.equal(page.control.view.text, "The article is yours now.");
+    answer();
+    assert.equal(page.control.view.text, "The article is yours now.");
+  }));
+
 test("the manual's autosave reports its revision only to the element that sent it", () =>
   withTabs({ rule: mayStore }, async ({ cms, ada }) => {
     const manual = readFileSync(new URL("../../../Sources/Documentation/integrator/ReduxApps.md", import.meta.url), "utf8");

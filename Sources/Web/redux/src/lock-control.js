@@ -32,6 +32,8 @@ export class LockControl {
   /** @type {LockProgress["step"]} */
   #step = null;
   #remark = "";
+  /** The holder's answer to her request, until she gets the article. */
+  #answer = "";
   /** What became of the last holder's changes. Unlike a remark, it outlasts a failed load and a request. */
   #handoverNews = "";
   /** @type {LockProgress["loss"]} */
@@ -67,7 +69,7 @@ export class LockControl {
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
       savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
     });
-    const text = [view.text, this.#handoverNews, this.#remark].filter(Boolean).join(" ");
+    const text = [view.text, this.#handoverNews, this.#answer, this.#remark].filter(Boolean).join(" ");
     // The app may have saved it in another way.
     const isSaved = view.state === "editing" && !this.#hasOwnText;
     if (!this.#hasBlockedSave || isSaved) return { ...view, text };
@@ -103,6 +105,8 @@ export class LockControl {
   }
 
   get #open() { return this.#parts.editor.find(this.article); }
+
+  get #isHers() { return Boolean(findEntity(this.#parts.store.state.locks, this.article)?.holder.self); }
 
   get #hasOwnText() { return this.wasEditable && this.#open?.changes.state !== "unchanged"; }
 
@@ -182,6 +186,7 @@ export class LockControl {
       decline: () => this.#post("answer", { answer: "decline", to }),
     };
     this.#remark = "";
+    this.#answer = "";
     if (verb !== "load") this.#handoverNews = "";
     try {
       await commands[verb]();
@@ -303,7 +308,8 @@ export class LockControl {
     const status = findEntity(editing, this.article)?.status ?? "";
     const isGranted = ["held", "stale"].includes(status);
     this.#isConfirmationRefused &&= findEntity(locks, this.article)?.state === "unverified";
-    if (this.#isInLine && findEntity(locks, this.article)?.holder.self) this.#acquire({});
+    if (this.#isHers) this.#answer = "";
+    if (this.#isInLine && this.#isHers) this.#acquire({});
     else if (this.#isLoadDue && isGranted && this.#step === "load") this.#load(null);
     else this.#go(this.#step === "take" && isGranted ? null : this.#step);
   }
@@ -312,8 +318,10 @@ export class LockControl {
   #hear(event) {
     if (event?.article !== this.article) return;
     if (event.event === "lost") this.#loss = event;
-    if (event.event === "answered") this.#remark = event.editorText ?? asSentence(event.text);
-    else if (["lost", "asked", "released"].includes(event.event)) this.#remark = "";
+    // A new stream repeats an unread answer.
+    if (event.event === "answered" && !this.#isHers) this.#answer = event.editorText ?? asSentence(event.text);
+    if (event.event === "released") this.#answer = "";
+    if (["lost", "asked", "released"].includes(event.event)) this.#remark = "";
     if (["lost", "released"].includes(event.event)) this.#handoverNews = "";
     this.#go(this.#step);
   }

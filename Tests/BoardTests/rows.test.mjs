@@ -55,6 +55,17 @@ test("an old story and a deleted file appear only in a search", () => {
   assert.deepEqual(ids({ ...fields, query: "e" }), [lead, "ferry", "budget"]);
 });
 
+test("the whole name of an unknown file leads to its earlier versions", () => {
+  const one = { folders: [folder([file(lead, "09:00")], { path: "/srv/news" })] };
+  const two = { folders: [...one.folders, folder([], { name: "Sport" })] };
+  const deleted = (query, room = one) => select({ ...room, query }).deleted;
+  for (const query of [" 2025/Ferry.odt ", "Articles/2025/Ferry.odt", "/srv/news/2025/Ferry.odt"])
+    assert.equal(deleted(query), "Articles/2025/Ferry.odt", query);
+  for (const query of ["", "ferry", "lead.md", "/tmp/ferry.odt"]) assert.equal(deleted(query), undefined, query);
+  assert.deepEqual([deleted("Sport/derby.md", two), deleted("derby.md", two)], ["Sport/derby.md", undefined]);
+  assert.equal(forGuest.selectRows(board({ ...one, query: "ferry.odt" })).deleted, undefined);
+});
+
 test("a change long after the last holder's save is not attributed to her", () => {
   const past = new Map([[lead, { by: grace, at: local("14:00"), isSaved: true }]]);
   const state = (time) => row({ past, folders: [folder([file(lead, time)])] }).state;

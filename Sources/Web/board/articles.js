@@ -9,7 +9,9 @@ import { avatar, faceOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
 import { isWithoutFolders } from "./state.js";
+import { openVersions } from "./texts.js";
 import { plain } from "./typed-names.js";
+import { articleName } from "./words.js";
 
 /** @import { Acts } from "./acts.js" */
 /** @import { Row } from "./rows.js" */
@@ -31,15 +33,22 @@ const keyOf = (item) => ("heading" in item ? `\n${item.heading}` : item.article)
 /** What a row shows while it only keeps its place. */
 const vanished = { state: "", person: null, verbs: ["history"], mainLabel: undefined };
 
+/** @type {(folder: string) => string} */
+const deletedAdvice = (folder) =>
+  t("To recover a deleted file, type its whole name, such as {folder}/Sport/derby.odt.", { folder });
+
 /**
  * Says why the list is empty.
  * @param {Board} board
- * @param {boolean} isPath
+ * @param {ReturnType<typeof selectRows>} selection
  */
-function emptyText({ query, folders, documents }, isPath) {
+function emptyText({ query, folders, documents }, { isPath, deleted }) {
   if (query.trim() && !documents) return t("Searching…");
-  if (isPath) return t("No article has that path. Byline protects only the files in your newsroom's folders.");
-  if (query.trim()) return t("No article matches “{query}”.", { query: query.trim() });
+  if (isPath && !deleted) return t("No article has that path. Byline protects only the files in your newsroom's folders.");
+  if (query.trim()) {
+    const miss = t("No article matches “{query}”.", { query: query.trim() });
+    return isSeat || !folders?.length || deleted ? miss : `${miss} ${deletedAdvice(folders[0].name)}`;
+  }
   if (isSeat || !folders?.length)
     return t("Your newsroom's articles appear here, each with the colleague who is working on it.");
   if (folders.some(({ unnamed }) => unnamed)) return t("Your articles appear here when your folder is repaired.");
@@ -53,6 +62,8 @@ export class Articles {
   /** @type {Item[]} */
   #items = [];
   #search = "";
+  /** The id of the deleted file that the search may name. */
+  #deleted = "";
   #acts;
   #field = /** @type {HTMLInputElement} */ (element("find"));
   /** Whether rows are out of order, because the pointer is on one. */
@@ -70,6 +81,10 @@ export class Articles {
       /** @type {HTMLElement} */ (document.querySelector("#rows .main") ?? element("reserve")).focus();
     });
     element("more").addEventListener("click", () => dispatch("board/extended"));
+    element("deleted").addEventListener("click", () => {
+      const none = t("Byline has no version of a file with this name. Check its capitals and its subfolder.");
+      openVersions({ article: this.#deleted, name: articleName(this.#deleted) }, none);
+    });
     element("reserve").addEventListener("click", () => acts.reserve(plain(this.#field.value), () => this.#find("")));
   }
 
@@ -118,16 +133,20 @@ export class Articles {
    * @param {Board} board
    * @param {ReturnType<typeof selectRows>} selection
    */
-  #renderEnd(board, { rows, hidden, isPath, mayReserve }) {
+  #renderEnd(board, selection) {
+    const { rows, hidden, mayReserve, deleted = "" } = selection;
     const { query } = board;
     const shown = rows.length;
     element("none").hidden = shown > 0;
-    setText(element("none"), emptyText(board, isPath));
+    setText(element("none"), emptyText(board, selection));
     element("no-folder").hidden = isSeat || !isWithoutFolders(board);
     element("first-folder").className = shown > 0 ? "quiet" : "primary";
     setText(element("count"), query.trim() ? tn("{count} found", "{count} found", shown + hidden) : "");
     element("more").hidden = hidden === 0;
     setText(element("more"), t("Show more ({count})", { count: hidden }));
+    this.#deleted = deleted;
+    element("deleted").hidden = !deleted;
+    setText(element("deleted"), t("Earlier versions of a deleted “{article}”…", { article: articleName(deleted) }));
     element("reserve").hidden = !mayReserve;
     setText(element("reserve"), t("Reserve “{article}” for a story without a file…", { article: query.trim() }));
   }

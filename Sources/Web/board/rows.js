@@ -9,7 +9,7 @@ import { conflictsOf, isOutOfReach } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
-/** @import { Board, Conflict, ListedLock, Marker, Past } from "./state.js" */
+/** @import { Board, Conflict, Folder, ListedLock, Marker, Past } from "./state.js" */
 /**
  * @typedef {object} Facts
  * @property {string} article
@@ -112,7 +112,24 @@ function isNamed(query, { article }) {
 }
 
 /**
- * The rows to show, how many are left out, and whether the search is a path, or may be reserved as a story.
+ * The id that a file of this name or path would have. Versions are kept under a hash of the id, so a deleted file
+ * without a history can only be found by its whole name.
+ * @param {string} name
+ * @param {Folder[]} folders
+ * @param {boolean} isPath
+ */
+function idOfFile(name, folders, isPath) {
+  if (isSeat || !/\.\w+$/.test(name)) return undefined;
+  for (const folder of folders) {
+    const root = [folder.name, folder.path].find((one) => one && name.startsWith(`${one}/`));
+    if (root) return folder.name + name.slice(root.length);
+  }
+  return folders.length === 1 && !isPath ? `${folders[0].name}/${name}` : undefined;
+}
+
+/**
+ * The rows to show, how many are left out, and whether the search is a path, may be reserved as a story, or may
+ * name a deleted file.
  * @param {Board} board
  */
 export function selectRows(board) {
@@ -139,11 +156,13 @@ export function selectRows(board) {
     .map((facts) => ({ facts, rank: rank(facts) }))
     .sort((a, b) => compare(b.rank, a.rank) || compare(a.facts.article, b.facts.article));
   const shown = [...own, ...used, ...free.slice(0, board.limit).map(({ facts }) => facts)];
+  const isUnknown = query !== "" && exact.size === 0 && board.documents !== null;
   return {
     rows: shown.map((facts) => describe(facts, board)),
     hidden: found.length - shown.length,
     isPath: path !== null,
-    mayReserve: query !== "" && !path && exact.size === 0 && board.documents !== null,
+    mayReserve: isUnknown && !path,
+    deleted: isUnknown ? idOfFile(board.query.trim(), folders, path !== null) : undefined,
   };
 }
 

@@ -37,8 +37,14 @@ export const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
     : []),
 ];
 
-/** @param {Pick<Row, "article" | "name">} row */
-export function openVersions({ article, name }) {
+/**
+ * @param {Pick<Row, "article" | "name">} row
+ * @param {string} none what to say if it has no versions
+ */
+export function openVersions(
+  { article, name },
+  none = t("There are none yet. Byline keeps a version whenever you open or save this article."),
+) {
   const sheet = new Sheet(t("Earlier versions of {article}", { article: name }), { isWide: true });
   const restore = async (/** @type {Version} */ { revision }) => {
     const { path } = await onDocument(article, "restore", { revision });
@@ -95,7 +101,7 @@ export function openVersions({ article, name }) {
               paragraph(t("Restoring writes a copy beside the article, and changes nothing else."), "faint"),
               make("ul", { class: "list" }, ...items),
             ]
-          : [paragraph(t("There are none yet. Byline keeps a version whenever you open or save this article."))],
+          : [paragraph(none)],
       );
     });
   return list();

@@ -1,9 +1,9 @@
-"""The README's path by hand: two daemons on one machine, and what their debug log shows."""
+"""The commands of the README and of the integrator's first page, as they are written."""
 
 import re
 import subprocess
 
-from canary import Canary
+from canary import Canary, kit
 from harness import PROGRAMS, ROOT, eventually, start
 
 END = "end of the line"
@@ -64,3 +64,15 @@ class ByHand(Canary):
             eventually(f"{home} runs", lambda: state in self.type(f"byline status --json --home {home}"))
         elif "claim" in command:
             eventually("Ada logs it", lambda: "received a claim" in self.type("cat ada.log"))
+
+
+class CompleteIntegration(Canary):
+    def test_the_script_releases_its_article_after_a_failed_save_or_check_too(self):
+        script = (ROOT / "Sources/Documentation/integrator/README.md").read_text().split("```sh\n")[1]
+        (ada,) = self.newsroom("Ada")
+        (save := ada.folder / "save").touch(0o755)
+        # In the last round, revision 41 is outdated.
+        for saving, status in (("exit 9", 9), ("exit 0", 0), ("exit 9", 3)):
+            save.write_text(f"#!/bin/sh\n{saving}\n")
+            result = kit.run(["sh", "-c", script.split("```")[0]], env=ada.environment, cwd=ada.folder)
+            self.assertEqual((result.returncode, ada.byline("locks")), (status, []), result)

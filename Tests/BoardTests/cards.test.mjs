@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ada, board, folder, grace, load, local } from "./support.mjs";
+import { ada, board, folder, grace, load, local, lock } from "./support.mjs";
 
 // These modules look for their elements when they are loaded.
 globalThis.document = Object.assign(new EventTarget(), {
@@ -55,6 +55,12 @@ test("an alert about a conflict has a card unless a row shows that conflict", ()
   const files = [{ article: lead, modified: local("14:00") }];
   assert.deepEqual(headlines({ alerts, folders: [folder(files, { conflicts: [{ article: lead }] })] }), []);
   assert.deepEqual(headlines({ alerts, folders: [folder(files)] }), ["Alert 1."]);
+});
+
+test("the answer “later” has a card only while its author holds the article", () => {
+  const notices = [{ event: "answered", answer: "later", article: lead, by: grace, editorText: "In 10 min." }];
+  const shown = (...locks) => headlines({ notices, locks });
+  assert.deepEqual([shown(lock(lead, grace)), shown(lock(lead, ada)), shown()], [["In 10 min."], [], []]);
 });
 
 test("an alert about a kept save leads to the earlier versions", () => {

@@ -133,7 +133,7 @@ function eventCard(event, key, choices) {
 }
 
 /**
- * A conflict has its row, and no card.
+ * A conflict has its row, and no card. A promise to hand an article over ends with its author's lock.
  * @param {Board} board
  * @param {Dispatch} dispatch
  * @returns {Card[]}
@@ -141,8 +141,10 @@ function eventCard(event, key, choices) {
 export function noticeCards(board, dispatch) {
   const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) =>
     conflict && (!board.folders || hasRowForConflict(board, article));
+  const isOutdated = (/** @type {NewsroomEvent} */ { answer, article, by }) =>
+    answer === "later" && !board.locks.some((lock) => lock.article === article && lock.holder.member === by?.member);
   const notices = board.notices
-    .filter((notice) => !isListed(notice))
+    .filter((notice) => !isListed(notice) && !isOutdated(notice))
     .map((notice) => {
       const see = () => request("/v1/notices/seen", { notices: [notice.notice] });
       const undo = {

@@ -2,6 +2,7 @@ import BylineClient
 import Foundation
 import Testing
 import TimeLimits
+import Transport
 
 @testable import Doctor
 
@@ -97,5 +98,11 @@ import TimeLimits
         let finding = try #require(try diagnose(view: view).findings.first)
         #expect(finding.cause == "A program that Byline should run for you cannot run.")
         #expect(finding.editorText == warning.editorText)
+    }
+
+    @Test func `two daemons on one machine cannot check mDNS for want of a second machine`() throws
+    {
+        let report = try diagnose(.colleague { $0.route = .own })
+        #expect(report.checks.first { $0.name == "mDNS" }?.detail == "needs a second machine")
     }
 }

@@ -31,7 +31,8 @@ struct Byline: AsyncParsableCommand {
             EXIT STATUS
               0   success
               1   any error not listed here
-              3   someone else holds the article, or you don't hold the one to release or give
+              3   someone else holds the article, or you don't hold the one to release
+                  or give
               4   the claim is pending until a majority acknowledges it (policy quorum)
               5   the daemon is not responding
               6   unverified: `byline check` cannot confirm that a save is safe

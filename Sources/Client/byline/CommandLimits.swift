@@ -21,6 +21,8 @@ enum CommandLimits {
     static let similarArticles = 3
     /// How long a hint waits for the daemon's locks.
     static let hintAnswer = Duration.seconds(1)
+    /// How long an answer about people or locks waits for its caveat.
+    static let caveatAnswer = Duration.seconds(1)
     /// The articles of one member that `who` lists on a terminal.
     static let listedArticles = 8
     /// The minimum interval between redraws of `byline watch`.

@@ -32,12 +32,11 @@ struct Overview {
             async let locks = client.locks()
             async let members = client.presence()
             let status = try await client.status()
-            let warning =
-                (status.warnings.isEmpty ? [] : ["There are warnings: see `byline status`."])
-                + (status.needsDoctor ? ["Run `byline doctor` to find the cause."] : [])
-            if let removal = status.warningDetails?.first(where: { $0.code == .excluded }) {
-                return ["\(status.name): \(removal.text)."]
+            if let caveat = status.caveat, caveat.isRemoval {
+                return ["\(status.name): \(caveat.text)."]
             }
+            let hasOtherWarnings = status.warnings.contains { $0 != status.caveat?.text }
+            let warning = hasOtherWarnings ? ["There are warnings: see `byline status`."] : []
             let alerts = await client.openAlerts().map { Hints.text($0).asSentence }
             return try await [newsroom(status, members)] + articles(locks, notices, status)
                 + alerts + missingFolders(members, in: location) + warning
@@ -75,19 +74,13 @@ struct Overview {
 
     /// Returns a line such as "The Daily Example: Grace and Linus are here, 2 others are not."
     private func newsroom(_ status: Status, _ members: [Presence]) -> String {
-        if let move = status.warningDetails?.first(where: { $0.code == .colleaguesMoved }) {
-            return "\(status.name): \(move.text)."
-        }
-        if status.cutOff && status.peers == 0 {
-            return "\(status.name): no colleague is reachable from this machine."
-        }
-        if status.cutOff { return "\(status.name): this machine is cut off from its colleagues." }
+        if let caveat = status.caveat { return "\(status.name): \(caveat.text)." }
         if status.connectivity == .alone && status.members > 1 && status.peers == 0 {
             return "\(status.name): you are alone in the office."
         }
         let others = members.filter { !$0.isSelf && !$0.isOwn }
         let people = Dictionary(grouping: others) { $0.person ?? $0.member }.values
-        let present = people.compactMap { $0.first { $0.state != .gone } }
+        let present = people.compactMap { $0.first { $0.state == .here } }
         let here = present.map { person in
             let hasNamesake = people.count { $0[0].editor == person.editor } > 1
             return hasNamesake ? "\(person.editor) on \(person.device)" : person.editor
@@ -130,9 +123,4 @@ struct Overview {
         }
         return lines
     }
-}
-
-extension Status {
-    /// Whether the daemon is cut off, and not merely starting.
-    fileprivate var needsDoctor: Bool { cutOff && cutOffReason != .listening && !warnings.isEmpty }
 }

@@ -1552,6 +1552,7 @@ components:
           description: 'refused: the reason'
         warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id. For a guest, also that the file may be open outside Byline' }
         similarLocks: { type: array, items: { type: string }, description: 'The similar ids that `warning` names. Since 0.17.0' }
+        holderGone: { type: boolean, description: 'refused, asked, waiting: true if the holder is gone, and so cannot answer a request; otherwise absent. Since 0.19.0' }
         question: { type: string, description: 'asked: the id of the request; the notice of its answer has the same id' }
         seconds: { type: integer, minimum: 30, description: 'asked: how long the holder has to answer; a shorter time is raised to 30' }
         ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }

@@ -55,8 +55,8 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Whether you may save while no colleague is reachable but the office's router answers.",
-            discussion: "Set it to false if the network isolates its clients from each other.",
+            "Whether you may save while no colleague is reachable but the office's router answers. "
+                + "Set it to false if the network isolates its clients from each other.",
             valueName: "true|false"))
     var alone = true
 
@@ -76,8 +76,8 @@ struct Bylined: AsyncParsableCommand {
     @Option(
         name: .customLong("allow-origin"), parsing: .singleValue,
         help: ArgumentHelp(
-            "Allow pages from this origin to use the API with a token. Can be repeated.",
-            discussion: "For example, https://cms.example. Its pages can claim and release "
+            "Allow pages from this origin to use the API with a token. Can be repeated. "
+                + "For example, https://cms.example. Its pages can claim and release "
                 + "articles in your name.",
             valueName: "origin"),
         transform: { try WebOrigin($0) })
@@ -85,8 +85,8 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Serve read-only metrics for Prometheus on this TCP port. Default: off.",
-            discussion: "Without an address, only this machine's programs can connect.",
+            "Serve read-only metrics for Prometheus on this TCP port. Default: off. "
+                + "Without an address, only this machine's programs can connect.",
             valueName: "[address:]port"),
         transform: { try ListenAddress($0) })
     var metrics: ListenAddress?

@@ -28,11 +28,36 @@ import Testing
         }
     }
 
-    @Test(arguments: ["/", "/v1", "/v2/status", "/v1/locks/a/steal", "/v1/locks/a/claim/now", "//"])
+    @Test(arguments: ["/", "/v1", "/v2/status", "//"])
     func `an unknown route is answered with the list of routes`(path: String) async throws {
         try await check(
             RawConnection.request("GET \(path)"), status: 404, code: "noRoute",
             mentions: "GET /v1/locks/{article}")
+    }
+
+    @Test(arguments: [
+        "a/steal", "sports/final.md/claim", "a/" + String(repeating: "b", count: 400),
+    ])
+    func `an id with an unencoded slash gets a short answer with the cause`(path: String)
+        async throws
+    {
+        let answer = try await ada.http("POST /v1/locks/\(path)")
+        #expect(answer.hasPrefix("HTTP/1.1 404 "))
+        let detail = try #require(answer.firstMatch(of: /"detail":"((?:[^"\\]|\\.)*)"/)?.1)
+        #expect(detail.contains("as %2F") && detail.count < 300, "\(detail)")
+    }
+
+    @Test(arguments: [
+        (#"{"revision": 41}"#, "must be a string"), (#"{"token": "7"}"#, "must be a number"),
+        (#"{"offline": 1}"#, "must be true or false"), ("[]", "not a JSON object"),
+        (#"{"revision": "41""#, "is wrong"),
+    ])
+    func `a check with a wrong field is told its type, and not to omit it`(
+        body: String, cause: String
+    ) async throws {
+        let answer = try await ada.http("POST /v1/locks/a/check", body: body)
+        #expect(answer.hasPrefix("HTTP/1.1 400 ") && answer.contains(cause), "\(answer)")
+        #expect(!answer.contains("{}"))
     }
 
     @Test(arguments: [

@@ -62,7 +62,8 @@ import Testing
         try await office.advance(until: "Ada hears of the copy", within: .seconds(8)) {
             try await ada.warns("the key of Grace")
         }
-        try await ada.byline("rekey Grace", exits: 1, saying: "released immediately: story")
+        try await ada.byline(
+            "rekey Grace", exits: 1, saying: "a colleague claims them first: story")
         let output = try await ada.byline("rekey Grace --yes --reason copied")
         for machine in [grace, copy] {
             try await office.advance(until: "\(machine.device) is told", within: .seconds(5)) {

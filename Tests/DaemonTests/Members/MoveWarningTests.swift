@@ -6,7 +6,8 @@ import Testing
 /// What a machine says when another one announces that it has left for a new newsroom.
 @Suite(.long, .timeLimit(.minutes(3))) struct MoveWarningTests {
     private func announceMove(to machine: TestDaemon) {
-        machine.networkWarnings.withLock { $0 = [DaemonWarning(.colleaguesMoved, "they moved")] }
+        let warning = DaemonWarning(.colleaguesMoved, "they may have moved")
+        machine.networkWarnings.withLock { $0 = [warning] }
     }
 
     private func notifications(of machine: TestDaemon) -> Int {

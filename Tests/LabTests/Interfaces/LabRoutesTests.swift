@@ -30,7 +30,7 @@ extension LabSuite {
             let script = "curl -s --unix-socket $BYLINE_HOME/byline.sock http://localhost/v1/x"
             let answer = try host.run("bash", "-c", script).output
             let known = answer.components(separatedBy: "the routes are ").last?
-                .components(separatedBy: ", and an article's id").first
+                .components(separatedBy: "\"").first
             return try #require(known).components(separatedBy: ", ")
         }
 

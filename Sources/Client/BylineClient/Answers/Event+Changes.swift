@@ -24,21 +24,22 @@ extension Event {
     ) -> String {
         let holder = lock.map { "\($0.holder)" } ?? "someone"
         let isOwn = lock?.holder.isSelf == true
+        let holds = isOwn || lock == nil ? "you hold" : "\(holder) holds"
         let isUnsaved = lock?.changes?.state.isUnsaved == true
         switch name {
         case .orphaned where isUnsaved:
             let verb = lock?.changes?.state == .unsaved ? "with" : "and may have"
             return
                 "\(holder) is gone \(verb) unsaved changes in \(article); only a take-over gets it"
-        case .verified where isUnsaved:
+        case .verified where isUnsaved && isOwn:
             return "\(article) is verified: you hold it, and no colleague has saved it meanwhile"
         case .claimed: return "\(holder) claimed \(article)"
         case .released: return "\(article) was released; it is free"
         case .orphaned: return "\(holder) is gone; anyone may claim \(article)"
         case .restored: return "\(holder) \(isOwn ? "are" : "is") back with \(article)"
         case .unverified:
-            return "\(article) is unverified: this machine cannot tell whether you hold it"
-        case .verified: return "\(article) is verified: you hold it"
+            return "\(article) is unverified: this machine cannot tell whether \(holds) it"
+        case .verified: return "\(article) is verified: \(holds) it"
         case .pending:
             let acks = lock?.missing.map { $0.count == 1 ? "1 ack is" : "\($0.count) acks are" }
             return "\(holder) claimed \(article), and "

@@ -9,8 +9,7 @@ extension LockState {
     /// The holder has been gone for the grace period. Anyone may claim the article, unless it has
     /// unsaved changes.
     public static var orphaned: Self { named() }
-    /// The local member's lock that the daemon cannot confirm, for example after a suspend or
-    /// restart.
+    /// The daemon cannot confirm the lock, for example after a suspend or while it is cut off.
     public static var unverified: Self { named() }
     /// Nobody holds the article yet: the claim is waiting for acknowledgements from a majority
     /// (policy `quorum`).

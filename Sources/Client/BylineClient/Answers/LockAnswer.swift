@@ -90,7 +90,7 @@ public struct LockAnswer: StatusReply {
     /// The result of the request.
     public let outcome: Outcome
     /// The result as a sentence, without initial capital or final period.
-    public let text: String
+    public package(set) var text: String
     /// The article's current lock; nil if the article is free.
     public let lock: Lock?
     /// The reason for a refusal; nil if the request was not refused.
@@ -100,6 +100,8 @@ public struct LockAnswer: StatusReply {
     public var warning: String?
     /// The similar ids that ``warning`` names; nil if it names none, and before 0.17.0.
     public var similarLocks: [String]?
+    /// True if the holder is gone, and so cannot answer a request; otherwise nil, as before 0.19.0.
+    public var holderGone: Bool?
     /// The caller's position in line, starting at 1, while it waits.
     public let place: Int?
     /// The member whose turn is next: the article was given or released to, or is reserved for,
@@ -144,7 +146,7 @@ public struct LockAnswer: StatusReply {
 
     private enum EncodingKeys: String, CodingKey {
         case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
-        case article, textTime, ifUnanswered, editorText, similarLocks
+        case article, textTime, ifUnanswered, editorText, similarLocks, holderGone
     }
 
     /// Encodes the response, including ``message``, with `null` for a missing lock.
@@ -158,6 +160,7 @@ public struct LockAnswer: StatusReply {
         try container.encodeIfPresent(refusal, forKey: .refusal)
         try container.encodeIfPresent(warning, forKey: .warning)
         try container.encodeIfPresent(similarLocks, forKey: .similarLocks)
+        try container.encodeIfPresent(holderGone, forKey: .holderGone)
         try container.encodeIfPresent(place, forKey: .place)
         try container.encodeIfPresent(next, forKey: .next)
         try container.encodeIfPresent(question, forKey: .question)

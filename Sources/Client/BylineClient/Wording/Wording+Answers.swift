@@ -21,7 +21,6 @@ extension Wording {
             holding(lock),
             explanation.rule == .takeover ? takeover : nil,
             lock.changes?.state.isUnsaved == true ? unsavedChanges(in: lock) : nil,
-            lock.state == .orphaned ? t("The holder is gone.") : nil,
             lock.state == .unverified ? t("This is not confirmed.") : nil,
             waiters.isEmpty ? nil : t("In line: {names}.", ["names": waiters]),
         ]
@@ -64,12 +63,8 @@ extension Wording {
         case .given: return [t("You gave {article} to {name}.", next)]
         case .free: return [t("{article} is free.")]
         case .waiting:
-            let isBlocked = lock?.state == .orphaned && lock?.changes?.state.isUnsaved == true
             let place = ["place": "\(answer.place ?? 1)"]
-            return [
-                t("You are number {place} in line for {article}.", place),
-                isBlocked ? blockage(by: lock) : nil,
-            ]
+            return [t("You are number {place} in line for {article}.", place)]
         case .left: return [t("You left the line for {article}.")]
         case .asked:
             return [

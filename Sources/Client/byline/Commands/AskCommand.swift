@@ -25,7 +25,8 @@ struct AskCommand: AsyncParsableCommand {
 
             EXIT STATUS
               0   the request was sent; with --wait, you hold the article
-              3   there is no holder to ask; with --wait, the holder declined or the request expired
+              3   there is no holder to ask; with --wait, the holder declined or the
+                  request expired
               5   the daemon is not responding
               64  usage error
             """)

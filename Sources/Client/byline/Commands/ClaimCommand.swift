@@ -35,7 +35,8 @@ struct ClaimCommand: AsyncParsableCommand {
               byline claim budget-2025 --wait
               byline claim budget-2025 --wait 30m
               byline claim budget-2025 --revision 41
-              byline claim budget-2025 --desk politics --title "The budget" --note "until noon"
+              byline claim budget-2025 --desk politics --title "The budget"
+              byline claim budget-2025 --note "until noon"
             """)
 
     @OptionGroup var argument: ArticleArgument

@@ -41,8 +41,8 @@ struct EditCommand: AsyncParsableCommand {
 
             EXIT STATUS
               n    COMMAND's exit status, or 128 + the number of the signal that ended it
-              3    someone else holds the article (-E CODE changes this status)
-              4    too few members acknowledged the claim in time (-E CODE changes this status)
+              3    someone else holds the article (-E CODE changes this)
+              4    too few members acknowledged the claim in time (-E CODE changes this)
               5    the daemon is not responding
               64   usage error
               126  COMMAND cannot be run

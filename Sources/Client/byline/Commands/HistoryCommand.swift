@@ -13,7 +13,10 @@ struct HistoryCommand: AsyncParsableCommand {
             them. FROM is the time on the holder's clock. LEARNED, shown for a single article, is \
             when your daemon, or the daemon that reported the change, learned of it.
 
-            The newest entries come last. Times are in your time zone. --at takes 15:00, \
+            Entries are ordered by FROM, the newest last. If a holder's clock was wrong, her \
+            tenure can therefore stand before an earlier one, or after a later one.
+
+            Times are in your time zone. --at takes 15:00, \
             "yesterday 15:00", "2025-11-23 15:00" or an RFC 3339 time. --since and --until take \
             a time, a day, or a duration such as 30m, 12h, 7d, 2w or 1y. Both include that day.
 
@@ -77,7 +80,8 @@ struct HistoryCommand: AsyncParsableCommand {
 
     func run() async throws {
         let query = try query(now: Clock.now())
-        let history = try await daemon.home.ask { try await $0.history(query) }
+        let (history, caveat) = try await daemon.home.askWithCaveat { try await $0.history(query) }
+        defer { caveat?.print() }
         if history.tenures.isEmpty { await hints.print() }
         if history.isCut, csv || daemon.json {
             let export = try HistoryExport(isCSV: csv)

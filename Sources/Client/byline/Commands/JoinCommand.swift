@@ -32,8 +32,8 @@ struct JoinCommand: AsyncParsableCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "The code; `-` reads it from standard input.",
-            discussion: "Omit it to be prompted: other users of this machine can read arguments."))
+            "The code; `-` reads it from standard input. "
+                + "Omit it to be prompted: other users of this machine can read arguments."))
     var code: String?
 
     @Flag(name: .long, help: "Find an admin on this network, and compare six digits.")

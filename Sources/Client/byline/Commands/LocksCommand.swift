@@ -8,11 +8,12 @@ struct LocksCommand: AsyncParsableCommand {
         commandName: "locks",
         abstract: "List the held articles and their holders.",
         discussion: """
-            An article that is not listed is free. `orphaned` means that the holder has been gone \
+            An article that is not listed is free, unless a warning says that this machine may have \
+            missed changes. `orphaned` means that the holder has been gone \
             for 15 s: anyone may claim the article, unless it has unsaved changes. `idle` means \
             that the holder has been inactive for two minutes. `unverified` means that your daemon \
-            cannot confirm that you still hold the article. `pending` (policy quorum) means that \
-            nobody holds it yet: a majority must first acknowledge the claim.
+            cannot confirm the lock. `pending` (policy quorum) means that nobody holds the article \
+            yet: a majority must first acknowledge the claim.
 
             SINCE shows when the lock began. For your own articles, SEEN BY shows how many \
             machines have acknowledged your claim, including this one.
@@ -49,15 +50,17 @@ struct LocksCommand: AsyncParsableCommand {
     func run() async throws {
         let desk = try desk.normalized
         let isInPath = try pathFilter()
-        let atPath = try await daemon.home.ask { try await $0.locks(desk: desk) }
-            .filter { isInPath($0.article) }
+        let (all, caveat) = try await daemon.home.askWithCaveat { try await $0.locks(desk: desk) }
+        let atPath = all.filter { isInPath($0.article) }
         let locks = try await ofChosenEditor(atPath)
-        let removal = locks.contains(where: \.holder.isSelf) ? nil : await daemon.removalMessage()
         if let path, atPath.isEmpty {
             await ArticleHints(typed: [path], home: daemon.home, use: .needsOnlyLocks).print()
         }
+        if let caveat, caveat.isRemoval, !daemon.json {
+            return try Output.lines([caveat.text.asSentence])
+        }
+        defer { caveat?.print() }
         if daemon.json { return try Output.json(locks) }
-        if let removal { return try Output.lines([removal]) }
         let isOfAnybody = desk == nil && !mine && editor == nil
         let outside = isOfAnybody ? await openOutside(where: isInPath) : []
         guard !locks.isEmpty else {

@@ -23,8 +23,8 @@ struct AgentOption: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The name of the agent, a program that edits by itself.",
-            discussion: "Default: $BYLINE_AGENT; without it, the caller is a person.",
+            "The name of the agent, a program that edits by itself. "
+                + "Default: $BYLINE_AGENT; without it, the caller is a person.",
             valueName: "name"))
     var agent: String?
 
@@ -78,8 +78,8 @@ struct ClaimOptions: ParsableArguments {
 /// The article argument of a command.
 struct ArticleArgument: ParsableArguments {
     static let help = ArgumentHelp(
-        "The article's id, 1 to 256 bytes, or the path of a file in a folder.",
-        discussion: "Write `--` before an id that begins with a dash.")
+        "The article's id, 1 to 256 bytes, or the path of a file in a folder. "
+            + "Write `--` before an id that begins with a dash.")
 
     @Argument(help: help, completion: .articles)
     var article: String

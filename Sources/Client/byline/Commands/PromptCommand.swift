@@ -7,7 +7,8 @@ struct PromptCommand: ParsableCommand {
         abstract: "Print a summary of your locks for a shell prompt.",
         discussion: """
             Prints one short line for a shell prompt or a status bar. `budget-2025 +2 ?1` means \
-            that you hold three articles, and that one colleague has asked for one of them. Prints \
+            that you hold three articles, and that one colleague has asked for one of them. The line \
+            ends with `unverified` if your daemon cannot confirm that you still hold them. Prints \
             nothing if you hold no articles or the daemon is not responding.
 
             EXAMPLES
@@ -37,6 +38,7 @@ struct PromptCommand: ParsableCommand {
             name.contains("/") ? name.pathEnd(inCells: limit) : name.cut(toCells: limit),
             mine.count > 1 ? "+\(mine.count - 1)" : nil,
             questions > 0 ? "?\(questions)" : nil,
+            mine.contains { $0.state == .unverified } ? "unverified" : nil,
         ]
         try Output.lines([words.compactMap { $0 }.joined(separator: " ")])
     }

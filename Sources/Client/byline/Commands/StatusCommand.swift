@@ -46,6 +46,7 @@ struct StatusCommand: AsyncParsableCommand {
     }
 
     private func peers(_ status: Status) -> String {
+        if status.caveat?.isRemoval == true { return "none: this machine is no longer a member" }
         if status.cutOffReason == .listening { return "listening for colleagues" }
         if status.cutOff && status.peers == 0 { return "cut off: no colleague is reachable" }
         if status.connectivity == .alone && status.peers == 0, let contact = status.lastContact {

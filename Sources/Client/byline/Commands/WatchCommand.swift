@@ -18,7 +18,9 @@ struct WatchCommand: AsyncParsableCommand {
             Printing a notice never marks it as seen: run `byline notices` for that.
 
             If the daemon restarts, for example during an upgrade, the command reports the restart \
-            and then the changes that it missed.
+            and then the changes that it missed. It also reports when this machine may be missing \
+            changes, as when it is cut off, and when that ends. With --json, those are `refreshed` \
+            events.
 
             EXAMPLES
               byline watch
@@ -53,10 +55,11 @@ struct WatchCommand: AsyncParsableCommand {
                 return try await LiveWatch(client: client, desk: desk).run()
             }
             var memory = WatchMemory()
+            var caveats = CaveatChanges()
             try await StreamFollower.follow {
                 try await client.events(EventFilter(desk: desk))
             } each: { event -> Void? in
-                for event in memory.news(event) {
+                for event in memory.news(event) + caveats.news(event) {
                     let line =
                         daemon.json
                         ? try Output.compact(event)

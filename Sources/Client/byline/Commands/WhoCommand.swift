@@ -44,10 +44,14 @@ struct WhoCommand: AsyncParsableCommand {
     func run() async throws {
         guard !links else { return try await showLinks() }
         let desk = try desk.normalized
-        let members = try await daemon.home.ask { try await presence(desk: desk, $0) }
-        let removal = members.contains(where: \.isSelf) ? nil : await daemon.removalMessage()
+        let (members, caveat) = try await daemon.home.askWithCaveat {
+            try await presence(desk: desk, $0)
+        }
+        if let caveat, caveat.isRemoval, !daemon.json {
+            return try Output.lines([caveat.text.asSentence])
+        }
+        defer { caveat?.print() }
         if daemon.json { return try Output.json(members) }
-        if let removal { return try Output.lines([removal]) }
         guard !members.isEmpty else {
             return try Output.lines(["Nobody is editing an article\(Phrases.ofDesk(desk))."])
         }
@@ -57,7 +61,8 @@ struct WhoCommand: AsyncParsableCommand {
             let name = Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
             let hasNamesake = members.count { $0.editor == member.editor } > 1
             let state = member.state.rawValue
-            let activity = Phrases.activity(member.activity, since: member.lastActive, now: now)
+            let known = member.state == .here ? member.activity : nil
+            let activity = Phrases.activity(known, since: member.lastActive, now: now)
             let viewed =
                 "viewing "
                 + Phrases.articles(member.viewing.map { $0.shortPath(among: member.viewing) })
@@ -66,8 +71,8 @@ struct WhoCommand: AsyncParsableCommand {
                     to: [name], remarks: [Phrases.remark(member.away)]),
                 Cell(member.device, fit: .minor).orRemark(hasNamesake ? "on \(member.device)" : ""),
                 Cell(state, Self.style(member.state)).orRemark(member.state == .here ? "" : state),
-                Cell(activity, member.activity == .active ? .good : .faint, fit: .minor).orRemark(
-                    member.activity == .idle ? activity : ""),
+                Cell(activity, known == .active ? .good : .faint, fit: .minor).orRemark(
+                    known == .idle ? activity : ""),
                 Self.editing(member, now: now),
                 Cell(Phrases.articles(member.viewing), fit: .minor).orRemark(
                     member.viewing.isEmpty ? "" : viewed),
@@ -89,7 +94,7 @@ struct WhoCommand: AsyncParsableCommand {
     }
 
     private func showLinks() async throws {
-        let members = try await daemon.home.ask { client in
+        let (members, caveat) = try await daemon.home.askWithCaveat { client in
             do {
                 return try await client.links()
             } catch ClientError.api(_, let error) where error.error == .noRoute {
@@ -97,6 +102,7 @@ struct WhoCommand: AsyncParsableCommand {
                 throw Failure(.other, "the running daemon is too old to report links; \(advice)")
             }
         }
+        defer { caveat?.print() }
         if daemon.json { return try Output.json(members) }
         guard members.count > 1 else {
             return try Output.lines(["You are the only member. `byline invite` invites another."])

@@ -8,9 +8,8 @@ struct TextArguments: ParsableArguments {
 
     @Argument(
         help: ArgumentHelp(
-            "A kept version's id, or another file.",
-            discussion:
-                "Default: the next text of the conflict, or else the last version that differs."),
+            "A kept version's id, or another file. "
+                + "Default: the next text of the conflict, or else the last version that differs."),
         completion: .file())
     var other: String?
 

@@ -2,19 +2,6 @@ internal import BylineClient
 
 // What the board shows without being asked, and several commands must show too.
 
-extension DaemonOptions {
-    /// Returns the sentence for a machine that is no longer a member, whose lists are out of date.
-    /// With `--json` it also goes to standard error.
-    func removalMessage() async -> String? {
-        let status = try? await home.ask { try await $0.status() }
-        guard let warning = status?.warningDetails?.first(where: { $0.code == .excluded }) else {
-            return nil
-        }
-        if json { Output.error("byline: warning: \(warning.text)") }
-        return warning.text.asSentence
-    }
-}
-
 extension DaemonClient {
     /// The watcher's alerts that still apply or are unread, such as an overwritten save.
     func openAlerts() async -> [Event] { ((try? await folders())?.openAlerts ?? []).latestOfEach }

@@ -7,8 +7,8 @@ struct HomeOption: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The daemon's home: the directory with its state and socket.",
-            discussion: "Default: $BYLINE_HOME, otherwise your own state directory.",
+            "The daemon's home: the directory with its state and socket. "
+                + "Default: $BYLINE_HOME, otherwise your own state directory.",
             valueName: "dir"))
     var home: String?
 

@@ -34,8 +34,8 @@ struct GuardCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The agent's name.",
-            discussion: "Default: $BYLINE_AGENT, otherwise the name of the calling program.",
+            "The agent's name. "
+                + "Default: $BYLINE_AGENT, otherwise the name of the calling program.",
             valueName: "name"))
     var agent: String?
 

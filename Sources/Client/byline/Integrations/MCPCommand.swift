@@ -21,8 +21,8 @@ struct MCPCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The agent's name.",
-            discussion: "Default: $BYLINE_AGENT, otherwise the name that the agent sends.",
+            "The agent's name. "
+                + "Default: $BYLINE_AGENT, otherwise the name that the agent sends.",
             valueName: "name"))
     var agent: String?
 

@@ -38,7 +38,10 @@ enum Hints {
     }
 
     static func text(_ answer: LockAnswer) -> String {
-        add(answer.refusal.flatMap { refusals[$0] }, to: answer.localText)
+        if answer.refusal == .heldByOther, answer.holderGone == true {
+            return add("`byline claim --wait`, `byline take`", to: answer.localText)
+        }
+        return add(answer.refusal.flatMap { refusals[$0] }, to: answer.localText)
     }
 
     private static func add(_ commands: String?, to text: String) -> String {

@@ -16,9 +16,10 @@ struct LockRow {
         ]
     }
 
-    /// "2 of 3", or nothing if the exact count is unknown.
+    /// "2 of 3", or nothing if the exact count is unknown or the lock is unverified.
     var seenBy: Cell {
-        let seen = lock.seenBy.flatMap { $0.lowerBound == true ? nil : "\($0.count) of \($0.of)" }
+        let known = lock.state == .unverified ? nil : lock.seenBy
+        let seen = known.flatMap { $0.lowerBound == true ? nil : "\($0.count) of \($0.of)" }
         return Cell(seen ?? "", .faint, fit: .minor)
     }
 
@@ -30,7 +31,8 @@ struct LockRow {
     /// "Grace on host-2, idle 1 h".
     private var holder: Cell {
         let who = lock.holder
-        let isIdle = lock.activity == .idle && lock.away == nil
+        let isOutOfReach = lock.state == .unverified && !who.isSelf
+        let isIdle = lock.activity == .idle && lock.away == nil && !isOutOfReach
         let idle = isIdle ? Phrases.activity(.idle, since: lock.lastActive, now: now) : nil
         let text = "\(who)\(Phrases.away(lock.away))" + (idle.map { ", \($0)" } ?? "")
         let agent = who.agent.map { "by the agent \($0)" }

@@ -84,10 +84,17 @@ struct LiveWatch {
         let screen = Screen()
         async let _: Void = acknowledge()
         for await _ in changes.stream {
-            // While the daemon is unavailable, keep showing its last state.
-            if let locks = try? await client.locks(desk: desk) { view.locks = locks }
-            if let members = try? await client.presence() { view.members = members }
-            if let notices = try? await client.notices() { view.notices = notices }
+            do {
+                view.caveat = try await client.status().caveat
+                view.locks = try await client.locks(desk: desk)
+                view.members = try await client.presence()
+                view.notices = try await client.notices()
+                view.hasDaemon = true
+            } catch {
+                // Closing the view cancels the requests.
+                try Task.checkCancellation()
+                view.hasDaemon = false
+            }
             view.log = log.all
             guard let size = Terminal.size else { return }
             try screen.show(view.lines(within: size, now: Clock.now()))

@@ -3,6 +3,9 @@ internal import BylineClient
 /// The content of `byline watch` on a terminal: locks, members who are here, and recent events.
 struct NewsroomView {
     var name = ""
+    var caveat: Caveat?
+    /// Whether the daemon answers. If it does not, the other fields are its last known state.
+    var hasDaemon = true
     var locks: [Lock] = []
     var members: [Presence] = []
     /// The notices that the editor has not seen, oldest first.
@@ -12,17 +15,19 @@ struct NewsroomView {
 
     /// Returns the lines of the view, limited to `size`.
     func lines(within size: (lines: Int, columns: Int), now: Timestamp) -> [String] {
-        let here = members.filter { $0.state != .gone }
-        let title =
-            "\(name): \(Self.onePerPerson(here).count) of "
-            + "\(Self.onePerPerson(members).count) here"
-        var lines = [Cell(title.cut(toCells: size.columns), .strong).rendered, ""]
+        let everyone = Self.onePerPerson(members)
+        let knowsPresence = hasDaemon && caveat?.isRemoval != true
+        let here = everyone.count { $0.state == .here }
+        let title = knowsPresence ? "\(name): \(here) of \(everyone.count) here" : name
+        var lines = [Cell(title.cut(toCells: size.columns), .strong).rendered]
+        lines += warningLines(columns: size.columns) + [""]
         lines += noticeLines(within: size)
         // The locks get half of the remaining lines; the other half is for members and events.
         let room = max(1, (size.lines - lines.count) / 2 - 3)
         lines += locks.isEmpty ? ["No article is held."] : table(room, size.columns, now)
         lines.append("")
-        lines += people(Self.onePerPerson(here), size.columns, now).prefix(max(1, size.lines / 6))
+        let listed = knowsPresence ? everyone.filter { $0.state != .gone } : []
+        lines += people(listed, size.columns, now).prefix(max(1, size.lines / 6))
         lines.append("")
         let rest = max(0, size.lines - lines.count)
         lines += log.suffix(rest).flatMap { entry in
@@ -32,11 +37,20 @@ struct NewsroomView {
         return Array(lines.prefix(size.lines))
     }
 
-    /// Keeps one of each editor's linked machines: this one, or else an active one.
+    private func warningLines(columns: Int) -> [String] {
+        let lostDaemon = "your daemon does not answer; locks are shown as last known"
+        guard let text = hasDaemon ? caveat?.text : lostDaemon else { return [] }
+        return text.asSentence.withoutControls.broken(atCells: columns).map {
+            Cell($0, .warning).cut(toCells: columns).rendered
+        }
+    }
+
+    /// Keeps one of each editor's linked machines: this one, or else the most present one.
     private static func onePerPerson(_ members: [Presence]) -> [Presence] {
         Dictionary(grouping: members) { $0.person ?? $0.member }.values.compactMap { machines in
-            machines.first(where: \.isSelf) ?? machines.first { $0.activity == .active }
-                ?? machines.first
+            let here = machines.filter { $0.state == .here }
+            return machines.first(where: \.isSelf) ?? here.first { $0.activity == .active }
+                ?? here.first ?? machines.first { $0.state != .gone } ?? machines.first
         }
     }
 
@@ -67,16 +81,17 @@ struct NewsroomView {
         return lines + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
     }
 
-    /// Returns the names of the members who are here, wrapped to `columns`.
-    private func people(_ here: [Presence], _ columns: Int, _ now: Timestamp) -> [String] {
+    /// Returns the names of these members, wrapped to `columns`.
+    private func people(_ listed: [Presence], _ columns: Int, _ now: Timestamp) -> [String] {
         var lines = [""]
-        for member in here.sorted(by: { ($0.editor, $0.member) < ($1.editor, $1.member) }) {
+        for member in listed.sorted(by: { ($0.editor, $0.member) < ($1.editor, $1.member) }) {
             let idle =
                 member.activity == .idle
                 ? " (\(Phrases.activity(.idle, since: member.lastActive, now: now)))" : ""
+            let remark = member.state == .here ? idle : " (\(member.state.rawValue))"
             let name =
                 Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
-                + Phrases.away(member.away) + idle
+                + Phrases.away(member.away) + remark
             let text = name.withoutControls.cut(toCells: columns)
             let line = lines[lines.count - 1]
             if line.isEmpty {

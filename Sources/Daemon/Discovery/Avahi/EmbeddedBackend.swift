@@ -58,18 +58,21 @@ final class EmbeddedBackend {
             config.allow_interfaces = avahi_string_list_add(config.allow_interfaces, interface)
         }
         var code: CInt = 0
-        let opened = avahi_server_new(
-            coordinator.loop.api, &config,
-            { server, state, context in
-                guard let server, let context else { return }
-                let backend = Unmanaged<EmbeddedBackend>.fromOpaque(context).takeUnretainedValue()
-                // The first calls come from within avahi_server_new, which may still fail.
-                guard backend.server == server else { return }
-                // The server publishes no records of its own, so the other states are irrelevant.
-                if state == AVAHI_SERVER_FAILURE {
-                    backend.fail("the embedded mDNS responder failed")
-                }
-            }, Unmanaged.passUnretained(self).toOpaque(), &code)
+        let opened = AvahiCoreLog.whileOpening {
+            avahi_server_new(
+                coordinator.loop.api, &config,
+                { server, state, context in
+                    guard let server, let context else { return }
+                    let backend = Unmanaged<EmbeddedBackend>.fromOpaque(context)
+                        .takeUnretainedValue()
+                    // The first calls come from within avahi_server_new, which may still fail.
+                    guard backend.server == server else { return }
+                    // The server publishes no records of its own, so the other states are irrelevant.
+                    if state == AVAHI_SERVER_FAILURE {
+                        backend.fail("the embedded mDNS responder failed")
+                    }
+                }, Unmanaged.passUnretained(self).toOpaque(), &code)
+        }
         guard let opened else {
             return fail("cannot open the embedded mDNS responder: \(avahiText(code))")
         }

@@ -56,7 +56,12 @@ extension Diagnosis {
     }
 
     private var noDaemon: Outcome { (.skipped, "needs a running daemon") }
-    private var nobody: Outcome { (.skipped, "needs a working path to a colleague on this LAN") }
+
+    private var nobody: Outcome {
+        let areAllLocal = !seen.machines.isEmpty && seen.machines.allSatisfy { $0.route == .own }
+        let need = areAllLocal ? "a second machine" : "a working path to a colleague on this LAN"
+        return (.skipped, "needs \(need)")
+    }
 
     private var daemonOutcome: Outcome {
         guard let status = seen.view?.status else { return noDaemon }

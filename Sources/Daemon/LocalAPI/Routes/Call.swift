@@ -22,8 +22,13 @@ public struct Call: Sendable {
             return try APICoding.decode(type, from: data)
         } catch let DecodingError.dataCorrupted(context) {
             throw Self.failure(context)
-        } catch let DecodingError.typeMismatch(_, context) {
-            throw Self.failure(context)
+        } catch let DecodingError.typeMismatch(expected, context) {
+            guard let field = context.codingPath.last(where: { $0.intValue == nil })?.stringValue
+            else { throw Self.notAnObject }
+            let place = context.codingPath.last?.intValue == nil ? "" : "each item of "
+            throw .badRequest(
+                "\(place)the request's field \"\(field)\" must be \(Self.name(of: expected)); "
+                    + "correct it", field: field)
         } catch let DecodingError.keyNotFound(key, _) {
             throw Self.missing(key.stringValue)
         } catch let DecodingError.valueNotFound(_, context) {
@@ -34,7 +39,17 @@ public struct Call: Sendable {
     }
 
     private static let notAnObject = APIError.badRequest(
-        "the request's body is not a JSON object; send one, such as {}")
+        "the request's body is not a JSON object; send its fields as one")
+
+    private static func name(of type: Any.Type) -> String {
+        switch type {
+        case is String.Type: "a string, in quotation marks"
+        case is Bool.Type: "true or false"
+        case is any Numeric.Type: "a number"
+        case is any RandomAccessCollection.Type: "an array"
+        default: "an object"
+        }
+    }
 
     private static func missing(_ field: String) -> APIError {
         .badRequest("the request's field \"\(field)\" is missing or null; add it", field: field)
@@ -44,7 +59,6 @@ public struct Call: Sendable {
         let field = context.codingPath.last?.stringValue
         let place = field.map { "field \"\($0)\"" } ?? "body"
         let cause = context.debugDescription.prefix { $0 != "." }
-        return .badRequest(
-            "the request's \(place) is wrong: \(cause); correct it, or send {}", field: field)
+        return .badRequest("the request's \(place) is wrong: \(cause); correct it", field: field)
     }
 }

@@ -67,11 +67,7 @@ struct Responder: Sendable {
                 throw APIError(
                     .wrongMethod, "this route does not support \(method); use \(known)")
             }
-            throw APIError(
-                .noRoute,
-                "there is no route \(request.path); the routes are "
-                    + Route.listing(of: api.routes.filter(gate.serves))
-                    + ", and an article's id is percent-encoded, \"/\" as %2F")
+            throw unknownRoute(request.path)
         }
         let article = route.path.contains("{article}") ? try article(segment) : ""
         if let failure = request.bodyFailure { throw failure }
@@ -79,6 +75,17 @@ struct Responder: Sendable {
         var call = Call(request: request, api: api, article: article, session: session)
         call.isFromPage = !(gate is SocketGate)
         try route.answer(call, promise)
+    }
+
+    private func unknownRoute(_ path: Substring) -> APIError {
+        let served = api.routes.filter(gate.serves)
+        let segments = Route.segments(of: path)
+        let advice =
+            served.contains { $0.continuesAfterArticle(segments) }
+            ? "write each \"/\" of an article's id as %2F, and check the word after the id"
+            : "the routes are \(Route.listing(of: served))"
+        let shown = path.count > 100 ? "\(path.prefix(100))..." : path
+        return APIError(.noRoute, "there is no route \(shown); \(advice)")
     }
 
     private static func methods(of matches: [Match]) -> [String] {

@@ -220,6 +220,12 @@ public struct Route: Sendable {
             .dropFirst().map { String(Substring($0)) }
     }
 
+    /// Returns whether a path is this route's up to an article, and has more segments after that.
+    func continuesAfterArticle(_ segments: [String]) -> Bool {
+        guard let article = path.firstIndex(of: "{article}") else { return false }
+        return segments.count > article + 1 && segments.starts(with: path[..<article])
+    }
+
     /// Returns the raw article or session segment (empty if the route has none), or nil if
     /// `segments` do not match this route. Segments are matched before decoding, so an encoded
     /// slash stays part of the article id.

@@ -18,7 +18,10 @@ extension LocalNewsroom {
             },
             Route(.get, "/v1/locks/{article}/why", openTo: .writers) { call in
                 let article = try id(call.article)
-                return await node.read { answeringViews(of: $0).explanation(of: article) }
+                let state = await node.read { $0 }
+                return await runOffLoop {
+                    Views(state: state).explanation(of: article, caveat: await caveat(in: state))
+                }
             },
             Route(.post, "/v1/batch/claim", openTo: .writers) {
                 try await claimAll($0.decode(BatchRequest.self))

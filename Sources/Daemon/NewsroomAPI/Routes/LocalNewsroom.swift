@@ -130,7 +130,8 @@ public struct LocalNewsroom: Sendable {
             policy: summary.policy,
             identity: BylineClient.Identity(
                 member: me.member, editor: me.editor, device: me.device),
-            peers: state.peers.membersHere.subtracting([state.member]).count,
+            peers: state.membershipState == .outsider
+                ? 0 : state.peers.membersHere.subtracting([state.member]).count,
             members: state.roster.members.count,
             cutOff: summary.cutOff, discovery: discovery(),
             stateDigest: state.log.summary(
@@ -156,6 +157,12 @@ public struct LocalNewsroom: Sendable {
     /// Returns the daemon's status for subscribers.
     func summary(of state: NewsroomState) async -> DaemonSummary {
         summary(of: state, await warnings(about: state))
+    }
+
+    func caveat(in state: NewsroomState) async -> Caveat? {
+        Caveat(
+            warnings: await warnings(about: state).map(Views(state: state).withEditorText),
+            isCutOff: state.peers.isCutOff, hasColleagues: state.roster.members.count > 1)
     }
 
     private func warnings(about state: NewsroomState) async -> [DaemonWarning] {

@@ -19,7 +19,8 @@ extension Views {
             if !similar.isEmpty { answer.similarLocks = similar }
         }
         answer.editorText = words.text(of: answer, warnings: warnings)
-        return answer
+        return command.requirements.article.map { mentioningAbsence(in: answer, about: $0) }
+            ?? answer
     }
 
     private func basicAnswer(
@@ -198,12 +199,10 @@ extension Views {
         let ahead = lock?.line.prefix(place - 1).last.map { ", after \($0.who)" } ?? ""
         let holder =
             command.requirements.article.flatMap { state.locking.claims.lock(of: $0)?.claim }.map {
-                state.locking.isUnsavedOrphan($0)
-                    ? blockage(by: $0).after("; ")
-                    : TimedText("; \(self.holder(of: $0))\(awayRemark($0.member)) holds it")
-            } ?? TimedText(lock.map { "; \($0.holder) has a pending claim on it" } ?? "")
-        let words = holder.after("you are number \(place) in line for \(article)\(ahead)")
-        return LockAnswer(.waiting, words.text, lock: lock, place: place).naming(words.time)
+                "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
+            } ?? lock.map { "; \($0.holder) has a pending claim on it" } ?? ""
+        let text = "you are number \(place) in line for \(article)\(ahead)\(holder)"
+        return LockAnswer(.waiting, text, lock: lock, place: place)
     }
 
     private func asked(_ claim: Claim) -> LockAnswer {

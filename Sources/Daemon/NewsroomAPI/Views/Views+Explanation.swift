@@ -4,7 +4,7 @@ internal import Replication
 
 /// The answer to `byline why`.
 extension Views {
-    func explanation(of article: ArticleID) -> Explanation {
+    func explanation(of article: ArticleID, caveat: Caveat?) -> Explanation {
         let claim = state.locking.claims.lock(of: article)?.claim
         let decision = state.locking.claims.decision(of: article)
         let (outcome, permission) = permission(toSave: article)
@@ -24,14 +24,15 @@ extension Views {
         sentences += line(of: article).compactMap { waiter in
             waiter.message.map { "\(waiter.who) asked for it, \"\($0)\"" }
         }
-        sentences += similarLocks(to: article) + [moveNote(in: .terminal)].compactMap(\.self)
+        sentences += similarLocks(to: article) + [permission]
+        if let caveat { sentences.append(caveat.text) }
         let lost = (decision?.losers ?? []).map {
             Explanation.LostClaim(
                 holder: holder(of: $0), claim: "\($0.id)", term: $0.term.number,
                 reason: $0.loss?.reason.map { .init($0) })
         }
         var explanation = Explanation(
-            article: "\(article)", sentences: sentences + [permission], lock: lock(of: article),
+            article: "\(article)", sentences: sentences, lock: lock(of: article),
             rule: decision.map { .init($0.rule) }, lost: lost, check: outcome)
         if let unsaved = claim.map(unsavedChanges),
             let index = sentences.firstIndex(of: unsaved.text)
@@ -40,7 +41,11 @@ extension Views {
             explanation.textTime?.sentence = index
         }
         let words = wording(about: "\(article)")
-        explanation.editorText = words.join([words.text(of: explanation), moveNote(in: words)])
+        let absence = claim.flatMap { self.absence(ofHolder: $0, in: words) }
+        explanation.editorText = words.join([
+            words.text(of: explanation), absence,
+            caveat.map { $0.editorText ?? words.t("Looking for colleagues…") },
+        ])
         return explanation
     }
 
@@ -60,12 +65,8 @@ extension Views {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")
         }
-        if state.locking.claims.lock(of: claim.article)?.condition == .orphaned {
-            sentences.append(
-                claim.isUnsaved
-                    ? "the holder is gone, and because of those changes the lock moves "
-                        + "only by a take-over"
-                    : "the holder is gone, so anyone may claim it")
+        if let absence = absence(ofHolder: claim, in: terminalWording(about: claim.article)) {
+            sentences.append(absence)
         }
         return sentences
     }

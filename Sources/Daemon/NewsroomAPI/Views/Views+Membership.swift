@@ -87,9 +87,12 @@ extension Views {
                 + "admin\(recoveredVoters)"
         case .removal, .rekeying, .departure:
             let held = state.locking.presence.first { $0.member.id == id }?.editing ?? []
+            let fate =
+                change == .rekeying
+                ? "the new machine gets these articles back, unless a colleague claims them first"
+                : "released immediately"
             var locks =
-                held.isEmpty
-                ? "" : "; released immediately: \(Self.list(held.map(\.description), "articles"))"
+                held.isEmpty ? "" : "; \(fate): \(Self.list(held.map(\.description), "articles"))"
             let guests = state.roster.seats(of: id).map { holder($0).editor }
             if !guests.isEmpty { locks += "; its seats go too: \(Self.list(guests, "guests"))" }
             if change == .rekeying {

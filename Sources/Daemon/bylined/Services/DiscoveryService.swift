@@ -105,7 +105,7 @@ final class DiscoveryService: Service, Sendable {
 
     /// Announces an open door until the task is cancelled.
     func announceDoor() async {
-        // A second embedded responder would warn of the first.
+        // Its messages would repeat those of the daemon's own discovery.
         var logger = logger
         logger.logLevel = .error
         let door = Discovery(

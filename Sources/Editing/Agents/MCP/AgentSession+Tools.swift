@@ -8,19 +8,19 @@ extension AgentSession {
         switch tool {
         case .who:
             let members = try await client.presence(desk: arguments.text("desk"))
-            return ToolResult("listed", next: "Claim an article before you edit it.") {
+            return await list(next: "Claim an article before you edit it.") {
                 $0.members = members.map(PresenceData.init)
             }
         case .locks:
             let locks = try await client.locks(desk: arguments.text("desk"))
-            return ToolResult("listed", next: "Edit only the articles that are yours.") {
+            return await list(next: "Edit only the articles that are yours.") {
                 $0.locks = locks.map { LockData($0, isYours: isOwn($0)) }
             }
         case .history:
             let query = HistoryQuery(article: arguments.article.isEmpty ? nil : arguments.article)
             let tenures = try await client.history(query).tenures
                 .suffix(arguments.number("limit") ?? AgentLimits.tenures.default)
-            return ToolResult("listed", next: "Call locks to see who holds what now.") {
+            return await list(next: "Call locks to see who holds what now.") {
                 $0.tenures = tenures.map(TenureData.init)
             }
         case .why:
@@ -39,6 +39,13 @@ extension AgentSession {
         case .check: return try await check(arguments)
         case .saved: return try await saved(arguments)
         }
+    }
+
+    /// Returns a list of people or locks, with its caveat.
+    private func list(next: StaticString, fill: (inout ToolResult) -> Void) async -> ToolResult {
+        var result = ToolResult("listed", next: next, fill: fill)
+        result.warning = try? await client.status().caveat?.text
+        return result
     }
 
     private func result(
@@ -151,6 +158,11 @@ extension AgentSession {
                 """
                 Do not edit it: the holder cannot be reached, and may have unsaved changes. Only a \
                 person can take it over, so tell your user.
+                """
+            case _ where answer.holderGone == true:
+                """
+                Do not edit it yet: the holder is gone, and cannot answer. Call wait to get it \
+                when the lock is orphaned.
                 """
             default:
                 """

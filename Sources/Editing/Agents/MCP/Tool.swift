@@ -121,9 +121,9 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
         let lock = ["article", "lock", "holder", "reason", "warning"]
         let (outcomes, fields): (String, [String]) =
             switch self {
-            case .who: ("listed.", ["members"])
-            case .locks: ("listed.", ["locks"])
-            case .history: ("listed.", ["tenures"])
+            case .who: ("listed.", ["members", "warning"])
+            case .locks: ("listed.", ["locks", "warning"])
+            case .history: ("listed.", ["tenures", "warning"])
             case .why: ("explained.", lock + ["explanation"])
             case .claim: ("held, staleCopy, pending or refused.", lock)
             case .release: ("released, left (the line) or notHeld.", lock)

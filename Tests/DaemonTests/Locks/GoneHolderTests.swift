@@ -1,0 +1,84 @@
+import BylineClient
+import TestSupport
+import Testing
+
+/// What Ada is told about an article whose holder is gone.
+@Suite(.long, .timeLimit(.minutes(3))) struct GoneHolderTests {
+    private let office: TestOffice
+    private let ada, grace, linus: TestDaemon
+
+    init() async throws {
+        office = try await TestOffice("Ada", "Grace", "Linus")
+        ada = office.ada
+        grace = office.grace
+        linus = office.linus
+        try await grace.hold("ferry")
+    }
+
+    private func crash() async throws {
+        await grace.crash()
+        try await office.advance(until: "she is gone") { try await ada.sees(grace) == .gone }
+    }
+
+    @Test func `a refused claim says when the article can be claimed, and that time is right`()
+        async throws
+    {
+        #expect(try await ada.claim("ferry").holderGone == nil)
+        try await crash()
+        await office.advance(by: .seconds(5))
+        let refused = try await ada.command("claim", "ferry")
+        #expect(refused.status == 3 && !refused.errors.contains("ask"), "\(refused)")
+        #expect(refused.errors.contains("Grace on host-2 is gone; anyone may claim ferry in 10 s"))
+        let editorText = try await ada.claim("ferry").editorText ?? ""
+        #expect(editorText.contains("Grace is gone. Anyone may claim ferry in 10 s."))
+        try await ada.byline("why ferry", saying: "is gone; anyone may claim ferry in 10 s")
+        await office.advance(by: .seconds(9))
+        #expect(try await ada.claim("ferry").outcome == .refused)
+        await office.advance(by: .milliseconds(1_200))
+        try await ada.hold("ferry")
+    }
+
+    @Test func `an asker is told that the article passes to her, and the next that it does not`()
+        async throws
+    {
+        try await crash()
+        let asked = try await ada.byline("ask ferry", saying: "is gone; it passes to you in 15 s")
+        #expect(!asked.contains("to answer"))
+        let refused = try await linus.claim("ferry").text
+        #expect(refused.contains("it passes to Ada on host-1, who is next in line, in 15 s"))
+        try await office.agree(that: "Ada", holds: "ferry", within: .seconds(17))
+    }
+
+    @Test func `no time is promised while there are unsaved changes`() async throws {
+        try await grace.byline("unsaved ferry")
+        try await crash()
+        for _ in ["before the lock is orphaned", "and after"] {
+            for verb in [LockRequest.Verb.claim, .ask] {
+                let answer = try await ada.perform(verb, "ferry")
+                #expect(answer.text.contains("Grace on host-2 is gone; Grace has unsaved"))
+                #expect(answer.editorText?.contains("Only a take-over gets ferry") == true)
+            }
+            try await ada.byline("why ferry", saying: "is gone; only a take-over gets ferry")
+            await office.advance(by: .seconds(20))
+        }
+    }
+
+    @Test func `the first editor in learns that a lock is only last known`() async throws {
+        for machine in [ada, grace, linus] { await machine.shutDown() }
+        try await ada.boot()
+        try await office.advance(until: "she is alone") {
+            try await ada.status.connectivity == .alone
+        }
+        try await ada.byline("why ferry", saying: "is alone, so that is only what it last knew")
+    }
+
+    @Test func `a watch that outlives a restart names the holder of a colleague's lock`()
+        async throws
+    {
+        let lock = try await ada.lock(of: "ferry")
+        for name in [EventName.unverified, .verified] {
+            let text = Event.change(name, of: "ferry", lock: lock).text
+            #expect(text.hasSuffix("Grace on host-2 holds it"))
+        }
+    }
+}

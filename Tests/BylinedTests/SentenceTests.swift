@@ -137,9 +137,10 @@ import Testing
         case .inviteOverused?:
             return (
                 .unverified(claim),
-                "budget is unverified: this machine cannot tell whether you hold it"
+                "budget is unverified: this machine cannot tell whether Editor 1 on host-1 holds it"
             )
-        case .unverified?: return (.verified(claim), "budget is verified: you hold it")
+        case .unverified?:
+            return (.verified(claim), "budget is verified: Editor 1 on host-1 holds it")
         case .verified?: return (.caughtUp, "your daemon is in sync with the newsroom")
         case .caughtUp?:
             return (

@@ -100,7 +100,7 @@ import Wire
             Hello(
                 tag: .zero, instance: .lowest, lamport: .zero,
                 factsDigest: .zero, port: endpoint.port, digestHint: 0), on: link)
-        links.greet(link, at: start)
+        _ = links.greet(link, at: start)
         _ = hear(members[1], members[2], at: 0, in: &detector)
         func requests(at milliseconds: Int64) -> [Effect] {
             detector.requests(

@@ -30,7 +30,7 @@ import Wire
             Hello(
                 tag: .zero, instance: instance, lamport: .zero,
                 factsDigest: .zero, port: endpoint.port, digestHint: 0), on: LinkID(id))
-        table.greet(LinkID(id), at: start)
+        _ = table.greet(LinkID(id), at: start)
     }
 
     @Test("If two members have two links, both sides close the same one")
@@ -214,7 +214,7 @@ import Wire
         var book = AddressBook()
         var random = SplitMix64(seed: 1)
         let closed = Endpoint(host: "10.0.0.1", port: 0)
-        book.learn(closed, member: member(1), isKept: true, at: start)
+        #expect(book.met(member(1), at: closed, isDialled: false, now: start).isEmpty)
         _ = book.take(DiscoveredAddress(closed, of: member(1)), at: start)
         _ = book.configure([closed], at: start)
         let due = book.due(at: start, using: &random) { _ in true }
@@ -224,7 +224,7 @@ import Wire
     @Test("An mDNS result does not change a known address")
     func aHintIsNoKnowledge() {
         var book = AddressBook()
-        book.learn(endpoint(1), member: member(1), isKept: true, at: start)
+        _ = book.met(member(1), at: endpoint(1), isDialled: true, now: start)
         let isTaken = book.take(DiscoveredAddress(endpoint(1), of: member(2)), at: start)
         #expect(isTaken)
         #expect(book.addresses[endpoint(1)]?.member == member(1))

@@ -17,9 +17,12 @@ public struct Endpoint: Hashable, Comparable, Sendable, Codable, CustomStringCon
         (left.host, left.port) < (right.host, right.port)
     }
 
+    /// Whether the host is an IPv6 address.
+    package var isIPv6: Bool { host.utf8.contains(UInt8(ascii: ":")) }
+
     /// The endpoint as `host:port`, with an IPv6 address in brackets.
     public var description: String {
-        host.utf8.contains(UInt8(ascii: ":")) ? "[\(host)]:\(port)" : "\(host):\(port)"
+        isIPv6 ? "[\(host)]:\(port)" : "\(host):\(port)"
     }
 
     /// Parses `HOST:PORT` or `[IPV6]:PORT`. Returns nil for any other text.

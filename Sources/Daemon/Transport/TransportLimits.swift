@@ -111,11 +111,10 @@ public enum TransportLimits {
     /// frequent probes would cost an idle laptop more than its beacons do.
     static let keepAliveIdleSeconds: Int32 = 10
 
-    /// The seconds between two keepalive probes.
+    /// The seconds that the kernel waits for the answer to a keepalive probe. The user timeout has
+    /// passed by then, and it overrides the count of probes (tcp(7)). One lost probe therefore closes
+    /// the link, which is then dialled again.
     static let keepAliveIntervalSeconds: Int32 = 1
-
-    /// The number of unanswered keepalive probes that closes a link.
-    static let keepAliveProbes: Int32 = 3
 
     /// The size of the datagram receive buffer, in bytes. It exceeds
     /// `NewsroomLimits.datagramBytes`, so that an oversized datagram is detected instead of being

@@ -67,7 +67,7 @@ extension Wording {
             t("This machine is in the newsroom, although an admin had shut it out.")
         case .withdrawalLapsed: t("An invitation that you had withdrawn works again.")
         case .overQuota: t("This machine sends more than Byline accepts.")
-        case .cannotSync: t("A firewall blocks the connection to a colleague.")
+        case .cannotSync: t("This machine cannot connect to the machine of a colleague.")
         case .diskFailing: t("This machine cannot write to its disk. Free some space.")
         case .historyFailing, .historyUnavailable:
             t("The history is not being recorded on this machine.")

@@ -6,9 +6,8 @@ extension PeerLayer {
         monitor.networks.restore(boot.memory, isEnabled: boot.trustsKnownNetworks)
         installRotatedKey(&out)
         _ = linkTable.addresses.configure(boot.namedPeers, at: moment)
-        for endpoint in boot.peers.keys.sorted() {
-            linkTable.addresses.learn(endpoint, member: boot.peers[endpoint], at: moment)
-        }
+        let evicted = linkTable.addresses.restore(boot, roster, at: moment)
+        if !evicted.isEmpty { out.write(evicted.map(Record.forgetPeer)) }
     }
 
     /// Starts to listen for peers. Returns those that were last seen within the horizon.
@@ -82,6 +81,7 @@ extension PeerLayer {
         for other in former {
             node.clockPushes.forget(other)
             pathTable.forget(other)
+            linkTable.addresses.stopKeeping(other)
             downProbes.forget(other)
             monitor.acknowledgements.forget(other)
         }

@@ -138,6 +138,9 @@ public enum NewsroomLimits {
     public static let proofDials = 2
     /// Addresses remembered: several per member.
     public static let addresses = 2_048
+    /// The addresses of a member's newest links that are remembered, in each IP family: her cable,
+    /// her Wi-Fi and one more. A router that gives out new addresses makes older ones useless.
+    public static let linkAddresses = 3
     /// Addresses from mDNS that belong to no known member. A newcomer needs only one colleague, and
     /// newcomers dial members rather than the reverse.
     public static let hints = 64

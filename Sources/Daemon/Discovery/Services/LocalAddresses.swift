@@ -57,7 +57,9 @@ struct LocalAddress: Hashable, Comparable, Sendable {
 
     private static func all(on interfaces: Set<String>) -> [LocalAddress] {
         entries { entry in
-            guard let name = entry.ifa_name.map({ String(cString: $0) }),
+            // An address of `eth0` may have a label such as `eth0:1`.
+            guard let label = entry.ifa_name.map({ String(cString: $0) }),
+                case let name = String(label.prefix { $0 != ":" }),
                 interfaces.isEmpty || interfaces.contains(name),
                 let bytes = bytes(of: entry.ifa_addr)
             else { return nil }

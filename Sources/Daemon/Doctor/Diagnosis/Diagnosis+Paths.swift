@@ -49,6 +49,35 @@ extension Diagnosis {
         }
     }
 
+    /// Multicast crosses no router, so a colleague who is heard that way is on this switch, whatever
+    /// her address.
+    var otherSubnets: [Finding] {
+        let own = seen.usedLANs.map(\.network.subnet).filter { !$0.contains(":") }
+        return seen.machines.compactMap { machine in
+            guard case .remote = machine.route, let inbound = machine.inbound,
+                inbound.via == .multicast, !inbound.linked, machine.tcp != .open, !own.isEmpty,
+                let other = machine.address.flatMap({ Self.likelySubnet(of: $0.host) })
+            else { return nil }
+            return Finding(
+                .notSynced, about: [machine.name],
+                cause: "\(machine.label) is on the same switch as this machine, but in another "
+                    + "subnet, probably \(other). This machine is in \(own.listed), and cannot "
+                    + "connect to it, so either side may show a held article as free.",
+                fix:
+                    "Look for a second DHCP server, such as a Wi-Fi router that was plugged in, and "
+                    + "turn it off, or correct a fixed address. Then reconnect the machine that is "
+                    + "in the wrong subnet.")
+        }
+    }
+
+    /// Returns the usual subnet of an IPv4 address. Only its own machine knows the real one.
+    private static func likelySubnet(of host: String) -> String? {
+        let parts = host.split(separator: ".")
+        guard parts.count == 4 else { return nil }
+        if host.hasPrefix("169.254.") { return "169.254.0.0/16" }
+        return parts.prefix(3).joined(separator: ".") + ".0/24"
+    }
+
     var silentColleagues: [Finding] {
         // A daemon that has just started has not heard anybody yet.
         guard seen.view?.status.cutOffReason != .listening else { return [] }

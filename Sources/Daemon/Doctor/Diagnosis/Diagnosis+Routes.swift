@@ -36,6 +36,9 @@ extension Diagnosis {
         for lan in seen.usedLANs {
             guard case .diverted(let network, let dead?)? = lan.route, seen.unplugged.contains(dead)
             else { continue }
+            if NetworkMap.isVirtualBridge(dead) {
+                return clash(.deadRoute, of: dead, with: network)
+            }
             return Finding(
                 .deadRoute,
                 cause:
@@ -73,10 +76,30 @@ extension Diagnosis {
             diverted.first?.route, from: diverted, isCertain: seen.view?.status.cutOff ?? true)
     }
 
+    /// A network for containers or virtual machines has the LAN's addresses.
+    private func clash(
+        _ code: Code, _ severity: DoctorReport.Level = .problem, of bridge: String,
+        with network: NetworkMap.Network, about affected: [Machine] = []
+    ) -> Finding {
+        Finding(
+            code, severity, about: affected.map(\.name),
+            cause: "The subnet of \(bridge), a network for containers or virtual machines, clashes "
+                + "with this machine's own network \(network.subnet). Packets for colleagues go "
+                + "there instead of to \(network.interface).",
+            fix: "Remove that network, or give it another subnet. Docker takes its subnets from "
+                + "`bip` and `default-address-pools` in /etc/docker/daemon.json. To see the routes:",
+            commands: ["ip route"])
+    }
+
     private func diversion(
         _ route: NetworkMap.Route?, from affected: [Machine], isCertain: Bool
     ) -> Finding? {
         guard case .diverted(let network, let target)? = route else { return nil }
+        if let target, NetworkMap.isVirtualBridge(target) {
+            return clash(
+                .vpnCapturesRoute, isCertain ? .problem : .note, of: target, with: network,
+                about: affected)
+        }
         let place =
             target.map { "into \($0), a VPN or other virtual network," } ?? "to a blocking route"
         let effect =

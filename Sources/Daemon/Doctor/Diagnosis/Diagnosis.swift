@@ -47,7 +47,7 @@ struct Diagnosis {
     private var network: [Finding] {
         if let cause = noNetwork ?? wrongInterface ?? deadRoute ?? divertedRoute { return [cause] }
         if let cause = takenBeaconPort ?? firewallHere { return [cause] }
-        var all = colleagueFirewalls + isolation + oneWay + multicastLoss
+        var all = colleagueFirewalls + otherSubnets + isolation + oneWay + multicastLoss
         all += mdns + silentColleagues
         if !all.hasProblem { all += unsynced }
         return all + silentPeers(besides: all)

@@ -43,7 +43,7 @@ struct Census {
             var machine = Machine(
                 name: name ?? "\(member.names.editor) on \(member.names.device)", member: "\(id)")
             let reported = links?.addresses.compactMap { Endpoint($0) } ?? []
-            var known = reported + boot.peers.filter { $0.value == id }.keys.sorted()
+            var known = reported + boot.peersOldestFirst.reversed().filter { boot.peers[$0] == id }
             if view?.path(from: "\(id)", to: "\(boot.member)")?.via == .multicast {
                 known = Array(known.prefix(1))
                 machine.isPortCurrent = true

@@ -150,7 +150,7 @@ extension Views {
     private func advice(_ reason: Newsroom.CutOffReason) -> String {
         switch (reason, state.peers.networkFinding) {
         case (.listening, _), (.syncing, _), (.awaitingGateway, _): "try again in a moment"
-        case (.behind, _): "check the firewall with `byline doctor`"
+        case (.behind, _): "run `byline doctor` to find the cause"
         case (.noMajority, _): "save once more colleagues' daemons are running"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
         case (_, .unknownNetwork): "if \(Self.trustAdvice)"

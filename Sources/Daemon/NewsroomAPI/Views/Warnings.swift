@@ -234,7 +234,7 @@ public enum Warnings {
         return """
             this machine hears \(names.joined(separator: ", "))\(rest) but cannot sync, because \
             TCP connections fail. Either side may show a held article as free. Run `byline doctor` \
-            to find the firewall that blocks them
+            to find the cause
             """
     }
 

@@ -40,7 +40,9 @@ struct BootReader {
         boot.seenFacts = try rows("facts", "WHERE seen = 1 ORDER BY id").map {
             FactID(try $0.bytes32("id"))
         }
-        boot.peers = try peers()
+        let peers = try peers()
+        boot.peers = Dictionary(peers) { $1 }
+        boot.peersOldestFirst = peers.map(\.endpoint)
         boot.memory = try memory(meta)
         boot.newsroomKey = try newsroomKey()
         let ceiling: Int64 = try meta.number("ceiling")
@@ -208,14 +210,11 @@ struct BootReader {
         }
     }
 
-    private func peers() throws -> [Endpoint: MemberID] {
-        var peers: [Endpoint: MemberID] = [:]
-        for cells in try rows("peers") {
-            let endpoint = Endpoint(
-                host: try cells.string("host"), port: try cells.number("port"))
-            peers[endpoint] = MemberID(try cells.bytes32("member"))
+    private func peers() throws -> [(endpoint: Endpoint, member: MemberID)] {
+        try rows("peers", "ORDER BY contact").map { cells in
+            let endpoint = Endpoint(host: try cells.string("host"), port: try cells.number("port"))
+            return (endpoint, MemberID(try cells.bytes32("member")))
         }
-        return peers
     }
 
     /// Returns the newsroom key of the newest generation.

@@ -7,7 +7,7 @@ struct NetworkInterface: Equatable, Sendable {
     let index: UInt32
     let isLoopback: Bool
     let canMulticast: Bool
-    /// The interface's first IPv4 address.
+    /// The interface's first IPv4 address that is not link-local, or else its first.
     var ipv4: String?
     /// Whether the interface has an IPv6 address to send from.
     var hasIPv6 = false
@@ -35,12 +35,15 @@ extension NetworkInterface {
         return found.values.sorted { $0.index < $1.index }
     }
 
+    /// Returns the interface that an address's label names: `eth0` for the alias `eth0:1`.
+    static func name(ofLabel label: String) -> String { String(label.prefix { $0 != ":" }) }
+
     private static func add(
         _ entry: ifaddrs, to found: inout [String: NetworkInterface], gateways: [String: String]
     ) {
         let flags = Int(entry.ifa_flags)
         guard flags & IFF_UP != 0 else { return }
-        let name = String(cString: entry.ifa_name)
+        let name = name(ofLabel: String(cString: entry.ifa_name))
         // The index is zero if the interface has disappeared since it was listed.
         let index = if_nametoindex(name)
         guard index != 0 else { return }
@@ -56,8 +59,12 @@ extension NetworkInterface {
                 interface.reach = isUplink ? .uplink : .routable
             }
             switch CInt(address.pointee.sa_family) {
-            case AF_INET where interface.ipv4 == nil:
-                interface.ipv4 = numericHost(of: address)
+            case AF_INET:
+                let replacesLinkLocal =
+                    interface.ipv4?.hasPrefix("169.254.") == true && Reach.isRoutable(address)
+                if interface.ipv4 == nil || replacesLinkLocal {
+                    interface.ipv4 = numericHost(of: address)
+                }
             case AF_INET6:
                 interface.hasIPv6 = true
             default: break
@@ -84,6 +91,11 @@ extension NetworkInterface {
 }
 
 extension TransportConfiguration {
+    /// Returns the interface that a setting names. An alias, such as `eth0:1`, names `eth0`.
+    public static func interface(named name: String) -> String {
+        NetworkInterface.name(ofLabel: name)
+    }
+
     /// Returns the IPv4 address at which colleagues most likely reach this machine.
     public static func likeliestAddress(among wanted: [String]) -> String? {
         NetworkInterface.usable(of: (try? NetworkInterface.scan()) ?? [], wanted: wanted)

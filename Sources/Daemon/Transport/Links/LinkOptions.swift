@@ -3,7 +3,7 @@ internal import NIOCore
 internal import NIOPosix
 
 /// The socket options of every link. Small messages are sent without delay, and a link whose peer
-/// has vanished closes within about `TransportLimits.tcpUserTimeoutMilliseconds`.
+/// has vanished closes when data, or a keepalive probe, stays unanswered.
 private let options: [(option: ChannelOptions.Types.SocketOption, value: CInt)] = [
     (.init(level: .socket, name: .so_keepalive), 1),
     (.init(level: .tcp, name: .tcp_nodelay), 1),
@@ -12,7 +12,6 @@ private let options: [(option: ChannelOptions.Types.SocketOption, value: CInt)] 
         .init(level: .tcp, name: .init(rawValue: TCP_KEEPINTVL)),
         TransportLimits.keepAliveIntervalSeconds
     ),
-    (.init(level: .tcp, name: .init(rawValue: TCP_KEEPCNT)), TransportLimits.keepAliveProbes),
     (
         .init(level: .tcp, name: .init(rawValue: TCP_USER_TIMEOUT)),
         TransportLimits.tcpUserTimeoutMilliseconds

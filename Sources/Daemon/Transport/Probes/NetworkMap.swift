@@ -29,8 +29,14 @@ public struct NetworkMap: Sendable {
     /// The name prefixes of the bridges that container and virtual machine managers create.
     private static let virtualBridges = ["docker", "br-", "virbr", "lxcbr", "lxdbr", "podman"]
 
-    /// The LANs, with IPv4 before IPv6. Tunnels and the bridges of containers are not among them.
+    /// The LANs, with IPv4 before IPv6. Tunnels, the bridges of containers and a VPN's kill switch
+    /// are not among them.
     public var networks: [Network] { subnets.map(\.network) }
+    /// The names of the LANs' interfaces on which mDNS can work, sorted.
+    public var multicastInterfaces: [String] {
+        let lans = Set(networks.map(\.interface))
+        return interfaces.filter { $0.canMulticast && lans.contains($0.name) }.map(\.name).sorted()
+    }
     /// The names of the tunnels that are up.
     public let tunnels: [String]
     /// The names of the interfaces, other than tunnels, that are up but have no carrier.
@@ -50,13 +56,20 @@ public struct NetworkMap: Sendable {
         // Use interfaces that have only a link-local IPv6 address as a last resort, because every
         // virtual cable has such an address.
         let addressed = connected.filter { $0.ipv4 != nil || $0.reach < .linkLocal }
-        let lans = (addressed.isEmpty ? connected : addressed).filter { interface in
-            !tunnels.contains(interface.name)
-                && (interface.gateway != nil
-                    || !Self.virtualBridges.contains(where: interface.name.hasPrefix))
-        }.sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
+        let candidates = (addressed.isEmpty ? connected : addressed).filter { interface in
+            let isForContainers = interface.gateway == nil && Self.isVirtualBridge(interface.name)
+            return !tunnels.contains(interface.name) && !isForContainers
+        }
+        // A kill switch is a virtual interface without multicast, which leads nowhere.
+        let real = candidates.filter { $0.canMulticast || Reach.isHardware($0.name) }
+        let lans = (real.isEmpty ? candidates : real)
+            .sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
             .prefix(TransportLimits.interfaces)
-        let addresses = Self.addresses()
+        // A card may have given itself an address before it got its lease.
+        let all = Self.addresses()
+        let isSelfAssigned = { (text: String) in text.hasPrefix("169.254.") }
+        let addresses =
+            all.filter { !isSelfAssigned($0.text) } + all.filter { isSelfAssigned($0.text) }
         ownAddresses = addresses.map(\.bytes)
         for size in [4, 16] {
             for lan in lans {
@@ -71,6 +84,21 @@ public struct NetworkMap: Sendable {
                 }
             }
         }
+    }
+
+    /// Returns whether an interface has the name of a bridge for containers or virtual machines.
+    public static func isVirtualBridge(_ name: String) -> Bool {
+        virtualBridges.contains(where: name.hasPrefix)
+    }
+
+    /// The kernel's limit on the multicast groups of one socket, if this machine has more interfaces
+    /// than that. An mDNS responder then omits the interfaces that came last.
+    public var exceededMembershipLimit: Int? {
+        let setting = "/proc/sys/net/ipv4/igmp_max_memberships"
+        let text = try? String(contentsOfFile: setting, encoding: .utf8)
+        guard let limit = text.flatMap({ Int($0.prefix(while: \.isNumber)) }) else { return nil }
+        let joined = interfaces.count { $0.ipv4 != nil && ($0.canMulticast || $0.isLoopback) }
+        return joined > limit ? limit : nil
     }
 
     /// Returns the route to a numeric address. A host name counts as remote.
@@ -126,7 +154,8 @@ public struct NetworkMap: Sendable {
                 let mask = entry.ifa_netmask.flatMap({ numericHost(of: $0) }).flatMap(parse),
                 let own = parse(text)
             else { return nil }
-            return (String(cString: entry.ifa_name), text, own.address, mask.address)
+            let name = NetworkInterface.name(ofLabel: String(cString: entry.ifa_name))
+            return (name, text, own.address, mask.address)
         }
     }
 }

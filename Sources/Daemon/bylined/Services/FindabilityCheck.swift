@@ -13,7 +13,8 @@ struct FindabilityCheck {
     enum Result {
         /// It is answered, or the check cannot tell.
         case noFault
-        case unanswered(interfaces: [String])
+        /// - Parameter membershipLimit: `igmp_max_memberships`, if the machine has more interfaces.
+        case unanswered(interfaces: [String], membershipLimit: Int?)
         case portTaken(TakenPort)
     }
 
@@ -36,14 +37,14 @@ struct FindabilityCheck {
         // Avahi may keep the port to itself, and still answer for this daemon.
         let taken = GroupProbe.mdns.takenPort
         if let taken, !taken.isAvahi { return .portTaken(taken) }
-        let lans = Set(NetworkMap().networks.map(\.interface)).filter {
-            interfaces.isEmpty || interfaces.contains($0)
-        }
-        guard let silent = FreshQuery.silentInterfaces(for: serviceName(), among: lans.sorted())
-        else {
+        let map = NetworkMap()
+        let lans = map.multicastInterfaces.filter { interfaces.isEmpty || interfaces.contains($0) }
+        guard let silent = FreshQuery.silentInterfaces(for: serviceName(), among: lans) else {
             return lans.isEmpty ? .noFault : taken.map(Result.portTaken) ?? .noFault
         }
-        return silent.isEmpty ? .noFault : .unanswered(interfaces: silent)
+        guard !silent.isEmpty else { return .noFault }
+        let limit = interfaces.isEmpty ? map.exceededMembershipLimit : nil
+        return .unanswered(interfaces: silent, membershipLimit: limit)
     }
 }
 
@@ -59,12 +60,18 @@ extension FindabilityCheck.Result {
         case .portTaken(let port):
             cause =
                 "\(port.clause) and does not share it; end that program, or let it share the port"
-        case .unanswered(let interfaces) where mode == .avahi:
+        case .unanswered(let interfaces, let limit?):
+            let names = interfaces.map { "\"\($0)\"" }.joined(separator: ", ")
+            cause =
+                "net.ipv4.igmp_max_memberships limits mDNS to \(limit) network interfaces, which "
+                + "leaves out \(interfaces.joined(separator: ", ")); raise that limit with sysctl, "
+                + "or set `interface = [\(names)]`, and then restart the daemon"
+        case .unanswered(let interfaces, _) where mode == .avahi:
             cause =
                 "avahi-daemon does not answer for it on \(interfaces.joined(separator: ", ")); "
                 + "restart avahi-daemon and check its allow-interfaces, or remove the setting "
                 + "`discovery`"
-        case .unanswered(let interfaces):
+        case .unanswered(let interfaces, _):
             cause =
                 "its own mDNS responder does not answer on \(interfaces.joined(separator: ", ")); "
                 + "see the log, and restart the daemon"

@@ -12,7 +12,8 @@ struct NetworkOptions: ParsableArguments {
             A network interface to use. Can be repeated. Default: all that are up, or the \
             \(TransportLimits.interfaces) most likely to reach colleagues if there are more.
             """,
-            valueName: "name"))
+            valueName: "name"),
+        transform: { TransportConfiguration.interface(named: $0) })
     var interfaces: [String] = []
 
     @Option(

@@ -11,7 +11,8 @@ extension Simulation {
         case .certificates, .voters: hasEither && options.policy == .quorum
         case .winners, .colleaguesWork: hasEither && options.policy == .advisory
         case .tokens: hasCopy && options.policy == .advisory
-        case .honesty, .notices, .unverified, .orphans, .lines, .history, .sameActions, .forks:
+        case .honesty, .notices, .unverified, .orphans, .lines, .history, .sameActions, .forks,
+            .meetings:
             hasEither
         case .liveness, .strangers, .revivals, .reportedSaves: hasCopy
         case .savePermission, .unsavedLocks, .actions, .sessions, .revisions, .refused: hasLiar

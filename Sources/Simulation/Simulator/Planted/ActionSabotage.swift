@@ -25,6 +25,9 @@ extension PlantedBug {
         case (.knownNetworksIgnored, .started(var boot)):
             boot.trustsKnownNetworks = false
             return [.started(boot)]
+        case (.storedAddressesIgnored, .started(var boot)):
+            boot.peers = [:]
+            return [.started(boot)]
         case (.clockUnbounded, .started(var boot)):
             boot.ceiling = boot.ceiling.advanced(by: NewsroomLimits.firstClockAdvance)
             return [.started(boot)]

@@ -24,6 +24,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case actionsAgeFromDelivery, colleaguesSaveUnreported, forkOfRunsUnreported
     // Limits on a single member.
     case clockUnbounded
+    // Discovery.
+    case storedAddressesIgnored
     // Failure detection.
     case beaconReplayAccepted, unprovenInstanceHeard, orphanJudgedFromOwnHearingOnly
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
@@ -168,6 +170,8 @@ extension PlantedBug {
         case .actionsAgeFromDelivery:
             Row("a start makes colleagues' actions young again", .sameActions, faults: .none)
         case .clockUnbounded: Row("a clock starts years ahead", .caps, faults: .byzantine)
+        case .storedAddressesIgnored:
+            Row("a start forgets where the colleagues were reached", .meetings, faults: .none)
         case .beaconReplayAccepted:
             Row("a replayed beacon counts as a sign of life", .beacons, faults: .network)
         case .unprovenInstanceHeard:

@@ -32,6 +32,9 @@ extension StepRunner {
             var check = ProgressCheck(simulation, seed: options.seed)
             check?.run()
         }
+        if options.seed % 2 == 1, simulation.violation == nil {
+            MorningCheck(simulation, seed: options.seed)?.run()
+        }
     }
 
     /// Closes all programs, repairs what can be repaired, and starts every member's machine,

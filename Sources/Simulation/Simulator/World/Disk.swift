@@ -202,6 +202,7 @@ package struct Disk: Equatable {
         boot.seenLosses = notices.values.filter(\.isSeen).map(\.notice.claim).sorted()
         boot.memory = memory.read()
         boot.peers = peers.mapValues(\.member)
+        boot.peersOldestFirst = peers.sorted { $0.value.place < $1.value.place }.map(\.key)
         return boot
     }
 

@@ -114,6 +114,8 @@ public enum Invariant: String, Sendable, CaseIterable {
     case sameActions = "I19"
     /// Each editor of a fork gets one notice, which stays until she has seen it.
     case forks = "I20"
+    /// Two members who had a link meet again without multicast, whichever starts first.
+    case meetings = "I21"
     /// A holder is told of a colleague's work on her article, and only of such work.
     case colleaguesWork = "colleague's work"
     /// Each part of the claim layer keeps the invariant that its type states.

@@ -24,12 +24,12 @@ extension PeerLayer {
     /// Returns whether the member closed its link to this node, and listened at this address.
     private func isWitness(to other: MemberID, at endpoint: Endpoint) -> Bool {
         guard detector.peers[other]?.hasClosedLink == true else { return false }
-        // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
-        guard linkTable.addresses.addresses[endpoint]?.isKept == true else { return false }
         if linkTable.addresses.configured.contains(endpoint) { return true }
-        // Neither does a refusal at the port of an earlier run, such as that of `byline join`.
-        guard let currentPort = detector.currentBeacon(of: other)?.port else { return true }
-        return currentPort == endpoint.port
+        // Anyone can send a hint, and another device may have one of her earlier addresses now.
+        guard let latest = linkTable.addresses.latestLinks[other], latest.host == endpoint.host
+        else { return false }
+        // A refusal at the port of an earlier run, such as that of `byline join`, proves nothing.
+        return endpoint.port == detector.currentBeacon(of: other)?.port ?? latest.port
     }
 
     /// Handles the probe that followed a refused dial. Returns nil if nobody has come or gone.

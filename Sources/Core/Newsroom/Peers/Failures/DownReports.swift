@@ -56,7 +56,8 @@ extension PeerLayer {
     ) {
         guard membership.isActive, !roster.isLarge, let peer = detector.peers[other],
             peer.instance == instance, peer.status != .gone, !linkTable.isLinked(to: other),
-            let endpoint = addresses(of: other).first,
+            let endpoint = pathTable.receptions[other]?.source
+                ?? linkTable.addresses.latestLinks[other],
             let address = linkTable.addresses.addresses[endpoint], address.member == other,
             downProbes.begin(other, instance, at: endpoint, pause: roster.goneAfter, now: moment),
             !address.isDialling

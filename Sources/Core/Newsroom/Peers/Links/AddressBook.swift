@@ -4,9 +4,13 @@ public import Replication
 public struct Address: Hashable, Sendable {
     /// The member that was reached at this address, or is reported to be there.
     public internal(set) var member: MemberID?
-    /// Whether the address is retried forever, because it was configured or a member was reached
-    /// there.
-    public internal(set) var isKept: Bool
+    /// Whether the address is retried forever: it is confirmed, or was its member's newest at the
+    /// start.
+    public internal(set) var isKept = false
+    /// Whether the address is configured, or its member had a link there in this run.
+    var isConfirmed = false
+    /// A number that is higher for an address that was learned, or had a link, more recently.
+    var recency: Int
     /// The number of consecutive failed dials.
     public internal(set) var failures = 0
     /// The earliest time for the next dial. During a dial it is `never`, unless the address has
@@ -31,28 +35,32 @@ public struct AddressBook: Hashable, Sendable {
     private var endpointsOf: [MemberID: Set<Endpoint>] = [:]
     /// The addresses from mDNS that belong to no known member.
     private var unclaimed: Set<Endpoint> = []
+    /// The addresses that are also on the disk.
+    private var history = LinkHistory()
+    /// The address of each member's latest link in this run. Its port is 0 if she accepts no links.
+    private(set) var latestLinks: [MemberID: Endpoint] = [:]
+    private var lastRecency = 0
     /// The earliest time at which another address can become due, after `due` last found none.
     private(set) var nextDue = Moment.distantPast
 
     /// The number of consecutive failed dials after which a hinted address is forgotten.
     static let hintFailures = 12
 
-    mutating func learn(
-        _ endpoint: Endpoint, member: MemberID? = nil, isKept: Bool = false, at now: Moment
-    ) {
+    mutating func learn(_ endpoint: Endpoint, member: MemberID? = nil, at now: Moment) {
         // A peer that accepts no links announces port 0.
         guard endpoint.port > 0 else { return }
         let known = addresses[endpoint]
         // Every beacon repeats its address.
-        if let known, known.isKept || !isKept, member == nil || member == known.member { return }
+        if let known, member == nil || member == known.member { return }
         let isFull = addresses.count >= NewsroomLimits.addresses
         if known == nil, isFull, !configured.contains(endpoint) { return }
         nextDue = .distantPast
-        var address = known ?? Address(isKept: false, nextDial: now)
-        address.isKept = address.isKept || isKept
+        lastRecency += 1
+        var address = known ?? Address(recency: lastRecency, nextDial: now)
         if let member, address.member != member {
             if let before = address.member { endpointsOf[before]?.remove(endpoint) }
             address.member = member
+            address.isConfirmed = configured.contains(endpoint)
             unclaimed.remove(endpoint)
             endpointsOf[member, default: []].insert(endpoint)
         }
@@ -62,20 +70,80 @@ public struct AddressBook: Hashable, Sendable {
     /// Replaces the configured addresses, makes them due, and returns those that were removed.
     mutating func configure(_ endpoints: [Endpoint], at now: Moment) -> [Endpoint] {
         let removed = configured.filter { !endpoints.contains($0) }
-        for endpoint in removed { forget(endpoint) }
+        for endpoint in removed { erase(endpoint) }
         configured = []
         for endpoint in endpoints where !configured.contains(endpoint) {
             configured.append(endpoint)
-            learn(endpoint, isKept: true, at: now)
+            learn(endpoint, at: now)
+            confirm(endpoint)
             addresses[endpoint]?.nextDial = now
             nextDue = .distantPast
         }
         return removed
     }
 
-    /// Returns the sorted addresses at which a member was reached, or from which it dialled.
+    private mutating func confirm(_ endpoint: Endpoint) {
+        lastRecency += 1
+        addresses[endpoint]?.isKept = true
+        addresses[endpoint]?.isConfirmed = true
+        addresses[endpoint]?.recency = lastRecency
+    }
+
+    /// Returns a member's configured addresses, and those of her links in this run, newest first.
     func confirmedEndpoints(of member: MemberID) -> [Endpoint] {
-        (endpointsOf[member] ?? []).filter { addresses[$0]?.isKept == true }.sorted()
+        (endpointsOf[member] ?? []).filter { addresses[$0]?.isConfirmed == true }.sorted {
+            addresses[$0]?.recency ?? 0 > addresses[$1]?.recency ?? 0
+        }
+    }
+
+    /// Takes the stored addresses, and returns those to delete from the disk. Each member's newest
+    /// is kept, because she may start hours later. Her older ones are dialled like hints.
+    mutating func restore(_ boot: Boot, _ roster: Roster, at now: Moment) -> [Endpoint] {
+        var evicted: [Endpoint] = []
+        for endpoint in boot.peersOldestFirst {
+            guard let member = boot.peers[endpoint] else { continue }
+            evicted += history.add(endpoint, of: member, besides: configured)
+        }
+        for endpoint in boot.peersOldestFirst where history.contains(endpoint) {
+            learn(endpoint, member: boot.peers[endpoint], at: now)
+        }
+        for member in roster.orderedIDs {
+            if let newest = history.newest(of: member) { addresses[newest]?.isKept = true }
+        }
+        return evicted
+    }
+
+    /// Records that a link with a member has completed its handshake. Returns the changes to store.
+    ///
+    /// - Parameter endpoint: the dialled address, or else the link's source with her port.
+    mutating func met(_ member: MemberID, at endpoint: Endpoint, isDialled: Bool, now: Moment)
+        -> [Record]
+    {
+        latestLinks[member] = endpoint
+        guard endpoint.port > 0 else { return [] }
+        // A restarted daemon listens on another port of the same host, so its old address is dead.
+        // A link from that host proves less, because its router may forward the old port.
+        let replaced = (endpointsOf[member] ?? []).filter {
+            isDialled && $0.host == endpoint.host && $0 != endpoint && !configured.contains($0)
+        }
+        var outdated = replaced.filter(history.contains).sorted()
+        for old in replaced.sorted() { erase(old) }
+        for old in history.add(endpoint, of: member, besides: configured) {
+            outdated.append(old)
+            forget(old)
+        }
+        learn(endpoint, member: member, at: now)
+        confirm(endpoint)
+        addresses[endpoint]?.failures = 0
+        return outdated.map(Record.forgetPeer) + [.peer(member, endpoint)]
+    }
+
+    /// Lets the addresses of a former member expire like hints.
+    mutating func stopKeeping(_ member: MemberID) {
+        latestLinks[member] = nil
+        for endpoint in endpointsOf[member] ?? [] where !configured.contains(endpoint) {
+            addresses[endpoint]?.isKept = false
+        }
     }
 
     /// Adds an address from mDNS, which anyone can send. Returns false if a limit is reached. It
@@ -148,6 +216,12 @@ public struct AddressBook: Hashable, Sendable {
         }
     }
 
+    /// Forgets an address that the caller also deletes from the disk.
+    private mutating func erase(_ endpoint: Endpoint) {
+        history.remove(endpoint)
+        forget(endpoint)
+    }
+
     mutating func dialling(_ endpoint: Endpoint) {
         nextDue = .distantPast
         addresses[endpoint]?.isDialling = true
@@ -158,20 +232,8 @@ public struct AddressBook: Hashable, Sendable {
     mutating func reached(_ endpoint: Endpoint, _ member: MemberID, at now: Moment) {
         learn(endpoint, member: member, at: now)
         nextDue = .distantPast
-        // A restarted daemon listens on another port of the same host, so its old address is dead.
-        for other in endpointsOf[member] ?? []
-        where other.host == endpoint.host && other != endpoint && !configured.contains(other) {
-            forget(other)
-        }
         addresses[endpoint]?.isDialling = false
         addresses[endpoint]?.nextDial = now + NewsroomLimits.dialPause
-    }
-
-    /// Records that the dialled daemon completed the handshake as a member.
-    mutating func met(_ member: MemberID, at endpoint: Endpoint) {
-        guard addresses[endpoint]?.member == member else { return }
-        addresses[endpoint]?.isKept = true
-        addresses[endpoint]?.failures = 0
     }
 
     /// Records a failed dial. The backoff doubles, up to `most`.
@@ -192,13 +254,16 @@ public struct AddressBook: Hashable, Sendable {
 
     /// Returns the addresses to dial now, one per member, fewest failures first. Ties are shuffled,
     /// because if all nodes dialled the same few peers, those would run out of links.
+    ///
+    /// - Parameter beaconSource: returns the address from which a member's beacons come.
     mutating func due(
-        at now: Moment, using random: inout SplitMix64, wants: (MemberID?) -> Bool
+        at now: Moment, using random: inout SplitMix64,
+        beaconSource: (MemberID) -> Endpoint? = { _ in nil }, wants: (MemberID?) -> Bool
     ) -> [Endpoint] {
         var dials = 0
         var next = Moment.never
         var busy: Set<MemberID> = []
-        var candidates: [(endpoint: Endpoint, address: Address)] = []
+        var candidates: [Candidate] = []
         // order-free: counted, a set, and sorted
         for (endpoint, address) in addresses {
             if address.isDialling {
@@ -214,18 +279,34 @@ public struct AddressBook: Hashable, Sendable {
             nextDue = next
             return []
         }
-        candidates.sort { $0.endpoint < $1.endpoint }
+        candidates = Self.likeliest(of: candidates, beaconSource).filter {
+            $0.address.member.map(busy.contains) != true
+        }
         candidates.shuffle(using: &random)
         let ranked = candidates.enumerated().sorted { left, right in
             (left.element.address.failures, left.offset)
                 < (right.element.address.failures, right.offset)
         }
-        var chosen: [Endpoint] = []
-        for (_, (endpoint, address)) in ranked where dials < NewsroomLimits.dials {
-            if let member = address.member, !busy.insert(member).inserted { continue }
-            chosen.append(endpoint)
-            dials += 1
+        return ranked.prefix(max(0, NewsroomLimits.dials - dials)).map(\.element.endpoint)
+    }
+
+    private typealias Candidate = (endpoint: Endpoint, address: Address)
+
+    /// Keeps one address of each member: among those with the fewest failures, the source of her
+    /// beacons, or else that of her newest link in this run, or else the newest.
+    private static func likeliest(
+        of candidates: [Candidate], _ beaconSource: (MemberID) -> Endpoint?
+    ) -> [Candidate] {
+        func rank(_ candidate: Candidate) -> (Int, Int, Int, Int) {
+            let address = candidate.address
+            let isSource = address.member.flatMap(beaconSource) == candidate.endpoint
+            return (
+                address.failures, isSource ? 0 : 1, address.isConfirmed ? 0 : 1, -address.recency
+            )
         }
-        return chosen
+        var members: Set<MemberID> = []
+        return candidates.sorted { rank($0) < rank($1) }.filter {
+            $0.address.member.map { members.insert($0).inserted } ?? true
+        }
     }
 }

@@ -100,13 +100,15 @@ public struct LinkTable: Hashable, Sendable {
         return links[id]?.isIntroduced == false
     }
 
-    mutating func greet(_ id: LinkID, at now: Moment) {
-        guard let link = links[id], let hello = link.hello else { return }
+    /// Completes a link's handshake. Returns the records that store the peer's address, which both
+    /// ends need, because either may start first tomorrow.
+    mutating func greet(_ id: LinkID, at now: Moment) -> [Record] {
+        guard let link = links[id], let hello = link.hello else { return [] }
         links[id]?.isGreeted = true
-        if link.isDialled { addresses.met(link.member, at: link.endpoint) }
-        addresses.learn(
-            Endpoint(host: link.endpoint.host, port: hello.port), member: link.member,
-            isKept: true, at: now)
+        let port = link.isDialled ? link.endpoint.port : hello.port
+        return addresses.met(
+            link.member, at: Endpoint(host: link.endpoint.host, port: port),
+            isDialled: link.isDialled, now: now)
     }
 
     mutating func expel(_ id: LinkID) { links[id]?.isGreeted = false }
@@ -198,7 +200,7 @@ public struct LinkTable: Hashable, Sendable {
     /// If none is due, also returns the time until which that holds unless an event occurs.
     mutating func dial(
         as member: MemberID, _ peers: [MemberID: Peer], _ roster: Roster, at now: Moment,
-        using random: inout SplitMix64
+        using random: inout SplitMix64, beaconSource: (MemberID) -> Endpoint? = { _ in nil }
     ) -> (endpoints: [Endpoint], restsUntil: Moment?) {
         let linked = Set(links.values.filter { !$0.isEnding }.map(\.member))
         let dialled = links.values.filter { $0.isDialled && !$0.isEnding }.count
@@ -206,7 +208,7 @@ public struct LinkTable: Hashable, Sendable {
         let removed = roster.removed
         var draws = random
         var firstBehind = Moment.never
-        let due = addresses.due(at: now, using: &draws) { other in
+        let due = addresses.due(at: now, using: &draws, beaconSource: beaconSource) { other in
             guard let other else { return true }
             let peer = peers[other]
             if let since = peer?.behindSince, since > missedSince {

@@ -143,10 +143,10 @@ extension PeerLayer {
         guard let link = linkTable.links[id], let hello = link.hello, !link.isGreeted,
             roster.includes(link.member)
         else { return nil }
-        linkTable.greet(id, at: moment)
+        let addressRecords = linkTable.greet(id, at: moment)
         membership.advanceClockOnGreeting(hello.lamport, from: link.member)
         takeRank()
-        if link.isDialled { out.write([.peer(link.member, link.endpoint)]) }
+        if !addressRecords.isEmpty { out.write(addressRecords) }
         introduce(on: id, &out)
         // Send the facts first, because they identify the current newsroom key.
         if hello.factsDigest != facts.digest { out.send(.facts(facts.ordered), to: [id]) }
@@ -199,7 +199,8 @@ extension PeerLayer {
             moment >= linkTable.addresses.nextDue || detector.watch.isDue(.dialling, at: moment)
         else { return }
         let dials = linkTable.dial(
-            as: member, detector.peers, roster, at: moment, using: &membership.node.random)
+            as: member, detector.peers, roster, at: moment, using: &membership.node.random,
+            beaconSource: { [pathTable] in pathTable.receptions[$0]?.source })
         if let end = dials.restsUntil { detector.postponeScan(.dialling, until: end) }
         for endpoint in dials.endpoints { out.add(.dial(endpoint)) }
     }

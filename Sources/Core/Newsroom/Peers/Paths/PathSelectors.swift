@@ -16,7 +16,7 @@ extension PeerLayer {
         return report.path(at: index, ofRoster: facts.rosterDigest)
     }
 
-    /// Returns the addresses at which a member was heard or reached, the one in use first.
+    /// Returns the addresses at which a member was heard or reached in this run, newest first.
     public func addresses(of other: MemberID) -> [Endpoint] {
         let heard = pathTable.receptions[other]?.source
         let reached = linkTable.addresses.confirmedEndpoints(of: other).filter { $0 != heard }

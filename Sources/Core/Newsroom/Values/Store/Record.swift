@@ -109,7 +109,7 @@ public enum Record: Hashable, Sendable, Codable {
     case ownAction(ApplicationAction)
     /// Deletes this member's application actions up to this stamp.
     case forgetOwnActions(through: LamportStamp)
-    /// A member was reached at this address.
+    /// A member had a link at this address. It becomes the newest of the stored addresses.
     case peer(MemberID, Endpoint)
     /// Deletes the record of an address.
     case forgetPeer(Endpoint)
@@ -160,7 +160,7 @@ public struct Boot: Hashable, Sendable, Codable {
     public var seenLosses: [StampID] = []
     /// The facts about this member that its editor has seen, sorted.
     public var seenFacts: [FactID] = []
-    /// Addresses at which members were reached before.
+    /// The addresses of members' earlier links.
     public var peers: [Endpoint: MemberID] = [:]
     /// The addresses that the machine's administrator configured.
     public var namedPeers: [Endpoint] = []
@@ -190,6 +190,13 @@ public struct Boot: Hashable, Sendable, Codable {
     // Optional, because recordings of earlier versions lack them.
     private var storedMemory: Memory?
     private var ignoresNetworks: Bool?
+    private var peerOrder: [Endpoint]?
+
+    /// The keys of `peers`, in the order of their last links.
+    public var peersOldestFirst: [Endpoint] {
+        get { peerOrder ?? peers.keys.sorted() }
+        set { peerOrder = newValue.count > 1 ? newValue : nil }
+    }
 
     /// The persisted newsroom state besides this member's own claims.
     public var memory: Memory {

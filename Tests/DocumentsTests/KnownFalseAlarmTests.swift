@@ -83,17 +83,26 @@ import Testing
             Step(1, .power, after: 4_000), Step(1, .power, after: 400),
         ]
         expectFalseAlarm(
-            .nfs, [.neovim, .nano], steps, timing: 10_200_068, saying: "called a fork")
+            .nfs, [.neovim, .nano], steps, timing: 2, saying: "called a fork")
     }
 
-    @Test func `the next in line is not warned of a rename that came before her turn`() {
+    /// Grace's text arrives while Ada's nano is open. Her restarted watcher records it as her save.
+    @Test func `after a restart of her watcher, a sync conflict names the right authors`() {
         let steps = [
-            Step(1, .open, after: 13_000), Step(1, .type, after: 1_000),
-            Step(2, .wait, after: 2_000), Step(0, .ask, after: 22_500),
-            Step(1, .close, after: 1_400), Step(2, .open, after: 86_000),
-            Step(2, .move, after: 400),
+            Step(1, .home, after: 100), Step(1, .sed, after: 3_000), Step(0, .open, after: 3_000),
+            Step(1, .home, after: 400), Step(0, .restartWatcher, after: 12_000),
         ]
         expectFalseAlarm(
-            .nfs, [.nano, .neovim, .vim], steps, timing: 10_200_344, saying: "was renamed")
+            .syncthing, [.nano, .window], steps, timing: 15_100_054, saying: "has a sync conflict")
+    }
+
+    /// Ada's `sed` passes for a save from her LibreOffice window.
+    @Test func `on SMB, her script's write after a colleague's save is no stale save`() {
+        let steps = [
+            Step(0, .open, after: 1_000), Step(1, .open, after: 100), Step(1, .type, after: 400),
+            Step(1, .save, after: 100), Step(0, .sed, after: 3_000),
+        ]
+        expectFalseAlarm(
+            .smb, [.libreOffice, .neovim], steps, timing: 15_100_427, saying: "had changed since")
     }
 }

@@ -102,10 +102,16 @@ import Testing
         #expect(saved.versions.contains { $0.contains(2) })
     }
 
-    @Test(arguments: [false, true])
-    func `a marker that is missing after a gap in events shows no colleague`(hasGap: Bool) {
+    @Test(
+        arguments: [
+            (EditorProgram.emacs, true, nil, true), (.emacs, false, nil, false),
+            (.emacs, true, "a colleague's save", false), (.nano, true, nil, false),
+        ] as [(EditorProgram, Bool, String?, Bool)])
+    func `a marker that is missing after a gap closes only a current Emacs`(
+        kind: EditorProgram, hasGap: Bool, revision: String?, isClosed: Bool
+    ) {
         var own = OpenPrograms()
-        var status = ProgramStatus(id: 1, .emacs)
+        var status = ProgramStatus(id: 1, kind)
         status.tellsLocalChanges = true
         for second in [0, 1, 200] {
             status.marker = second == 0 ? .own(isDirty: true, documentTime: nil) : nil
@@ -113,9 +119,21 @@ import Testing
             scan.file?.activity.hasGap = hasGap && second == 1
             scan.programs = [status]
             let time = ClockReading(monotonic: .seconds(second), wall: .seconds(second))
-            own.update(with: scan, quietTime: .seconds(120), at: time)
+            own.update(with: scan, known: (nil, revision), quietTime: .seconds(120), at: time)
         }
-        #expect(own.programs.map { $0.closed != nil } == [hasGap])
+        #expect(own.programs.map { $0.closed != nil } == [isClosed])
+    }
+
+    @Test(.long, arguments: [Scenario.Program.emacs, .nano])
+    func `both are told if she saves after a theft while her share was away`(kind: Scenario.Program)
+    {
+        let edit = kind == .emacs ? grace(.open, .steal) : grace(.peek, .open, .type)
+        let theft = edit + grace(.save, .close, .release, after: 3_000)
+        let work = ada(.open, .type) + grace(.take) + ada(.home) + theft + ada(.home)
+        let programs = [kind, kind == .emacs ? .emacs : .vim]
+        let before = play(.nfs, programs, work)
+        let saved = play(.nfs, programs, work, ada(.saveAnyway))
+        #expect(zip(saved.alerts, before.alerts).allSatisfy { $0.count > $1.count })
     }
 
     @Test(.long)

@@ -11,6 +11,7 @@ import Testing
     private var followed = MarkerlessSaves(isPolled: false, isCarriedByGit: false)
     private var now = Duration.seconds(100)
     private var disk: [String: String] = [:]
+    private var conflict = OpenConflict(of: "a.md")
     private var kept: [String] = []
     private var alerts: [String] = []
 
@@ -20,7 +21,8 @@ import Testing
         content.metadata = FileMetadata(
             identity: .init(device: 1, inode: UInt64(UInt(bitPattern: text.hashValue))),
             size: Int64(text.utf8.count), modified: .zero, changed: .zero)
-        return MarkerlessSaves.Reading(content, phrases: Phrases(Array(text.utf8)))
+        return MarkerlessSaves.Reading(
+            content, phrases: Phrases(Array(text.utf8)), conflict: conflict)
     }
 
     private mutating func pass(_ observations: [MarkerlessSaves.Observation]) {
@@ -105,6 +107,45 @@ import Testing
             wait(1)
         }
         #expect(kept == ["a.md"])
+    }
+
+    @Test(arguments: [(1, ["a.md"]), (2, [])] as [(Int, [String])], [false, true])
+    mutating func `a read counts as her opening if it is two seconds before the save`(
+        example: (seconds: Int, alerted: [String]), isShare: Bool
+    ) {
+        followed = MarkerlessSaves(isPolled: isShare, isCarriedByGit: false)
+        open("a.md")
+        download(Self.adas, to: "a.md")
+        pass([.read("a.md", age: .zero)])
+        wait(example.seconds)
+        write(Self.graces, to: "a.md")
+        wait()
+        #expect(kept == ["a.md"] && alerts == example.alerted)
+    }
+
+    @Test mutating func `an opening does not count while the article has an open conflict`() {
+        conflict.add([ConflictText("1", author: .thisEditor), ConflictText("2")])
+        open("a.md")
+        download(Self.adas, to: "a.md")
+        open("a.md", with: Self.adas)
+        write(Self.graces, to: "a.md")
+        wait()
+        #expect(conflict.isOpen && alerts == ["a.md"])
+    }
+
+    @Test(arguments: [0, 10], [false, true])
+    mutating func `a look at another git branch is no overwrite`(seconds: Int, isRead: Bool) {
+        followed = MarkerlessSaves(isPolled: false, isCarriedByGit: true)
+        open("a.md")
+        for text in [Self.adas, Self.old] {
+            disk["a.md"] = text
+            pass([FileEvent.deleted, .created, .modified, .closed].map { .event($0, "a.md") })
+            wait(text == Self.old ? 4 : seconds)
+            if isRead, text == Self.adas { open("a.md", with: text) }
+        }
+        write("The council met on Tuesday, and approved six new buses.", to: "a.md")
+        wait()
+        #expect(kept == ["a.md"] && alerts.isEmpty)
     }
 
     /// Only a window that has shown Ada's sentence can bring it back after she has cut it.

@@ -73,17 +73,17 @@ import Testing
     }
 
     @Test(arguments: storages)
-    func `a backup's read does not hide the overwrite`(storage: Scenario.Storage) {
+    func `a backup's late read costs the alarm, but not the text`(storage: Scenario.Storage) {
         let result = play(
             storage, programs, bothOpen, ada(.type, .save), grace(.backUp, .type, .saveAnyway))
-        #expect(result.alerts.map(\.count) == [1, 1])
+        #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
     }
 
-    @Test func `a third machine that fetches the text does not hide the overwrite`() {
+    @Test func `a third machine that fetches the text late costs the alarm, but not the text`() {
         let result = play(
             .syncthing, programs + [.unmarked], bothOpen, steps(2, [.lid], 0), ada(.type, .save),
             steps(2, [.lid], 25_000), grace(.type, .saveAnyway))
-        #expect(result.alerts.map(\.count) == [1, 1, 0])
+        #expect(result.alerts == [[], [], []] && result.versions[0] == [1])
     }
 
     @Test func `cutting the last of several new paragraphs alarms nobody`() {
@@ -92,8 +92,40 @@ import Testing
         #expect(alerts(selfReloading: [1], bothOpen, paragraphs, grace(.cut, .save)) == [0, 0])
     }
 
-    @Test func `cutting all that a colleague has added to a possible base alarms both`() {
-        #expect(alerts(bothOpen, ada(.type, .save), grace(.reload, .cut, .save)) == [1, 1])
+    @Test(arguments: storages)
+    func `deleting a colleague's query after opening it alarms nobody`(storage: Scenario.Storage) {
+        let result = play(
+            storage, programs, bothOpen, ada(.type, .save), grace(.reload, .cut, .save))
+        #expect(result.alerts == [[], []])
+    }
+
+    @Test(arguments: storages)
+    func `an old window's save under a claim by hand alarms both once`(storage: Scenario.Storage) {
+        let result = play(
+            storage, programs, bothOpen, ada(.cut, .save),
+            grace(.take, .type, .saveAnyway, .type, .saveAnyway))
+        #expect(result.texts(of: 0).map { $0.contains("over your version") } == [true])
+        #expect(result.texts(of: 1).count { $0.contains("lacks the changes") } == 1)
+        #expect(result.versions[1].isSuperset(of: [2, 3]))
+    }
+
+    /// The records name Ada's cut as the base of both texts, but Grace's was made from the one
+    /// before.
+    @Test func `no merge puts back what an old window's save under a claim by hand has restored`() {
+        let result = play(
+            .syncthing, [.vim, .unmarked], grace(.open), ada(.open, .cut, .save, .close),
+            ada(.home), grace(.take, .type, .saveAnyway), grace(.release),
+            ada(.open, .type, .save, .close), ada(.home), ada(.merge), grace(.merge))
+        #expect(result.rivals.allSatisfy { $0.count == 1 })
+    }
+
+    @Test func `Ada is told if Grace saves her displaced window under a claim by hand`() {
+        let result = play(
+            .syncthing, [.vim, .unmarked], grace(.open, .take), grace(.home),
+            grace(.type, .save, .release), ada(.take, .open, .type, .save, .close, .release),
+            grace(.home), grace(.take), grace(.type, .saveAnyway), grace(.merge))
+        #expect(result.texts(of: 0).contains { $0.contains("over your version") })
+        #expect(!result.rivals[1].isEmpty, "no merge has closed the conflict")
     }
 
     @Test(arguments: storages)

@@ -1,5 +1,7 @@
 import BylineClient
+import DocumentSimulator
 import Documents
+import TestSupport
 import Testing
 
 /// A file disappears from a copy while Ada holds it, and nothing shows who has moved it.
@@ -33,6 +35,19 @@ import Testing
 
     @Test func `a rename is not reported if the holder releases the old name right after it`() {
         #expect(alertCount(finding: Self.newName, isReleased: true) == 0)
+    }
+
+    @Test(.long, arguments: [Scenario.Storage.nfs, .smb, .syncthing], [Scenario.Act.wait, .ask])
+    func `the next in line is not warned of the holder's rename`(
+        storage: Scenario.Storage, joining: Scenario.Act
+    ) {
+        for timing in UInt64(1)...5 {
+            var scenario = Scenario(
+                storage, [.vim, .vim], ada(.open) + grace(joining) + ada(.move, after: 6_000))
+            scenario.timing = timing
+            let run = DocumentRun(scenario)
+            #expect(run.violation?.text == nil && run.result.alerts == [[], []], "\(timing)")
+        }
     }
 
     @Test func `a deletion is reported even if the holder releases the article right after it`() {

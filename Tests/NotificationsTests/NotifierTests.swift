@@ -44,8 +44,11 @@ import Testing
         service.press("other")
         service.press("take")
         let press = try #require(await presses.next())
-        #expect(
-            press.article == "a" && press.action == .request(.take, LockRequest { $0.undo = true }))
+        let takeBack = LockRequest {
+            $0.undo = true
+            $0.untilPageCloses = true
+        }
+        #expect(press.article == "a" && press.action == .request(.take, takeBack))
         notifier.take(Event(.fileHeld, "Ada holds b", of: "b") { $0.session = "s" })
         #expect(await eventually { notifier.counts.shown == 2 })
         service.press("ask")

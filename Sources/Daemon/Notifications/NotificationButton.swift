@@ -49,6 +49,10 @@ public struct NotificationButton: Hashable, Sendable {
         {
             var request = LockRequest()
             fill(&request)
+            // As after the board's buttons, her lock ends with the page in which she then edits.
+            if [.take, .ask, .wait].contains(verb), request.session == nil {
+                request.untilPageCloses = true
+            }
             return Self(
                 key: request.answer?.rawValue ?? verb.rawValue, label: label, article: article,
                 action: .request(verb, request))

@@ -112,8 +112,8 @@ public enum TransportLimits {
     static let keepAliveIdleSeconds: Int32 = 10
 
     /// The seconds that the kernel waits for the answer to a keepalive probe. The user timeout has
-    /// passed by then, and it overrides the count of probes (tcp(7)). One lost probe therefore closes
-    /// the link, which is then dialled again.
+    /// passed by then, and it overrides the count of probes (tcp(7)). One lost probe therefore
+    /// closes the link, which is then dialled again.
     static let keepAliveIntervalSeconds: Int32 = 1
 
     /// The size of the datagram receive buffer, in bytes. It exceeds

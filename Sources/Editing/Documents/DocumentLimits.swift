@@ -41,6 +41,8 @@ package enum DocumentLimits {
     static let indexing = Duration.seconds(3)
     /// A read this shortly before a download is attributed to the sync tool.
     static let readBeforeDownload = Duration.seconds(2)
+    /// A read this soon before a save may be part of that save, and not an opening.
+    static let readBeforeSave = Duration.seconds(2)
     /// Of a document's saves without a marker within this interval, only the first and the last are
     /// kept as versions.
     static let autosaves = Duration.seconds(60)

@@ -55,14 +55,18 @@ import Testing
         let grace = try await TestDesk(office.grace, .copy)
         try await office.ada.hold(story)
         await office.watch(ada, grace, for: .seconds(8))
+        func alarms() -> Int { ada.alerts.count { $0.name == .fileChanged } }
         for round in 1...2 {
             try ada.sh("echo Mine. > story.md")
             await office.watch(ada, grace)
+            // In the second round she has saved over Grace's unread text, which is reported too.
+            let before = alarms()
+            #expect(before == (round == 1 ? 0 : 2))
             try grace.sh("echo 'Overwrite \(round).' > story.md")
             await office.watch(ada, grace)
             try ada.download("story.md", from: grace)
             await office.watch(ada, grace)
-            #expect(ada.alerts.count { $0.name == .fileChanged } == round)
+            #expect(alarms() == before + 1)
         }
     }
 }

@@ -96,6 +96,23 @@ import Testing
     }
 
     @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `an old window's save under a claim by hand alarms both, and is kept once`() async throws {
+        try await deliverAdasSave()
+        try await office.grace.hold(story)
+        await office.watch(ada, grace)
+        try await run("echo Grace. > story.md", on: grace)
+        try await run("echo Again. > story.md", on: grace)
+        #expect(grace.alerts.count { $0.text.contains("lacks the changes") } == 1)
+        #expect(ada.alerts.map { $0.text.contains("Grace") } == [true])
+        #expect(
+            kept(on: grace).filter { $0.hasPrefix("saved") } == ["saved Grace.", "saved Again."])
+        for desk in [ada, grace] {
+            let conflict = ConflictStore(in: desk.machine.home.state).conflict(of: story)
+            #expect(conflict?.undoneTexts == [Array("Ada.\n".utf8).revision])
+        }
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
     func `a search through other files does not hide the overwrite`() async throws {
         try await run("mkdir old; for n in $(seq 300); do echo $n > old/$n.md; done", on: grace)
         try await deliverAdasSave()
@@ -178,7 +195,7 @@ import Testing
         let report = try #require(try await linus.client.folders().folders.first)
         #expect(report.state == .watched && report.warnings.isEmpty)
         let sentence = try #require(report.limitation)
-        #expect(sentence.hasPrefix("In Articles, saves without a marker are not kept"))
+        #expect(sentence.hasPrefix("In Articles, Byline keeps no earlier versions"))
         try await linus.byline("folder list", saying: sentence)
         try await linus.byline("folder add \(share.root) --share", saying: sentence)
     }

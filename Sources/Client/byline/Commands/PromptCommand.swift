@@ -7,9 +7,9 @@ struct PromptCommand: ParsableCommand {
         abstract: "Print a summary of your locks for a shell prompt.",
         discussion: """
             Prints one short line for a shell prompt or a status bar. `budget-2025 +2 ?1` means \
-            that you hold three articles, and that one colleague has asked for one of them. The line \
-            ends with `unverified` if your daemon cannot confirm that you still hold them. Prints \
-            nothing if you hold no articles or the daemon is not responding.
+            that you hold three articles, and that one colleague has asked for one of them. The \
+            line ends with `unverified` if your daemon cannot confirm that you still hold them. \
+            Prints nothing if you hold no articles or the daemon is not responding.
 
             EXAMPLES
               PS1='$(byline prompt) '$PS1        in ~/.bashrc

@@ -67,7 +67,8 @@ final class EmbeddedBackend {
                         .takeUnretainedValue()
                     // The first calls come from within avahi_server_new, which may still fail.
                     guard backend.server == server else { return }
-                    // The server publishes no records of its own, so the other states are irrelevant.
+                    // The server publishes no records of its own, so the other states are
+                    // irrelevant.
                     if state == AVAHI_SERVER_FAILURE {
                         backend.fail("the embedded mDNS responder failed")
                     }

@@ -49,8 +49,8 @@ extension Diagnosis {
         }
     }
 
-    /// Multicast crosses no router, so a colleague who is heard that way is on this switch, whatever
-    /// her address.
+    /// Multicast crosses no router, so a colleague who is heard that way is on this switch,
+    /// whatever her address.
     var otherSubnets: [Finding] {
         let own = seen.usedLANs.map(\.network.subnet).filter { !$0.contains(":") }
         return seen.machines.compactMap { machine in
@@ -64,8 +64,9 @@ extension Diagnosis {
                     + "subnet, probably \(other). This machine is in \(own.listed), and cannot "
                     + "connect to it, so either side may show a held article as free.",
                 fix:
-                    "Look for a second DHCP server, such as a Wi-Fi router that was plugged in, and "
-                    + "turn it off, or correct a fixed address. Then reconnect the machine that is "
+                    "Look for a second DHCP server, such as a Wi-Fi router that was plugged in, "
+                    + "and turn it off, or correct a fixed address. "
+                    + "Then reconnect the machine that is "
                     + "in the wrong subnet.")
         }
     }

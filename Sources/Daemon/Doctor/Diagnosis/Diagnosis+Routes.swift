@@ -87,7 +87,8 @@ extension Diagnosis {
                 + "with this machine's own network \(network.subnet). Packets for colleagues go "
                 + "there instead of to \(network.interface).",
             fix: "Remove that network, or give it another subnet. Docker takes its subnets from "
-                + "`bip` and `default-address-pools` in /etc/docker/daemon.json. To see the routes:",
+                + "`bip` and `default-address-pools` in /etc/docker/daemon.json. "
+                + "To see the routes:",
             commands: ["ip route"])
     }
 

@@ -17,7 +17,8 @@ extension Views {
         ])
     }
 
-    /// Rewords an answer that would tell the caller to ask a holder who is gone, or to wait for her.
+    /// Rewords an answer that would tell the caller to ask a holder who is gone, or to wait for
+    /// her.
     func mentioningAbsence(in answer: LockAnswer, about article: ArticleID) -> LockAnswer {
         guard let lock = state.locking.claims.lock(of: article)?.claim,
             secondsUntilOrphaned(lock) != nil

@@ -91,8 +91,8 @@ public struct NetworkMap: Sendable {
         virtualBridges.contains(where: name.hasPrefix)
     }
 
-    /// The kernel's limit on the multicast groups of one socket, if this machine has more interfaces
-    /// than that. An mDNS responder then omits the interfaces that came last.
+    /// The kernel's limit on the multicast groups of one socket, if this machine has more
+    /// interfaces than that. An mDNS responder then omits the interfaces that came last.
     public var exceededMembershipLimit: Int? {
         let setting = "/proc/sys/net/ipv4/igmp_max_memberships"
         let text = try? String(contentsOfFile: setting, encoding: .utf8)

@@ -5,9 +5,11 @@ internal import FoundationEssentials
 /// Tells colleagues of texts that were overwritten. An action lasts only a day, so it is
 /// repeated for the machines that have been off.
 extension ConflictStore {
-    /// Stores a message for the next ``synchronizeReplaced(through:)``.
+    /// Marks the text as undone, and stores a message for the next
+    /// ``synchronizeReplaced(through:)``.
     package func announce(_ text: ReplacedText) throws(FolderError) {
         try edit([text.article]) {
+            $0[0].conflict.markUndone([text.revision])
             let recent = ($0[0].replaced ?? []).filter(\.isRecent)
             $0[0].replaced = recent.suffix(FolderLimits.replacedTexts - 1) + [text]
         }
@@ -39,6 +41,7 @@ extension ConflictStore {
             var told = $0[0].toldOfReplaced ?? [:]
             let wasTold = told[member].map { $0 >= text.at } ?? false
             guard !wasTold, !others.contains(text) else { return isNews = false }
+            $0[0].conflict.markUndone([text.revision])
             if isOwnSave {
                 told[member] = text.at
                 $0[0].toldOfReplaced = told

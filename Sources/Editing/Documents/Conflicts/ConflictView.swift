@@ -91,6 +91,9 @@ package struct ConflictView: Sendable {
         // Both sides have changed the article. So if the file equals the base, an unrecorded save
         // has undone something, and a merge could bring that back.
         guard base != current.key else { return nil }
+        // A save that has overwritten the base is recorded as made from it, but was not. A merge
+        // would take the base's lost changes for that editor's own edit, and undo them again.
+        guard !conflict.undoneTexts.contains(base) else { return nil }
         let sides = [(text: current, other: rival), (text: rival, other: current)]
         return sides.contains { mayHaveCut(from: $0.text, since: base, by: $0.other) } ? nil : base
     }

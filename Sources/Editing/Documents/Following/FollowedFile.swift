@@ -15,6 +15,9 @@ struct ArrivedText: Sendable {
     let arrived: Timestamp
     /// Whether no process on this machine had read it.
     let isUnread: Bool
+    /// Whether it was the last text to become a possible base, so that the editor has probably
+    /// opened it.
+    let wasOpened: Bool
     /// The phrases of the texts that a window on this machine may have shown.
     let bases: [Phrases]
 
@@ -53,6 +56,9 @@ struct FollowedFile: Sendable {
     private var current: FollowedText?
     /// The texts that a window here may show: the first, and then the latest.
     private var bases: [FollowedText] = []
+    /// The last text to become a base, and from when a save may have been made from it. The first
+    /// of `bases` never moves, so their order does not show this.
+    private var lastBase: (revision: String, since: Duration)?
     /// The last text that a process here has, or may have, read or written.
     private var knownRevision: String?
     /// Whether a process may have read the text that the next look finds.
@@ -65,11 +71,13 @@ struct FollowedFile: Sendable {
 
     var hasBase: Bool { !bases.isEmpty }
 
-    /// The file's text, if it has come from another machine.
-    var arrival: ArrivedText? {
+    /// Returns the file's text, if it has come from another machine.
+    func arrival(at now: Duration) -> ArrivedText? {
         guard let current, let arrived = current.arrived else { return nil }
+        let isBase = bases.contains { $0.revision == current.revision }
         return ArrivedText(
-            text: current, arrived: arrived, isUnread: current.revision != knownRevision,
+            text: current, arrived: arrived, isUnread: current.revision != knownRevision && !isBase,
+            wasOpened: lastBase.map { $0.revision == current.revision && $0.since <= now } ?? false,
             bases: bases.compactMap(\.phrases))
     }
 
@@ -100,8 +108,12 @@ struct FollowedFile: Sendable {
     mutating func markWritten(by write: PendingWrite) { pendingWrite = write }
 
     /// Records that a window here may show the file's text.
-    mutating func addBase() {
-        guard let current, bases.first?.revision != current.revision else { return }
+    ///
+    /// - Parameter since: the earliest time at which an editor could save from that window.
+    mutating func addBase(since: Duration) {
+        guard let current else { return }
+        if lastBase?.revision != current.revision { lastBase = (current.revision, since) }
+        guard bases.first?.revision != current.revision else { return }
         let later = bases.dropFirst().filter { $0.revision != current.revision } + [current]
         bases = bases.prefix(1) + later.suffix(DocumentLimits.latestBases)
     }
@@ -135,7 +147,7 @@ struct FollowedFile: Sendable {
             arrived: isFromElsewhere ? Timestamp(since1970: now.wall) : nil, phrases: new.phrases)
         if mayBeRead || !isFromElsewhere { knownRevision = revision }
         if pendingWrite == .save { bases = [] }
-        if pendingWrite != nil { addBase() }
+        if pendingWrite != nil { addBase(since: now.monotonic) }
     }
 
     /// Records this editor's save, and returns the revision of an autosave that it makes obsolete.

@@ -35,6 +35,8 @@ struct LocalWrite: Sendable {
     var isInBulkChange = false
     /// Whether a lock or a marker explains it, so that the document's watcher judges it.
     var isExplained = false
+    /// Whether the editor holds the document by hand, so that the document's watcher keeps it.
+    var isUnderClaim = false
     private var removal: FileEvent?
 
     init(at now: Duration) {
@@ -50,7 +52,7 @@ struct LocalWrite: Sendable {
         metadata = nil
         if kind == .none {
             began = now
-            replaced = file?.arrival
+            replaced = file?.arrival(at: now)
         }
         switch event {
         case .deleted, .movedAway: removal = event

@@ -11,6 +11,13 @@ package import BylineClient
 /// - Grace's save lacks the words that Ada has changed since a *possible base*, which is a text
 ///   that a window on Grace's machine may show.
 ///
+/// Neither test applies if Ada's text was the last to become a possible base. Grace has then
+/// probably opened it, and may undo its changes on purpose, as when she answers a query and deletes
+/// it.
+///
+/// A save under her own claim by hand is judged in the same way, but the document's watcher keeps
+/// it.
+///
 /// If unsure, it raises no alert. It makes no claim, and records no revision. All paths are
 /// relative to the folder.
 package struct MarkerlessSaves: Sendable {
@@ -40,6 +47,8 @@ package struct MarkerlessSaves: Sendable {
         package var metadata: FileMetadata?
         /// Whether a lock or a marker explains a write, which the document's watcher then judges.
         package var isExplained = false
+        /// Whether this editor holds the document by hand.
+        package var isClaimedByHand = false
         /// Whether the kernel reports the reads of the file.
         package var seesReads = true
 
@@ -51,11 +60,15 @@ package struct MarkerlessSaves: Sendable {
         package var content: FileContent
         package let phrases: Phrases?
         /// The article's last merge, which may have brought back what a colleague had cut.
-        package var lastMerge: Merge?
+        fileprivate let lastMerge: Merge?
+        /// Whether the article has an open conflict, for which Byline itself reads the file.
+        fileprivate let hasConflict: Bool
 
-        package init(_ content: FileContent, phrases: Phrases?) {
+        package init(_ content: FileContent, phrases: Phrases?, conflict: OpenConflict? = nil) {
             self.content = content
             self.phrases = phrases
+            lastMerge = conflict?.merges.last
+            hasConflict = conflict?.isOpen ?? false
         }
     }
 
@@ -68,7 +81,7 @@ package struct MarkerlessSaves: Sendable {
         /// Keeps a save as a version, and deletes the autosave with the revision `replacing`.
         case keep(String, FileContent, replacing: String?)
         case alert(String, Alert)
-        /// Tells the colleagues' watchers that this revision was replaced.
+        /// Marks this revision as undone, and tells the colleagues' watchers that it was replaced.
         case announce(String, revision: String)
     }
 
@@ -224,7 +237,9 @@ package struct MarkerlessSaves: Sendable {
         guard let time = provisionalBases[path], time <= now.monotonic else { return }
         provisionalBases[path] = nil
         // A read during a write may be of either text, and the written one becomes a base anyway.
-        if writes[path] == nil { files[path]?.addBase() }
+        guard writes[path] == nil else { return }
+        // A program may also read the file just before it saves its old window.
+        files[path]?.addBase(since: isPolled ? time + DocumentLimits.readBeforeSave : time)
     }
 
     // MARK: Writes on this machine
@@ -243,6 +258,7 @@ package struct MarkerlessSaves: Sendable {
         if write.metadata == nil {
             write.metadata = status.metadata
             write.isExplained = status.isExplained
+            write.isUnderClaim = status.isClaimedByHand
             writes[path] = write
         }
         guard write.isOver(at: now.monotonic) else { return [] }
@@ -275,20 +291,29 @@ package struct MarkerlessSaves: Sendable {
             return []
         }
         let obsolete = files.followSave(reading, of: path, at: now)
-        let keep = Effect.keep(path, reading.content, replacing: obsolete)
-        guard let replaced = write.replaced else { return [keep] }
-        if let merge = reading.lastMerge, merge.file == replaced.text.revision,
-            merge.result == reading.content.revision
+        let keeping: [Effect] =
+            write.isUnderClaim ? [] : [.keep(path, reading.content, replacing: obsolete)]
+        guard let replaced = write.replaced, isOverwrite(reading, of: replaced, prefix: prefix)
+        else {
+            return keeping
+        }
+        return keeping + [
+            .alert(path, .savedOverChanges(arrived: replaced.arrived)),
+            .announce(path, revision: replaced.text.revision),
+        ]
+    }
+
+    /// - Parameter prefix: the revision of the save's beginning, if the replaced text was unread.
+    private func isOverwrite(_ save: Reading, of replaced: ArrivedText, prefix: String?) -> Bool {
+        if replaced.wasOpened, !save.hasConflict { return false }
+        if let merge = save.lastMerge, merge.file == replaced.text.revision,
+            merge.result == save.content.revision
         {
-            return [keep]
+            return false
         }
         // A text that begins with the unread one has lost nothing, as after `echo >>`.
         let lacksUnreadText = prefix != nil && prefix != replaced.text.revision
-        guard lacksUnreadText || replaced.isUndone(by: reading.phrases) else { return [keep] }
-        return [
-            keep, .alert(path, .savedOverChanges(arrived: replaced.arrived)),
-            .announce(path, revision: replaced.text.revision),
-        ]
+        return lacksUnreadText || replaced.isUndone(by: save.phrases)
     }
 
     // MARK: Texts from elsewhere
@@ -307,7 +332,8 @@ package struct MarkerlessSaves: Sendable {
     /// Confirms a base, and warns an editor who has just claimed an unread document by hand.
     private mutating func finishLook(at path: String) -> [Effect] {
         confirmBase(of: path)
-        guard let lock = claims.removeValue(forKey: path), let arrival = files[path]?.arrival,
+        guard let lock = claims.removeValue(forKey: path),
+            let arrival = files[path]?.arrival(at: now.monotonic),
             arrival.isUnread
         else { return [] }
         let save = lock.lastRevision.flatMap { $0.revision == arrival.text.revision ? $0 : nil }

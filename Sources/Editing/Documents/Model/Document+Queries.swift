@@ -46,9 +46,10 @@ extension Document {
     package var isSettling: Bool { if let watcher { watcher.isSettling } else { false } }
 
     /// Whether a lock or a marker explains writes to this file, so that ``MarkerlessSaves`` ignores
-    /// them.
+    /// them. Her own claim by hand explains none, because it does not say what her window shows.
     package var explainsWrites: Bool {
-        file.isMine || articleView.blockingLock != nil || !programs.isEmpty
+        let isHeldByProgram = file.isMine && claimByHand == nil
+        return isHeldByProgram || articleView.blockingLock != nil || !programs.isEmpty
     }
 
     /// This editor's claim by hand, unless she has the file open in a program with a marker.

@@ -10,6 +10,8 @@ struct AlertState: Sendable {
         case conflictFile(String)
         /// A change of the file under the current lock, identified by ``ChangeMessage/outcome``.
         case change(String)
+        /// The holder has renamed the file, and this machine has not seen that yet.
+        case rename
     }
 
     /// A reason to warn the editor that must be checked after a program opens the file or the lock

@@ -15,7 +15,8 @@ package struct ChangeMessage: Codable, Hashable, Sendable {
     var bytes: Int64?
     /// The article's new id, if the file was renamed.
     package var to: String?
-    /// Whether the sender knows that its editor made the change, and not a sync tool.
+    /// Whether the sender knows that its editor made the change, and not a sync tool. Nil if the
+    /// change has ignored no lock.
     var byEditor: Bool?
     /// The newer revision that the sender's editor overwrote by saving an outdated text.
     package var replaced: String?
@@ -23,6 +24,9 @@ package struct ChangeMessage: Codable, Hashable, Sendable {
     package var base: String?
 
     var isByEditor: Bool { byEditor == true }
+
+    /// Whether the sender held the article when she renamed it.
+    var isRenameByHolder: Bool { kind == .renamed && byEditor == nil }
 
     /// Identifies the change by its result, so that each change is reported only once.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }

@@ -56,18 +56,26 @@ struct OpenPrograms: Sendable {
         programs.contains { $0.changes(at: now).isUnsaved }
     }
 
-    mutating func update(with scan: Scan, quietTime: Duration, at now: ClockReading) {
+    /// - Parameter known: the file's metadata and revision before this scan.
+    mutating func update(
+        with scan: Scan, known: (metadata: FileMetadata?, revision: String?), quietTime: Duration,
+        at now: ClockReading
+    ) {
         if programs.isEmpty { wasReportedOn = false }
         if scan.articleView.hasReporter { wasReportedOn = true }
         if !scan.holdsFormerArticle { formerArticle = nil }
         for var status in scan.programs {
-            // The editor's own program may have deleted its marker while events were being missed.
-            if let activity = scan.file?.activity, activity.hasGap {
-                status.tellsLocalChanges = false
-            }
             guard let index = programs.firstIndex(where: { $0.id == status.id }) else {
                 programs.append(MarkedProgram(status, at: now.monotonic))
                 continue
+            }
+            // Emacs deletes its marker when the editor undoes her changes, which a gap in events
+            // may hide. If a colleague has saved meanwhile, her program may have deleted it
+            // instead.
+            if let file = scan.file, file.activity.hasGap, status.program == .emacs,
+                file.metadata == known.metadata, programs[index].base == known.revision
+            {
+                status.tellsLocalChanges = false
             }
             if scan.file == nil {
                 programs[index].updateWithoutFolder(isRunning: status.isRunning, at: now.monotonic)

@@ -38,6 +38,11 @@ extension WatcherRole {
     mutating func handleChangeMessage(_ notice: ChangeMessage, by sender: Holder) {
         guard notice.replaced == nil else { return alerts.addStaleSave(notice, by: sender) }
         let isNew = alerts.markReported(.change(notice.outcome))
+        if notice.isRenameByHolder {
+            // The old name passes to the next in line, who may hold it before the file vanishes.
+            if file.metadata != nil { alerts.markReported(.rename) }
+            return
+        }
         // Do not alert twice if the sync tool delivered the change before this notice arrived.
         guard let lock, lock.holder.isSelf, alerts.takeUnattributed() != notice.outcome
         else { return }

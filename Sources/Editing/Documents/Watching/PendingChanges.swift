@@ -94,6 +94,7 @@ extension WatcherRole {
         }
         file.setKnown(writes.change?.metadata, content: new)
         writes.conclude()
+        alerts.forget(.rename)
         // The file exists again, so a later deletion or rename must be reported again.
         if file.metadata != nil { alerts.forget(.change(ChangeMessage.nothing)) }
     }

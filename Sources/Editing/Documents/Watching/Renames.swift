@@ -35,13 +35,17 @@ extension WatcherRole {
         let old = file.content
         let metadata = file.metadata
         let origin = origin
-        let isHeld = isMine
+        // A rename that was seen before her turn came was made under her colleague's lock.
+        let predatesTurn =
+            found != nil && change.ownClaim == nil && change.articleView.colleaguesLock != nil
+        let isHeld = isMine && !predatesTurn
         let lock = isHeld ? lock : change.articleView.colleaguesLock
         let isSuspect = mayBeRemovedHere(change, isRename: found != nil)
         if !isHeld, lock != nil, isSuspect, file.setup.isCopy, change.git == .unasked {
             return file.ask(.git, .askGit)
         }
         guard found == nil || file.lookUp() == .done else { return .waiting }
+        let wasAnnounced = alerts.has(.rename)
         accept(nil)
         let isKept = lock != nil && found == nil && file.keep(old, because: .replaced)
         if let found { follow(to: found, metadata: metadata) }
@@ -51,7 +55,7 @@ extension WatcherRole {
             writes.rememberMove(to: file.article, metadata)
             return .done
         }
-        guard lock != nil else { return .done }
+        guard lock != nil, !wasAnnounced else { return .done }
         let notice = ChangeMessage(
             article: file.article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true

@@ -58,7 +58,9 @@ struct WatcherRole: DocumentRole {
         case .scan(let scan):
             if let change = file.apply(observation) { react(to: change) }
             isScanNew = true
-            own.update(with: scan, quietTime: file.setup.quietTime, at: now)
+            own.update(
+                with: scan, known: (file.metadata, revision), quietTime: file.setup.quietTime,
+                at: now)
             if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
         case .readerFound: alerts.schedule(.holder)
         case .reported(let notice, let by): handleChangeMessage(notice, by: by)

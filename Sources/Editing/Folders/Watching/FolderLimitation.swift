@@ -42,27 +42,28 @@ package enum FolderLimitation: Sendable {
 
     func sentence(about folder: String, _ words: Wording) -> String {
         let name = ["folder": folder]
-        return switch self {
-        case .unsafeToRead:
-            words.t(
-                "In {folder}, saves without a marker are not kept, because reading a file on "
-                    + "this kind of share can make a save fail.", name)
-        case .polled:
-            words.t(
-                "In {folder}, saves without a marker are not kept, because the folder is only "
-                    + "polled.", name)
+        let loss =
+            self == .readsUnseen
+            ? words.t(
+                "In {folder}, Byline keeps what you save in programs such as GNOME Text Editor, "
+                    + "Scribus or GIMP, but does not warn of their overwrites.", name)
+            : words.t(
+                "In {folder}, Byline keeps no earlier versions of what you save in programs "
+                    + "such as GNOME Text Editor, Scribus or GIMP, and does not warn of their "
+                    + "overwrites.",
+                name)
+        let advice = words.t("Claim an article on the board before you open it in such a program.")
+        return words.join([loss, cause(in: words), advice])
+    }
+
+    private func cause(in words: Wording) -> String {
+        switch self {
+        case .unsafeToRead: words.t("Reading a file on this kind of share can make a save fail.")
+        case .polled: words.t("It only checks this folder at intervals.")
         case .sharedLocalDisk:
-            words.t(
-                "In {folder}, saves without a marker are not kept, because on a shared local "
-                    + "disk they cannot be told from a colleague's.", name)
-        case .unknownSyncTool:
-            words.t(
-                "In {folder}, saves without a marker are not kept, because they cannot be told "
-                    + "from this sync tool's downloads.", name)
-        case .readsUnseen:
-            words.t(
-                "In {folder}, saves without a marker are kept, but their overwrites are not "
-                    + "reported, because the kernel refuses fanotify there.", name)
+            words.t("On a shared disk, it cannot tell your saves from a colleague's.")
+        case .unknownSyncTool: words.t("It cannot tell your saves from this sync tool's downloads.")
+        case .readsUnseen: words.t("This system does not tell it which files you open there.")
         }
     }
 }

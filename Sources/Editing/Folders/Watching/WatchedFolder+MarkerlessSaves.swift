@@ -31,9 +31,9 @@ extension WatchedFolder {
         switch effect {
         case .look(let path):
             var status = MarkerlessSaves.Status(metadata(ofFollowed: path))
-            status.isExplained = files.values.contains {
-                $0.path == path && $0.document.explainsWrites
-            }
+            let documents = files.values.filter { $0.path == path }.map(\.document)
+            status.isExplained = documents.contains(where: \.explainsWrites)
+            status.isClaimedByHand = documents.contains { $0.claimByHand != nil }
             status.seesReads =
                 tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
             return .found(path, status)
@@ -88,10 +88,9 @@ extension WatchedFolder {
         else { return nil }
         content.metadata = before
         let isSameText = words?.content.digest == content.digest
-        var reading = MarkerlessSaves.Reading(content, phrases: isSameText ? words?.phrases : nil)
-        let conflict = context.services.conflicts.conflict(of: folder.article(of: path))
-        reading.lastMerge = conflict?.merges.last
-        return reading
+        return MarkerlessSaves.Reading(
+            content, phrases: isSameText ? words?.phrases : nil,
+            conflict: context.services.conflicts.conflict(of: folder.article(of: path)))
     }
 
     private func keep(_ content: FileContent, of article: String, replacing obsolete: String?) {

@@ -9,9 +9,6 @@ internal import Documents
 ///   a rival's claim.
 /// - A "may" about a stale window, once its editor has reloaded.
 /// - An alarm about a discarded save, if the article was opened within 2 seconds.
-///
-/// One known failure has no scenario in `KnownFalseAlarmTests`. On SMB, Ada opens the article in
-/// LibreOffice, and a colleague runs `sed`. Ada's own `sed` then passes for a save from her window.
 extension Office {
     func check(_ alert: Alert, about name: String, on machine: Machine) {
         checkMarkerlessSave(alert, on: machine)

@@ -63,11 +63,14 @@ extension Office {
         }
     }
 
-    /// Whether a text was made from one that no program with a marker or a report has written.
+    /// Whether a text was made from one whose base Byline could not know: a text from git, or one
+    /// that a program without a marker has saved, unless that save was claimed by hand and judged.
     func hasUnseenOrigin(_ text: Int) -> Bool {
         record.writes.contains {
-            texts.leads($0.text, to: text)
-                && ([.git, .unmarkedProgram].contains($0.author) || !$0.isObserved)
+            let isUnjudged =
+                $0.author == .unmarkedProgram && !record.judgedClaimedTexts.contains($0.text)
+            let isUnseen = isUnjudged || $0.author == .git || !$0.isObserved
+            return isUnseen && texts.leads($0.text, to: text)
         }
     }
 }

@@ -1,14 +1,16 @@
 internal import BylineClient
 internal import Documents
 
-/// D10 and D11, about the saves of a free article in a program without a marker.
+/// D10 and D11, about the saves in a program without a marker, of an article that is free or that
+/// its editor has claimed by hand.
 ///
 /// D10 exempts SMB, and a save within four seconds of another write, a lock, a sleep or a restart
 /// of the watcher. It expects an alert in two cases:
 ///
 /// - The watcher has followed the article since three seconds before the replaced text came, and no
 ///   process there has read it since.
-/// - The window's text was certainly a possible base, and the save lacks the changes since.
+/// - The window's text was certainly a possible base, the replaced text certainly was none, and the
+///   save lacks the changes between them.
 extension Office {
     private static let margin = Duration.seconds(3)
     private static let judgement = Duration.seconds(4)
@@ -23,6 +25,7 @@ extension Office {
             isUnread(write, on: machine, following: follower)
             || lacksChanges(write, on: machine, following: follower)
         let count = record.writes.count
+        let isClaimed = isClaimedByHand(on: machine)
         machine.later(Self.judgement) { [self] in
             guard machine.watcher?.follower === follower, record.writes.count == count,
                 machine.lastDisturbance ?? .zero < write.at, isFree(for: machine),
@@ -30,13 +33,22 @@ extension Office {
             else { return }
             record.markerlessSaves.append(write)
             if isStale { record.staleMarkerlessSaves.append(write) }
+            let hasTrueBase = write.replaced.map { texts.leads($0, to: write.text) } ?? false
+            if isClaimed, isStale || hasTrueBase { record.judgedClaimedTexts.insert(write.text) }
         }
     }
 
-    /// Whether nobody holds the article, or is about to release it.
+    /// Whether nobody holds the article or is about to release it, or only its editor by hand.
     private func isFree(for machine: Machine) -> Bool {
-        machine.isDaemonRunning && machine.clients.isEmpty && machine.agent == nil
+        guard machine.isDaemonRunning, machine.agent == nil else { return false }
+        if isClaimedByHand(on: machine) { return true }
+        return machine.clients.isEmpty
             && machines.allSatisfy { $0.lock(of: Directory.article) == nil }
+    }
+
+    private func isClaimedByHand(on machine: Machine) -> Bool {
+        let isKnownToWatcher = machine.clients.contains { $0.document.claimByHand != nil }
+        return isKnownToWatcher && machine.lock(of: Directory.article)?.isClaimedByHand == true
     }
 
     private func isUnread(
@@ -79,7 +91,11 @@ extension Office {
         guard let first = later.first, let last = later.last, later.count <= 2,
             first > loaded + Self.judgement, last + Self.margin < write.at
         else { return false }
-        return texts.lacksChanges(write.text, from: program.loaded, to: old.text)
+        // A late read passes for her opening the text. On a share, so may a read just before it.
+        let mayBeOpened =
+            scenario.storage.isCopy
+            ? machine.textsRead.contains(old.text) : machine.lastRead ?? .zero > last - Self.margin
+        return !mayBeOpened && texts.lacksChanges(write.text, from: program.loaded, to: old.text)
     }
 
     /// When a window read or saved its text; nil if another write there may have hidden that.
@@ -146,8 +162,20 @@ extension Office {
         fail(.freeSaveIsQuiet, "\(machine.index) is told: \(text)")
     }
 
+    /// Whether a machine's program has loaded the file's text, at a time that cannot be taken for
+    /// an indexer's read or for a part of a save, and while the article has no open conflict.
+    func hasClearlyOpenedFile(on machine: Machine) -> Bool {
+        guard let program = machine.program, scenario.storage != .git, !machine.conflict.isOpen,
+            machine.lastDisturbance == nil,
+            program.loaded == machine.directory.text(of: Directory.article)
+        else { return false }
+        let ownWrite = record.writes.last { $0.machine == machine.index }?.at
+        let lastChange = [machine.lastDownload, ownWrite].compactMap(\.self).max() ?? .zero
+        return lastChange + Self.judgement < program.readAt && program.readAt + Self.margin <= now
+    }
+
     /// Whether a machine has saved over such a text from a window that had not loaded it, or has
-    /// undone its changes.
+    /// undone its changes without having clearly opened it.
     private func hasSaved(on machine: Machine?, over isWanted: (Int) -> Bool) -> Bool {
         guard let machine else { return false }
         return record.writes.contains { write in
@@ -162,7 +190,9 @@ extension Office {
     /// undisturbed watcher of a synced copy can tell an indexer's read from a window's.
     private func hasUndone(_ old: Int, by write: Record.Write, on machine: Machine) -> Bool {
         let saved = Set(texts.paragraphs(of: write.text))
-        guard !saved.isSuperset(of: texts.paragraphs(of: old)) else { return false }
+        guard !write.followsOpening, !saved.isSuperset(of: texts.paragraphs(of: old)) else {
+            return false
+        }
         guard scenario.storage == .syncthing, machine.lastDisturbance == nil else { return true }
         let written = record.writes.filter { $0.machine == machine.index && $0.at < write.at }
         return machine.textsRead.union(written.map(\.text)).contains {

@@ -24,6 +24,8 @@ struct Record {
         let isObserved: Bool
         /// The indexes of the writes that its text was made from.
         let parents: [Int]
+        /// Whether the watcher must know that its program had loaded the replaced text.
+        let followsOpening: Bool
     }
 
     var writes: [Write] = []
@@ -34,6 +36,9 @@ struct Record {
     /// report as stale.
     var markerlessSaves: [Write] = []
     var staleMarkerlessSaves: [Write] = []
+    /// The texts that were saved without a marker under a claim by hand, and whose record names
+    /// their true base, or a base that the watcher had to report as overwritten.
+    var judgedClaimedTexts: Set<Int> = []
     var permissions: [Permission] = []
     var forks = 0
     var hasMoved = false
@@ -99,6 +104,7 @@ extension Office {
                 text: text, name: name, machine: machine.index, author: author, at: now,
                 isLegitimate: isLegitimate,
                 replaced: machine.directory.text(of: name), isObserved: machine.watcher != nil,
-                parents: parents ?? [write(in: machine.directory.files[name])]))
+                parents: parents ?? [write(in: machine.directory.files[name])],
+                followsOpening: author == .unmarkedProgram && hasClearlyOpenedFile(on: machine)))
     }
 }

@@ -76,6 +76,7 @@ final class SimulatedFollower {
             var status = MarkerlessSaves.Status(
                 isConflictFile ? nil : machine.directory.files[name]?.metadata)
             status.isExplained = document(name)?.explainsWrites == true
+            status.isClaimedByHand = document(name)?.claimByHand != nil
             return .found(name, status)
         case .hash(let name): return .hashed(name, read(name))
         case .capture(let name, let count, _):
@@ -91,6 +92,7 @@ final class SimulatedFollower {
             if machine.versions.insert(text).inserted { machine.markerlessSaves.insert(text) }
         case .alert(let name, let alert): machine.show(alert, about: name)
         case .announce(let name, let revision):
+            machine.conflict.markUndone([revision])
             let time = Timestamp(since1970: office.clock.wall)
             machine.unsentReplacements.append(
                 ReplacedText(article: name, revision: revision, at: time))
@@ -102,14 +104,13 @@ final class SimulatedFollower {
         guard let file = machine.directory.files[name], let text = file.text else { return nil }
         var content = FileContent(digest: Texts.revision(of: text))
         content.metadata = file.metadata
-        var reading = MarkerlessSaves.Reading(
-            content, phrases: Phrases(office.texts.bytes(of: text)))
-        reading.lastMerge = machine.conflict.merges.last
-        return reading
+        return MarkerlessSaves.Reading(
+            content, phrases: Phrases(office.texts.bytes(of: text)), conflict: machine.conflict)
     }
 
     private func exchangeReplacements() {
         for (replaced, sender) in exchange(&machine.heardReplacements, with: []) {
+            machine.conflict.markUndone([replaced.revision])
             guard let text = Texts.text(of: replaced.revision), machine.versions.contains(text),
                 office.record.writes.contains(where: {
                     $0.text == text && $0.machine == machine.index && $0.author != .git

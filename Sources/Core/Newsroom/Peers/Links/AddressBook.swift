@@ -166,8 +166,8 @@ public struct AddressBook: Hashable, Sendable {
 
     /// Returns whether there is room for another hint. At the limit, it evicts the hint with the
     /// most failures, if any has failed.
-    private mutating func makeRoom(among endpoints: Set<Endpoint>, atMost limit: Int) -> Bool {
-        let hints = endpoints.filter { addresses[$0]?.isKept == false }
+    private mutating func makeRoom(among rivals: Set<Endpoint>, atMost limit: Int) -> Bool {
+        let hints = rivals.filter { addresses[$0]?.isKept == false }
         guard hints.count >= limit else { return true }
         var worst: (failures: Int, endpoint: Endpoint)?
         for endpoint in hints {

@@ -60,6 +60,7 @@ import Testing
         where ((event.locks ?? []) + [event.lock].compactMap(\.self)).contains(where: isWanted) {
             return
         }
+        Issue.record("the events ended before the lock appeared")
     }
 
     private func killEditor() async {
@@ -82,7 +83,8 @@ import Testing
         async throws
     {
         #expect(try await office.grace.claim(story).outcome == .held)
-        while let call = await editor.next() {
+        while true {
+            let call = try #require(await editor.next(), "the server closed before the diagnostic")
             let published = try? call.parameters(as: Published.self)
             if published?.diagnostics.contains(where: { $0.message.contains("Grace") }) == true {
                 break

@@ -37,14 +37,47 @@ as_root() {
     fi
 }
 
-# quiet_apt ARGUMENT...: runs apt-get as root, and shows its output only if it fails.
+# held_apt_locks: prints those of apt's lock files that a process holds. apt-get's status does not tell a held
+# lock from other errors, and its DPkg::Lock::Timeout covers neither the lists nor the archives.
+held_apt_locks() {
+    local lists='' archives='' status=''
+    eval "$(apt-config shell lists Dir::State::lists/d archives Dir::Cache::archives/d status Dir::State::status/f)"
+    as_root lslocks --noheadings --notruncate --output PATH \
+        | grep -xF "$(realpath -m "$lists/lock" "$archives/lock" "${status%/*}"/lock{,-frontend})" || true
+}
+
+# wait_for_apt LOCK DEADLINE: returns once all of apt's locks are free. DEADLINE is a value of SECONDS.
+wait_for_apt() {
+    say "waiting up to ten minutes for $1: another program holds it, such as automatic updates"
+    while ((SECONDS < $2)); do
+        sleep 2
+        [[ $(held_apt_locks) ]] || return 0
+    done
+    die 'apt is still locked after ten minutes: find the program with lslocks as root, let it finish, then try again'
+}
+
+# quiet_apt ARGUMENT...: runs apt-get as root, and shows its output only if it fails. Waits for apt's locks.
 quiet_apt() {
-    local output
+    local output locks deadline=$((SECONDS + 600))
     # A missing right is not an error of apt-get, and has its own message.
     as_root true || exit
-    output=$(as_root env DEBIAN_FRONTEND=noninteractive apt-get -qy "$@" 2>&1 </dev/null) && return
+    while true; do
+        locks=$(held_apt_locks)
+        output=$(as_root env DEBIAN_FRONTEND=noninteractive apt-get -qy "$@" 2>&1 </dev/null) && return
+        # The other program may have started or ended in the meantime.
+        locks=${locks:-$(held_apt_locks)}
+        [[ $locks ]] || break
+        wait_for_apt "${locks%%$'\n'*}" "$deadline"
+    done
     printf '%s\n' "$output" >&2
-    die "apt-get $1 failed: correct the error above, then try again"
+    return 1
+}
+
+# update_package_lists: only warns of a dead repository, because the others may have the packages.
+update_package_lists() {
+    # By default, a repository that does not answer is no error.
+    quiet_apt update -o APT::Update::Error-Mode=any \
+        || say 'warning: apt-get update failed, see above; continuing with the package lists that apt has'
 }
 
 # need_packages PACKAGE...: installs the Debian packages that are not there yet.
@@ -58,8 +91,9 @@ need_packages() {
     done
     ((${#missing[@]})) || return 0
     say "installing ${missing[*]}"
-    quiet_apt update
-    quiet_apt install --no-install-recommends "${missing[@]}"
+    update_package_lists
+    quiet_apt install --no-install-recommends "${missing[@]}" \
+        || die 'apt-get install failed: correct the error above, then try again'
 }
 
 # need_python_packages DIRECTORY REQUIREMENT...: creates a virtual environment with these PyPI packages,

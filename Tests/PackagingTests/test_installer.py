@@ -233,6 +233,7 @@ class Bootstrap(Scratch):
         for name, script in {
             "apt-get": f"echo apt speaks; exit {apt_status}",
             "dpkg-query": "exit 1",
+            "lslocks": "exit 0",
             "unshare": "exit 1",
             "sudo": 'exec "$@"',
         }.items():
@@ -248,7 +249,7 @@ class Bootstrap(Scratch):
         self.assertNotRegex(result.stdout + result.stderr, "strace|protobuf|avahi-daemon|apt speaks")
 
     def test_it_shows_the_output_of_apt_if_that_fails(self):
-        self.assert_fails(self.install_for_demo(apt_status=100), 1, "apt speaks", "apt-get update failed")
+        self.assert_fails(self.install_for_demo(apt_status=100), 1, "apt speaks", "apt-get install failed")
 
     def test_it_accepts_an_untried_swift_and_says_so(self):
         path = path_without(self.scratch / "path", "dpkg", "apt", "swift")

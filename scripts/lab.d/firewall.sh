@@ -13,7 +13,7 @@ unpack_firewalls() {
     rm -rf "$work"
     mkdir -p "$work/files"
     (cd "$work" && { apt-get download -qq "${packages[@]}" \
-        || { apt-get update -qq && apt-get download -qq "${packages[@]}"; }; }) >&2 \
+        || { update_package_lists && apt-get download -qq "${packages[@]}"; }; }) >&2 \
         || die "could not download ${packages[*]}: check the network and apt's sources, then try again"
     for package in "$work"/*.deb; do dpkg-deb --extract "$package" "$work/files"; done
     # /lib is a link to /usr/lib.

@@ -17,7 +17,7 @@ build_guest_files() {
         nfs-ganesha-vfs
     rm -rf "$work"
     mkdir -p "$work"/{initrd/bin,files}
-    apt-cache show linux-image-amd64 &>/dev/null || apt-get update -qq >&2
+    apt-cache show linux-image-amd64 &>/dev/null || update_package_lists
     package=$(apt-cache depends linux-image-amd64 | awk '$1 == "Depends:" { print $2; exit }')
     version=${package#linux-image-}
     (cd "$work" && apt-get download -qq "$package") >&2 \

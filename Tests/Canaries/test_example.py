@@ -5,6 +5,7 @@ import http.client
 import json
 import shutil
 import subprocess
+import urllib.parse
 
 from canary import Canary, needs, needs_node
 from harness import PATIENCE_SECONDS, ROOT, start
@@ -149,7 +150,8 @@ class Server(Canary):
 
     def test_a_bad_request_gets_an_error_and_stores_nothing(self):
         self.serve()
-        outside = ("/server.mjs", "/redux/", "/redux/../../../README.md", f"/{ROOT}/README.md", "/%", "//")
+        absolute = urllib.parse.quote(f"/{ROOT}/README.md")
+        outside = ("/server.mjs", "/redux/", "/redux/../../../README.md", absolute, "/%", "//")
         for path in (*outside, "/articles/", "/articles/order", "/articles/../budget"):
             self.assertEqual(self.request("GET", path)[0], 404, path)
         save = {"text": "Text", "revision": "0"}

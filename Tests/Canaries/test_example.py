@@ -5,6 +5,7 @@ import http.client
 import json
 import shutil
 import subprocess
+import time
 import urllib.parse
 
 from canary import Canary, needs, needs_node
@@ -13,6 +14,7 @@ from seats import BAR, SERVER
 from test_demo import Demo
 
 REDUX = "/usr/share/nodejs/redux/dist/redux.js"
+YIELD_SECONDS = 5
 
 
 class Windows:
@@ -73,10 +75,12 @@ class InTheDemo(Canary):
         grace.sees(f"{BAR} .choices", "Ask", "Wait", "Take over")
         self.ask(windows)
         windows["Grace"].click(f"{BAR} [data-verb=take]")
+        deadline = time.monotonic() + YIELD_SECONDS
         grace.click(f"{BAR} [data-verb=takeNow]")
         grace.sees("byline-lock[state=editing]")
-        # On a busy machine, Ada's save can miss the take-over's 5 seconds. Her text then stays in her window.
-        if "Ada saved it." in grace.texts(f"{BAR} p"):
+        # Only a take-over that has waited out its deadline, as on a busy machine, may lack Ada's save.
+        if time.monotonic() < deadline or "Ada saved it." in grace.texts(f"{BAR} p"):
+            self.assertEqual(grace.texts(f"{BAR} p"), ["Ada saved it."])
             grace.sees("textarea", "a single vote. It was close")
         windows["Ada"].sees("byline-lock[state=lost] textarea", "a single vote. It was close")
 

@@ -1,36 +1,38 @@
 """The commands of the README and of the integrator's first page, as they are written."""
 
+import itertools
 import re
 import subprocess
 
 from canary import Canary, kit
-from harness import PROGRAMS, ROOT, eventually, start
+from harness import PATIENCE_SECONDS, PROGRAMS, ROOT, eventually, start
 
 END = "end of the line"
 
 
-def steps():
-    """Returns the section's commands, each with the beginning of what it prints."""
+def blocks():
+    """Returns the lines of the section's commands, and those of their output."""
     section = (ROOT / "README.md").read_text().split("## On the command line")[1]
-    return [step.strip().split("\n") for step in section.split("```")[1].split("\n$ ")[1:]]
+    return [block.splitlines()[1:] for block in section.split("```")[1:4:2]]
 
 
 class ByHand(Canary):
-    def test_the_lines_work_as_written_and_the_log_shows_the_protocol(self):
-        clone = self.scratch / "clone"
+    def test_the_lines_work_when_pasted_at_once_and_the_log_shows_the_protocol(self):
+        clone = self.scratch / "a clone"
         (clone / ".build/plain").mkdir(parents=True)
         (clone / ".build/plain/release").symlink_to(PROGRAMS)
         # The settings keep the daemons on loopback, where only mDNS lets Grace join.
         environment = self.machine(BYLINE_DISCOVERY="embedded").environment | {
             "PATH": "/usr/bin:/bin", "TMPDIR": str(self.scratch), "COLUMNS": "200"}
         del environment["BYLINE_HOME"]
+        # The README's loops have no time limit of their own.
         self.shell = start(
-            ["bash", "--norc"], cwd=clone, env=environment, text=True, stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        *path, (stop,) = steps()
-        for command, *expected in path:
-            self.expect(self.type(command), expected)
-            self.pause_after(command)
+            ["timeout", str(PATIENCE_SECONDS), "bash", "--norc"], cwd=clone, env=environment, text=True,
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        (*commands, stop), output = blocks()
+        printed = self.type("\n".join(commands))
+        self.expect(printed, output)
+        self.assertEqual(len(re.findall("(?m)^byline: ", printed)), 1, printed)
 
         self.type("byline emit cms/flagged '{}' --home grace")
         self.type("byline take front-page --yes --now --home ada")
@@ -48,22 +50,13 @@ class ByHand(Canary):
 
     def type(self, command):
         print(f"{command}\necho {END}", file=self.shell.stdin, flush=True)
-        return "".join(iter(self.shell.stdout.readline, END + "\n"))
+        return "".join(itertools.takewhile(lambda line: line != END + "\n", self.shell.stdout))
 
     def expect(self, printed, lines):
         """Three dots stand for any text, and blanks for any number of them."""
         for line in lines:
             pattern = ".*".join(" +".join(map(re.escape, part.split())) for part in line.split("..."))
             self.assertRegex(printed, f"(?m)^{pattern}")
-
-    def pause_after(self, command):
-        """Waits for what has happened by the time a person types the next line."""
-        if command.startswith("bylined"):
-            home = command.split()[2]
-            state = '"connected"' if home == "grace" else '"alone"'
-            eventually(f"{home} runs", lambda: state in self.type(f"byline status --json --home {home}"))
-        elif "claim" in command:
-            eventually("Ada logs it", lambda: "received a claim" in self.type("cat ada.log"))
 
 
 class CompleteIntegration(Canary):

@@ -286,6 +286,7 @@ public actor NodeActor {
 
     // MARK: Output
 
+    /// Carries out the reducer's effects in order: it sends, writes, answers and announces.
     private func performEffects(_ effects: [Effect]) {
         for effect in effects {
             switch effect {

@@ -31,6 +31,7 @@ extension NewsroomState {
         64 + 2 * UInt64(log.replica.namespaces[member]?.current?.count ?? 0)
     }
 
+    /// Checks that a command is allowed, and executes it. Its answer goes to `request`.
     private mutating func perform(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
         out.request = request
         defer { out.request = nil }
@@ -44,6 +45,7 @@ extension NewsroomState {
         locking.sessionTable.attributed(details)
     }
 
+    /// Passes a command to the layer that carries it out.
     private mutating func execute(_ command: Command, _ out: inout Outbox) {
         switch command {
         case .claim(let article, let details, let offline):

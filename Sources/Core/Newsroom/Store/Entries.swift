@@ -32,6 +32,7 @@ extension NewsroomState {
         peers.probeGoneAuthors(fresh, on: source, &out)
     }
 
+    /// Merges what a sync brought: the entries that this node had missed.
     mutating func receive(_ deltas: [NewsroomDelta], on source: LinkID, _ out: inout Outbox) {
         var fresh: [NewsroomEntry] = []
         for delta in deltas {

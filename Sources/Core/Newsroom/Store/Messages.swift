@@ -15,6 +15,7 @@ extension NewsroomState {
         }
     }
 
+    /// Handles a message from a TCP link. Until the link is greeted, only its setup is allowed.
     mutating func receive(_ message: Message, on id: LinkID, _ out: inout Outbox) {
         guard let link = peers.linkTable.links[id],
             !(link.isEnding && !roster.includes(link.member))

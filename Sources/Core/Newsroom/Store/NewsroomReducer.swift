@@ -12,7 +12,7 @@ public struct NewsroomReducer: Reducer {
     public func reduce(_ state: inout NewsroomState, _ timed: TimedAction) -> [Effect] {
         var out = Outbox(signing: signing)
         state.apply(timed, &out)
-        return state.log.release(
+        return state.log.takeReadyEffects(
             holdsClaimsBack: state.locking.claims.rules.persistsClaimsBeforeSending, &out)
     }
 }
@@ -59,6 +59,7 @@ extension NewsroomState {
         if !out.journal.isEmpty { out.add(.journal(.note(out.journal))) }
     }
 
+    /// Passes an action to the layer that it concerns.
     private mutating func handle(_ action: Action, _ out: inout Outbox) {
         switch action {
         case .started(let boot): start(boot, &out)
@@ -104,34 +105,66 @@ extension NewsroomState {
 
     // MARK: Time
 
+    /// Does the work that becomes due as time passes.
     private mutating func tick(_ out: inout Outbox) {
         guard membershipState != .outsider else {
             peers.closeUngreeted(&out)
             return log.keepDurable(&out)
         }
+        // First, because the other steps depend on who is here.
+        updatePresence(&out)
+        maintainLinks(&out)
+        dropExpiredEntries(&out)
+        maintainMembership(&out)
+        retryAndPersist(&out)
+        maintainClaims(&out)
+    }
+
+    /// Tells colleagues that this node is here, and works out which of them are.
+    private mutating func updatePresence(_ out: inout Outbox) {
         if let announced = peers.sleepAnnounced, moment - announced > NewsroomLimits.sleepDelay {
             resume(after: .zero, &out)
         }
         if moment >= locking.claims.log.peers.beaconDue { sendBeacon(&out) }
-        // Update liveness first, because the following steps depend on it.
         locking.follow(peers.updateStatuses(), &out)
         monitorConnectivity(&out)
+    }
+
+    /// Catches up over the open links, and dials the missing ones.
+    private mutating func maintainLinks(_ out: inout Outbox) {
         peers.catchUp(&out)
         log.sendOwedDigests(&out)
         // Closing links makes room for dials.
         peers.closeUngreeted(&out)
         peers.dialDue(&out)
+    }
+
+    /// Deletes the application actions and released claims that nobody needs any more.
+    private mutating func dropExpiredEntries(_ out: inout Outbox) {
         // Expire first, so that expired actions are not rewritten above the tombstone floor.
         log.expireActions(&out)
         locking.collectTombstones(&out)
+    }
+
+    /// Brings the guests' seats, the newsroom's key and the voters in line with the roster.
+    private mutating func maintainMembership(_ out: inout Outbox) {
         removeStrandedSeats(&out)
         let needsRotation = locking.claims.log.peers.membership.facts.needsRotation
         membership.rotateKeyIfDue(here: needsRotation ? peers.membersHere : [], &out)
         beginBallotIfDue(&out)
+    }
+
+    /// Ends or repeats what has timed out, and writes what the disk lacks.
+    private mutating func retryAndPersist(_ out: inout Outbox) {
         locking.expireAndRetry(&out)
         log.remind(&out)
         log.keepDurable(&out)
         log.savePeerCacheIfDue(&out)
+    }
+
+    /// Updates the claims and their history after slow changes: old saves, a duplicate of this
+    /// machine, a lock that has vanished, or a replaced key.
+    private mutating func maintainClaims(_ out: inout Outbox) {
         locking.mutableClaims.expireSaves(&out)
         checkDuplicate(&out)
         locking.mutableClaims.dropVanishedLocks(&out)

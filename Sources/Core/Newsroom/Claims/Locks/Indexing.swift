@@ -64,12 +64,14 @@ extension ClaimLayer {
         }
     }
 
+    /// Enters a member's claim into the lock table, which recomputes the article's holder.
     private mutating func set(_ member: MemberID, to contender: Contender?, for article: ArticleID)
     {
         lockTable.set(member, to: contender, for: article, under: rules)
         if lockTable.contests[article]?.lock == nil { advisoryAcks.forgetGivenAck(of: article) }
     }
 
+    /// Returns a claim with what the lock rules must know about it.
     func judged(_ claim: Claim) -> Contender {
         let isEnded = isEndedByDeparture(claim)
         guard needsMajority else {

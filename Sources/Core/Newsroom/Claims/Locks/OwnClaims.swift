@@ -72,39 +72,6 @@ extension ClaimLayer {
         }
     }
 
-    /// Returns the next claim of an article, with a new stamp and a term above every known or
-    /// promised term.
-    private mutating func makeClaim(
-        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime,
-        skipsTerm: Bool = false
-    ) -> Claim {
-        let known = max(
-            lockTable.contests[article]?.highestTerm ?? .zero,
-            revisions.ledger.highestTerm(of: article))
-        let promised = promises[article]?.keys.max() ?? .zero
-        // The current voters may not know the promises of earlier voters.
-        let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
-        let past = pastToKeep(article)
-        if past != nil { node.mark(.pastCertificateCarried) }
-        let attempted = rounds.attempt(for: article)?.term ?? .zero
-        var term = max(known, promised, attempted, forgottenTerm, handedOn).next
-        if skipsTerm {
-            term = term.next
-            // No term may exceed its claim's stamp.
-            _ = node.clock.tick()
-        }
-        var claim = Claim(
-            article: article, id: unlistedClaimID(), term: term,
-            supersedes: Array(named.prefix(NewsroomLimits.supersedes)),
-            certificate: past?.certificate, past: past?.claim, metadata: details.metadata,
-            since: since, reason: details.reason,
-            revision: lastRevision(of: article),
-            isTakeover: details.isTakeover)
-        claim.context = details.context
-        tombstones.remove(article)
-        return claim
-    }
-
     /// Publishes and persists this member's new claim, and promises it if the usual ack rules
     /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
     /// broadcast.

@@ -38,6 +38,7 @@ extension ClaimLayer {
         }
     }
 
+    /// Compares this member's held claim with its rivals, and does what the policy decides.
     private mutating func settleClaim(of article: ArticleID, _ out: inout Outbox) {
         guard let contest = lockTable.contests[article], let own = contest.contenders[member],
             own.claim.isHeld

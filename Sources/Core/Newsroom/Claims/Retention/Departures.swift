@@ -38,13 +38,4 @@ extension ClaimLayer {
         guard roster.ended[claim.id] != nil else { return false }
         return !claim.isHeld || log.obeysEndedLists(claim.member)
     }
-
-    /// Returns the id of a new claim. A false list could name ids that do not exist yet.
-    mutating func unlistedClaimID() -> StampID {
-        var id = StampID(lamport: node.clock.tick(), member: member)
-        while roster.ended[id] != nil, id.lamport < .max {
-            id = StampID(lamport: node.clock.tick(), member: member)
-        }
-        return id
-    }
 }

@@ -1,6 +1,11 @@
 internal import Replication
 
+/// An editor's three requests about a lock. Each gets its answer through the outbox.
 extension LockLayer {
+    /// Claims an article if it is free, and refuses if a colleague has it. If this member holds it
+    /// already, the caller shares that lock.
+    ///
+    /// - Parameter offline: whether to claim it although its holder is out of reach.
     package mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
@@ -34,6 +39,8 @@ extension LockLayer {
         }
     }
 
+    /// Takes an article over with a claim that supersedes the holder's. A holder with unsaved
+    /// changes may first get a few seconds to save. A free article is simply claimed.
     package mutating func take(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ takeoverMode: TakeoverMode,
         _ out: inout Outbox
@@ -63,6 +70,9 @@ extension LockLayer {
         }
     }
 
+    /// Ends this member's lock, or its pending claim, and refuses if a colleague has the article.
+    ///
+    /// - Parameter revision: the last revision that the editor saved, for the next holder.
     package mutating func release(
         _ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox
     ) {

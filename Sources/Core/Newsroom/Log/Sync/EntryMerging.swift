@@ -31,10 +31,13 @@ extension LogLayer {
         return !frame.contains { $0.member == entry.member && $0.version >= beacon.version }
     }
 
-    /// Merges a pushed entry. Returns nil if it is known, or may not be merged now.
+    /// Advances the Lamport clock to a pushed entry, and merges it into the replica. Returns the
+    /// changed keys; nil if the entry is known, or may not be merged now.
     package mutating func merge(_ entry: NewsroomEntry, _ out: inout Outbox) -> Set<EntryKey>? {
         detectEquivocation(by: entry, &out)
-        guard !replica.knows(entry), admits(entry) else { return nil }
+        guard !replica.knows(entry), spendQuota(on: entry), advanceClock(to: entry) else {
+            return nil
+        }
         let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
         return noting(changed, of: entry.member, &out)
     }
@@ -43,7 +46,10 @@ extension LogLayer {
     package mutating func merge(
         _ delta: NewsroomDelta, on source: LinkID, fresh: inout [NewsroomEntry], _ out: inout Outbox
     ) -> Set<EntryKey> {
-        let delta = admitted(delta)
+        let accepted = delta.entries.prefix {
+            replica.knows($0) || spendQuota(on: $0) && advanceClock(to: $0)
+        }
+        let delta = delta.shortened(to: accepted)
         for entry in delta.entries {
             detectEquivocation(by: entry, &out)
             if !replica.knows(entry) { fresh.append(entry) }
@@ -55,6 +61,24 @@ extension LogLayer {
         return noting(changed, of: delta.member, &out)
     }
 
+    /// Merges entries of a member's instance, and keeps any entries of its previous instance that
+    /// they contradict, for ``remind(_:)``.
+    private mutating func merge(
+        from author: MemberID, at instance: Instance,
+        _ merge: (inout NewsroomReplica) -> Set<EntryKey>
+    ) -> Set<EntryKey> {
+        // Keep only a log that will be replaced entirely. Keeping any other would force a copy.
+        let last = replica.namespaces[author]?.current.flatMap {
+            $0.instance < instance ? $0 : nil
+        }
+        let changed = merge(&replica)
+        guard let last, let next = replica.namespaces[author]?.current, author != member,
+            next.instance > last.instance
+        else { return changed }
+        pastRuns.compare(last.entries, with: next.entries, of: author)
+        return changed
+    }
+
     /// Continues or ends the sync over a link, after all deltas of a message have been merged.
     package mutating func completeDeltas(
         on source: LinkID, fresh: [NewsroomEntry], _ out: inout Outbox
@@ -64,5 +88,15 @@ extension LogLayer {
         }
         countUnknown(fresh)
         finishSync(with: source, &out)
+    }
+}
+
+extension NewsroomDelta {
+    /// Returns the delta as if it ended after its first entries.
+    fileprivate func shortened(to first: ArraySlice<NewsroomEntry>) -> Self {
+        guard first.count < entries.count else { return self }
+        return Self(
+            member: member, instance: instance, from: from,
+            upTo: min(upTo, first.last?.version ?? from), entries: Array(first))
     }
 }

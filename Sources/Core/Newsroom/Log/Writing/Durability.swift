@@ -17,14 +17,14 @@ extension LogLayer {
         RequestID, Command
     )] {
         let due = gate.complete(write)
-        out.release(due.effects)
+        out.unblock(due.effects)
         return due.commands
     }
 
     package mutating func failWrite(_ write: UInt64, _ out: inout Outbox) {
         node.drop(.diskFailure)
         membership.abandonStagedFacts(upTo: write, &out)
-        out.release(gate.refuse(write, at: moment))
+        out.unblock(gate.refuse(write, at: moment))
     }
 
     /// Records that the write of a claim has failed. Returns false if that was known.

@@ -65,7 +65,7 @@ extension MembershipLayer {
         guard let pending = staged, pending.write <= write else { return }
         // Bypass the write gate: the write that the answer would wait for has just failed.
         if let request = pending.request {
-            out.release([.answer(request, .diskRefused(isDone: false))])
+            out.unblock([.answer(request, .diskRefused(isDone: false))])
         }
         endStaging(pending, with: nil, &out)
     }

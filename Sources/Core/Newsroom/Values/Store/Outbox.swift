@@ -14,7 +14,7 @@ package struct Outbox {
     package let signing: any Signing
     package private(set) var effects: [(Effect, DurabilityBarrier)] = []
     /// Effects whose writes have become durable. They are performed before all others.
-    package private(set) var released: [Effect] = []
+    package private(set) var unblocked: [Effect] = []
     /// The records to persist, as one write.
     package private(set) var records: [Record] = []
     /// The request whose command is being executed.
@@ -55,7 +55,7 @@ package struct Outbox {
         answer(reply, barrier: .onAllWrites)
     }
 
-    package mutating func release(_ effects: [Effect]) { released += effects }
+    package mutating func unblock(_ effects: [Effect]) { unblocked += effects }
 
     package mutating func write(_ records: [Record]) { self.records += records }
 

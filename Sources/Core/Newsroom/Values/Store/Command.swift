@@ -14,7 +14,7 @@ public struct RequestID: Hashable, Sendable, Codable {
 /// To add one:
 ///
 /// 1. Declare it here, write its rule in `Newsroom/Locking`, and call that from the switch in
-///    `Newsroom/Store/Commands.swift`.
+///    `Newsroom/Store/NewsroomState+Commands.swift`.
 /// 2. Add its verb to `BylineClient/Requests/LockRequest.swift`.
 /// 3. Add its route to `LocalNewsroom+Locks.swift` and `openapi.yaml`.
 /// 4. Write the subcommand in `byline/Commands`, and register it in `Byline.swift`.

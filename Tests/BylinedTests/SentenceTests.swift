@@ -108,7 +108,7 @@ import Testing
             return (.lost(notice), "you lost budget: \(holder) had claimed it too")
         case .lost?:
             return (
-                .cloned(CloneNotice(id: claim.id, at: .unknown)),
+                .cloned(DuplicateNotice(id: claim.id, at: .unknown)),
                 "two machines are using the key of \(holder), at 10.0.0.2, probably because a "
                     + "home directory or a disk was copied. Their locks are unverified. On the "
                     + "copy, stop bylined, move its home directory aside and join again with a "

@@ -7,7 +7,7 @@ import Testing
 @Suite struct BarTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
     private var document = Document("a.odt", .init(.buffer, access: .always))
-    private var status = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
+    private var status = FileScan(.with(modified: .seconds(1), changed: .seconds(1)))
     private var digest = "0123456789abcdef"
     private var saveAnswers: [String?] = []
 

@@ -115,7 +115,7 @@ import Testing
         status.tellsLocalChanges = true
         for second in [0, 1, 200] {
             status.marker = second == 0 ? .own(isDirty: true, documentTime: nil) : nil
-            var scan = Scan(ArticleView(), FileStatus(nil))
+            var scan = Scan(ArticleView(), FileScan(nil))
             scan.file?.activity.hasGap = hasGap && second == 1
             scan.programs = [status]
             let time = ClockReading(monotonic: .seconds(second), wall: .seconds(second))

@@ -6,7 +6,7 @@ import Testing
 /// Checks the exact effects that the reducer returns for each observation.
 @Suite struct ReducerTests {
     private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
-    private let status = FileStatus(.with(modified: .seconds(1), changed: .seconds(1)))
+    private let status = FileScan(.with(modified: .seconds(1), changed: .seconds(1)))
     private let records = Records(
         lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
     private let note = HandoverReport(from: .ada, changes: nil, note: "check the quotes")

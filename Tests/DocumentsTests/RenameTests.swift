@@ -22,7 +22,7 @@ import Testing
         // The file goes at second 0.
         for second in -3...5 {
             let view = isReleased && second > 0 ? .connected : held
-            let scan = Scan(view, FileStatus(second < 0 ? content.metadata : nil))
+            let scan = Scan(view, FileScan(second < 0 ? content.metadata : nil))
             let effects = document.take(scan, atSecond: second, reading: content, finding: newName)
             for case .alert in effects { count += 1 }
         }

@@ -31,7 +31,7 @@ import Testing
         program.marker = .own(isDirty: false, documentTime: nil)
         var kept: [VersionReason] = []
         for second in 0..<4 {
-            var scan = Scan(.connected, FileStatus(second == 0 ? scanned : Self.finished))
+            var scan = Scan(.connected, FileScan(second == 0 ? scanned : Self.finished))
             program.hasWritten = second > 0
             scan.programs = [program]
             var content = FileContent(digest: "0123456789abcdef")

@@ -23,7 +23,7 @@ import Testing
         var alarms: [Int] = []
         // The file goes at second 0.
         for second in -3...40 {
-            var scan = Scan(view, FileStatus(second < 0 ? Self.old : nil))
+            var scan = Scan(view, FileScan(second < 0 ? Self.old : nil))
             program.backup = second < 0 ? nil : backup
             scan.programs = [program]
             for case .alert in document.take(scan, atSecond: second, reading: content) {

@@ -156,7 +156,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
     @Test func `threatened: a copied key does not claim again`() throws {
         let mine = try contender(1, term: 2, at: 5)
         let rival = try contender(2, term: 2, at: 9)
-        #expect(settle(mine, rival, knowing: HolderKnowledge(isCloned: true)) == .keep)
+        #expect(settle(mine, rival, knowing: HolderKnowledge(isDuplicated: true)) == .keep)
     }
 
     @Test func `forgotten: a holder who may have missed a rival claims again`() throws {

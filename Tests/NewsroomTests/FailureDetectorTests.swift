@@ -113,7 +113,7 @@ import Wire
         #expect(requests(at: 1_502) == [], "they were asked for just now")
     }
 
-    @Test("A clone's older instances are relayed once for each counter, and only up to a limit")
+    @Test("A duplicate's older instances are relayed once for each counter, and only up to a limit")
     func olderInstancesAreRelayedOnce() {
         var detector = FailureDetector(of: members[0], at: start)
         var newest = Instance(start: .zero, nonce: 100)
@@ -124,7 +124,8 @@ import Wire
                 member: members[1], instance: Instance(start: .zero, nonce: run), counter: counter,
                 lamport: .zero, version: .zero, digestHint: 0, port: 0, isGoodbye: false,
                 echoes: [],
-                twin: DuplicateIdentityReport(run: newest, rank: .lowest, isAlive: true, host: nil),
+                duplicate: DuplicateIdentityReport(
+                    run: newest, rank: .lowest, isAlive: true, host: nil),
                 wall: .unknown, activity: nil,
                 statement: SignedStatement(content: [], signature: [signatures]))
             return detector.classify(beacon, isDirect: false, echoed: nil, roster, at: start)
@@ -140,7 +141,7 @@ import Wire
         #expect(isRelayed(run: 50, counter: 2), "a newer instance makes room")
     }
 
-    @Test("A clone's address is found even if every beacon arrives over a link first")
+    @Test("A duplicate's address is found even if every beacon arrives over a link first")
     func multicastTellsWhereABeaconComesFrom() throws {
         var detector = FailureDetector(of: members[0], at: start)
         let host = try Text("10.0.0.2", limit: NewsroomLimits.hostBytes)
@@ -150,7 +151,7 @@ import Wire
                 member: members[1], instance: Instance(start: .zero, nonce: run), counter: 1,
                 lamport: .zero, version: .zero, digestHint: 0, port: 0, isGoodbye: false,
                 echoes: [],
-                twin: DuplicateIdentityReport(
+                duplicate: DuplicateIdentityReport(
                     run: .lowest, rank: .lowest, isAlive: true, host: nil),
                 wall: .unknown, activity: nil,
                 statement: SignedStatement(content: [], signature: []))

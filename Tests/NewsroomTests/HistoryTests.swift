@@ -94,7 +94,7 @@ private func end(
         let second = pen.claim(2, stamp: 20, term: 2, naming: [first], since: 900)
         pen.write(first, learned: 101)
         pen.write(
-            first, .released, at: 7, leftTo: Offer(to: recipient, waitRequest: nil), learned: 201)
+            first, .released, at: 7, leftTo: Offer(to: recipient, waitID: nil), learned: 201)
         // Nobody claimed the gift, so it was withdrawn.
         pen.write(first, .released, at: 9, learned: 501)
         pen.write(second, learned: 901)

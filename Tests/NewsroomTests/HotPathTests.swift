@@ -26,13 +26,13 @@ private final class CountingSigner: Signing {
     func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?, paths: PathReport?
+        duplicate: DuplicateIdentityReport?, wall: WallTime, activity: Activity?, paths: PathReport?
     ) -> Beacon {
         count.withLock { $0 += 1 }
         return signer.signBeacon(
             instance: instance, counter: counter, lamport: lamport, version: version,
             digestHint: digestHint, port: port, isGoodbye: isGoodbye, echoes: echoes,
-            twin: twin, wall: wall, activity: activity, paths: paths)
+            duplicate: duplicate, wall: wall, activity: activity, paths: paths)
     }
 
     func signAck(

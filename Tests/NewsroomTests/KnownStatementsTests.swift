@@ -82,7 +82,7 @@ import Wire
             signer(1).signBeacon(
                 instance: instance, counter: counter, lamport: LamportStamp(clamping: 9),
                 version: .zero, digestHint: 0, port: 7_947, isGoodbye: false, echoes: [],
-                twin: nil, wall: .unknown,
+                duplicate: nil, wall: .unknown,
                 activity: Activity(isIdle: false, ago: .zero, viewing: []))
         }
         #expect(!store.state.knows(.beacon(beacons[1])))
@@ -94,7 +94,7 @@ import Wire
         #expect(store.state.knows(.beacon(beacons[0])))
     }
 
-    @Test func `a member's own entry is always verified, as it may come from a clone`() throws {
+    @Test func `a member's own entry is always verified, as it may come from a duplicate`() throws {
         let article = try ArticleID("front-page")
         _ = dispatch(.command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
         let own = try #require(store.state.log.replica.entry(store.state.member, .claim(article)))

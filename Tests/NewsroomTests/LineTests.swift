@@ -156,7 +156,7 @@ import Wire
         ask(.claim(article, ClaimDetails(), offline: false), at: 20)
         hear(waitRequest(1, stamp: 30), waitRequest(2, stamp: 25), at: 30)
         let released = ask(.release(article), at: 40)
-        let offer = Offer(to: member(2), waitRequest: LamportStamp(clamping: 25))
+        let offer = Offer(to: member(2), waitID: LamportStamp(clamping: 25))
         #expect(claims(released).map(\.offer) == [offer])
         #expect(claims(released).allSatisfy { !$0.isHeld })
         #expect(
@@ -178,7 +178,7 @@ import Wire
     func `if its recipient does not claim an article, each in line gets a turn, then anybody`() {
         heldByAnother(at: 10)
         hear(waitRequest(2, stamp: 20), waitRequest(3, stamp: 30), at: 20)
-        let offer = Offer(to: member(4), waitRequest: nil)
+        let offer = Offer(to: member(4), waitID: nil)
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 1_000)
@@ -203,7 +203,7 @@ import Wire
         heldByAnother(at: 10)
         hear(waitRequest(2, stamp: 20), waitRequest(3, stamp: 30), at: 20)
         hear(entry(2, .withdrawnWish, .wish(article), version: 3, stamp: 35), at: 30)
-        let offer = Offer(to: member(2), waitRequest: LamportStamp(clamping: 20))
+        let offer = Offer(to: member(2), waitID: LamportStamp(clamping: 20))
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 40)
@@ -212,7 +212,7 @@ import Wire
 
     @Test func `an offer reserves the article even if the recipient's wait has not arrived`() {
         heldByAnother(at: 10)
-        let offer = Offer(to: member(2), waitRequest: LamportStamp(clamping: 20))
+        let offer = Offer(to: member(2), waitID: LamportStamp(clamping: 20))
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 40)
@@ -229,15 +229,15 @@ import Wire
             metadata: ClaimMetadata(note: try Text("my turn", limit: NewsroomLimits.noteBytes)))
         let waiting = ask(.wait(article, details, isLasting: false), at: 20)
         #expect(reply(waiting) == .waiting(article, place: 1))
-        let stamp = try #require(store.state.locking.waitQueue.waits[article]?.waitRequest.lamport)
+        let stamp = try #require(store.state.locking.waitQueue.waits[article]?.entry.lamport)
         let again = ask(.wait(article, details, isLasting: false), at: 30)
         #expect(reply(again) == .waiting(article, place: 1))
         #expect(
-            store.state.locking.waitQueue.waits[article]?.waitRequest.lamport == stamp,
+            store.state.locking.waitQueue.waits[article]?.entry.lamport == stamp,
             "its place stays its own")
         #expect(again.count == 1, "nothing to write or to say")
 
-        let offer = Offer(to: member(0), waitRequest: stamp)
+        let offer = Offer(to: member(0), waitID: stamp)
         let taken = hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 1_000)
@@ -269,7 +269,7 @@ import Wire
     @Test func `a gift is claimed automatically, and an unclaimed gift is withdrawn`() throws {
         store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
-        let offer = Offer(to: member(0), waitRequest: nil)
+        let offer = Offer(to: member(0), waitID: nil)
         let taken = hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 1_000)
@@ -285,7 +285,7 @@ import Wire
             digestHint: 0)
         dispatch(.message(LinkID(1), .hello(hello)), at: 1_020)
         let given = ask(.give(article, member(1)), at: 1_030)
-        #expect(claims(given).map(\.offer) == [Offer(to: member(1), waitRequest: nil)])
+        #expect(claims(given).map(\.offer) == [Offer(to: member(1), waitID: nil)])
         #expect(store.state.locking.recipient(of: article) == member(1))
         var last: [Claim] = []
         for milliseconds in stride(from: Int64(1_200), through: 21_200, by: 200) {

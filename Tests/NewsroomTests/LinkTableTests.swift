@@ -188,25 +188,25 @@ import Wire
     }
 
     @Test("mDNS addresses are limited in total and per host, and failed ones are evicted")
-    func hintsAreFew() {
+    func discoveredAddressesAreFew() {
         var book = AddressBook()
-        func hint(_ host: Int, port: Int, of member: MemberID? = nil) -> Bool {
+        func discover(_ host: Int, port: Int, of member: MemberID? = nil) -> Bool {
             let endpoint = Endpoint(host: "10.0.0.\(host)", port: UInt16(port))
             return book.take(DiscoveredAddress(endpoint, of: member), at: start)
         }
-        let ofOneHost = (1...NewsroomLimits.hintsPerHost + 1).map { hint(0, port: $0) }
+        let ofOneHost = (1...NewsroomLimits.discoveredPerHost + 1).map { discover(0, port: $0) }
         #expect(ofOneHost.dropLast().allSatisfy { $0 } && ofOneHost.last == false)
-        for host in 1...NewsroomLimits.hints - NewsroomLimits.hintsPerHost {
-            #expect(hint(host, port: 1))
+        for host in 1...NewsroomLimits.discoveredAddresses - NewsroomLimits.discoveredPerHost {
+            #expect(discover(host, port: 1))
         }
-        #expect(!hint(200, port: 1))
+        #expect(!discover(200, port: 1))
         book.failed(endpoint(1, port: 1), at: start)
-        #expect(hint(200, port: 1) && book.addresses[endpoint(1, port: 1)] == nil)
-        let ofMember = (1...NewsroomLimits.hintsPerMember + 1).map {
-            hint(201, port: $0, of: member(1))
+        #expect(discover(200, port: 1) && book.addresses[endpoint(1, port: 1)] == nil)
+        let ofMember = (1...NewsroomLimits.discoveredPerMember + 1).map {
+            discover(201, port: $0, of: member(1))
         }
         #expect(ofMember.dropLast().allSatisfy { $0 } && ofMember.last == false)
-        #expect(!hint(202, port: 1, of: member(1)) && hint(202, port: 1, of: member(2)))
+        #expect(!discover(202, port: 1, of: member(1)) && discover(202, port: 1, of: member(2)))
     }
 
     @Test("An address with port 0 is never dialled")

@@ -61,8 +61,8 @@ private func contender(
 
     @Test func `of two certified claims of one term, the later one withdraws as a tie`() throws {
         let mine = try contender(1, term: 2, at: 5, certified: true)
-        let twin = try contender(2, term: 2, at: 4, released: true, certified: true)
-        #expect(settle(mine, twin) == .withdraw(to: twin.claim, .tie))
+        let rival = try contender(2, term: 2, at: 4, released: true, certified: true)
+        #expect(settle(mine, rival) == .withdraw(to: rival.claim, .tie))
     }
 
     @Test

@@ -41,7 +41,7 @@ import Testing
 
     @Test("A vacant article is reserved for its recipient, then each in line, then nobody")
     func turns() {
-        let offer = Offer(to: members[1], waitRequest: nil)
+        let offer = Offer(to: members[1], waitID: nil)
         let vacancy = Vacancy(claim: nil, offer: offer, since: start)
         let line = [waitRequest(0, at: 1), waitRequest(1, at: 2)]
         let recipients = (0..<3).map { turn in

@@ -53,7 +53,7 @@ struct StatementCheck {
             $0.signBeacon(
                 instance: beacon.instance, counter: beacon.counter, lamport: beacon.lamport,
                 version: beacon.version, digestHint: beacon.digestHint, port: beacon.port,
-                isGoodbye: beacon.isGoodbye, echoes: beacon.echoes, twin: beacon.twin,
+                isGoodbye: beacon.isGoodbye, echoes: beacon.echoes, duplicate: beacon.duplicate,
                 wall: beacon.wall, activity: activity, paths: beacon.paths
             ).statement
         }

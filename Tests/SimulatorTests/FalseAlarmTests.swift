@@ -29,11 +29,11 @@ import Testing
         #expect(cluster.violation == nil)
     }
 
-    @Test func `a clone whose removal was overruled rejoins once the other copy stops`() {
+    @Test func `a duplicate whose removal was overruled rejoins once the other copy stops`() {
         let cluster = Cluster(4, founded: .withAdmins)
         cluster.run(.seconds(3))
-        let twin = cluster.clone(3, as: cluster[3].disk)
-        cluster.partition([0, 2, twin], [1, 3])
+        let duplicate = cluster.duplicate(3, as: cluster[3].disk)
+        cluster.partition([0, 2, duplicate], [1, 3])
         cluster.run(.seconds(15))
         // The founder's removal of the admin overrules the admin's removal of node 3.
         #expect(cluster[1].ask(.remove(cluster[3].member)) == .adopted)
@@ -45,7 +45,7 @@ import Testing
             cluster[3].state.membership.isOutsider
                 && cluster[0].state.roster.includes(cluster[3].member))
         cluster.simulation.observe(.clonesMet)
-        cluster.stop(twin)
+        cluster.stop(duplicate)
         cluster.run(.seconds(45))
         #expect(!cluster[3].state.membership.isOutsider)
         #expect(cluster.violation == nil)

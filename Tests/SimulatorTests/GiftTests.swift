@@ -75,7 +75,7 @@ import Wire
             let claim = Claim(
                 article: article, id: StampID(lamport: stamp, member: giver.member),
                 term: Term(clamping: 1), status: .released,
-                offer: Offer(to: cluster[recipient].member, waitRequest: nil))
+                offer: Offer(to: cluster[recipient].member, waitID: nil))
             return giver.signer.sign(
                 .claim(claim), key: .claim(article), instance: instance,
                 version: Version(UInt64(place) + 2), lamport: stamp)

@@ -39,14 +39,14 @@ import Testing
             states == [.cutOff(.listening), .cutOff(.hearsNobody), .cutOff(.listening), .alone])
     }
 
-    @Test func `a machine is no longer alone once only a foreign card remains`() {
+    @Test func `a machine is no longer alone once only a foreign interface remains`() {
         let cluster = Cluster.office(2)
         cluster.goHome(1)
-        let wifi = NetworkCard(fingerprint: "wifi 0", isUsable: true, network: nil)
-        let phone = NetworkCard(fingerprint: "phone", isUsable: true, network: nil)
+        let wifi = InterfaceReport(fingerprint: "wifi 0", isUsable: true, network: nil)
+        let phone = InterfaceReport(fingerprint: "phone", isUsable: true, network: nil)
         cluster.run(.seconds(10))
-        let isAlone = [[wifi, phone], [wifi], [wifi, phone], [phone]].map { cards in
-            cluster[0].dispatch(.cardsChanged(cards))
+        let isAlone = [[wifi, phone], [wifi], [wifi, phone], [phone]].map { interfaces in
+            cluster[0].dispatch(.cardsChanged(interfaces))
             return cluster[0].state.peers.connectivity == .alone
         }
         #expect(isAlone == [true, true, true, false])

@@ -154,7 +154,7 @@ final class RecordDraw {
                 note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes)),
             since: time())
         if !claim.isHeld && number(2) == 0 {
-            claim.offer = Offer(to: member(), waitRequest: number(2) == 0 ? nil : stamp())
+            claim.offer = Offer(to: member(), waitID: number(2) == 0 ? nil : stamp())
         }
         claim.isEstablished = number(2) == 0
         guard number(2) == 0 else { return claim }
@@ -170,7 +170,7 @@ final class RecordDraw {
             metadata: ClaimMetadata(
                 note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes)))
         return Wait(
-            waitRequest: waitRequest, session: number(3) == 0 ? nil : session(),
+            entry: waitRequest, session: number(3) == 0 ? nil : session(),
             isLasting: number(2) == 0,
             deadline: number(2) == 0 ? nil : time(), askDeadline: number(2) == 0 ? nil : time())
     }

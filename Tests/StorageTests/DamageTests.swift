@@ -20,7 +20,7 @@ import Wire
             records.append(.ownClaim(claim, written: .unknown))
             let waitRequest = WaitEntry(
                 article: claim.article, lamport: claim.id.lamport, member: home.member)
-            records.append(.ownWish(Wait(waitRequest: waitRequest, session: nil, isLasting: true)))
+            records.append(.ownWish(Wait(entry: waitRequest, session: nil, isLasting: true)))
             let answer = Answer(
                 article: claim.article, asker: home.member, ask: claim.id.lamport, word: .busy,
                 message: nil)

@@ -112,7 +112,7 @@ import Wire
         let owners = try #require(desk.claimOwners[try ArticleID("tab")])
         #expect(owners.sessions.count == 1 && !owners.isLasting)
         #expect(laptop.claimOwners.isEmpty)
-        #expect(desk.waits.map(\.waitRequest.article.description) == ["solo", "wanted"])
+        #expect(desk.waits.map(\.entry.article.description) == ["solo", "wanted"])
         #expect(desk.answers.map(\.answer.word) == [.later(.seconds(600))])
         #expect(desk.ownDevices == [laptop.member])
     }

@@ -30,7 +30,7 @@ import Wire
         let promised = StampID(lamport: .max, member: colleague)
         let loss = try notice("lost", stamp: 8, of: home.member, at: 20)
         let wait = Wait(
-            waitRequest: WaitEntry(
+            entry: WaitEntry(
                 article: accented.article, lamport: .max, member: home.member,
                 metadata: ClaimMetadata(note: try Text("soon", limit: 9))),
             session: SessionID(high: 1, low: 2), isLasting: true)
@@ -79,7 +79,7 @@ import Wire
             .ownClaim(try claim("b", stamp: 3, by: home.member), written: .unknown),
             .ownWish(
                 Wait(
-                    waitRequest: WaitEntry(
+                    entry: WaitEntry(
                         article: try ArticleID("b"), lamport: .max, member: home.member),
                     session: nil, isLasting: false)), .forgetOwnWish(try ArticleID("b")),
             .forgetOwnClaim(try ArticleID("b")), .forgetOwnClaim(try ArticleID("c")),

@@ -54,7 +54,7 @@ import Wire
                     }
                     claim.handoverNote = pick(2) == 0 ? try Text("note", limit: 9) : nil
                     claim.offer =
-                        pick(3) == 0 ? Offer(to: editors[pick(3)].member, waitRequest: nil) : nil
+                        pick(3) == 0 ? Offer(to: editors[pick(3)].member, waitID: nil) : nil
                 }
                 let stamp = 10 * step + stage * pick(60)
                 let entry = Signer(identity: editor, newsroom: home.founded.newsroom).sign(

@@ -125,7 +125,7 @@ struct House {
             instance: instance, counter: counter, lamport: LamportStamp(clamping: 77),
             version: Version(12), digestHint: 0xdead_beef_dead_beef, port: 7_947,
             isGoodbye: counter == 10, echoes: [BeaconMark(1), BeaconMark(.max)],
-            twin: DuplicateIdentityReport(
+            duplicate: DuplicateIdentityReport(
                 run: instance, rank: instance, isAlive: counter == 10,
                 host: try? Text("10.77.0.1", limit: NewsroomLimits.hostBytes)),
             wall: WallTime(millisecondsSinceEpoch: 1_763_899_200_250),

@@ -66,7 +66,7 @@ struct PersonsTests {
             instance: house.instance, counter: .max, lamport: .max, version: Version(.max),
             digestHint: .max, port: .max, isGoodbye: true,
             echoes: Array(repeating: BeaconMark(.max), count: NewsroomLimits.echoes),
-            twin: DuplicateIdentityReport(
+            duplicate: DuplicateIdentityReport(
                 run: house.instance, rank: house.instance, isAlive: true,
                 host: try Text(
                     String(repeating: "x", count: NewsroomLimits.hostBytes),

@@ -119,7 +119,7 @@ struct WaitRequestTests {
         for waitRequest in [nil, LamportStamp(clamping: 77)] {
             var claim = try house.claim()
             claim.status = .released
-            claim.offer = Offer(to: house.members[2].member, waitRequest: waitRequest)
+            claim.offer = Offer(to: house.members[2].member, waitID: waitRequest)
             let entry = house.entry(claim)
             #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
             #expect(

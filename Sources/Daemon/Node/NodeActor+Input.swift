@@ -16,11 +16,11 @@ extension NodeActor {
         func endpoints(_ service: DiscoveredService) -> [Endpoint] {
             service.addresses.map { Endpoint(host: $0, port: service.port) }
         }
-        let hints = services.flatMap { service in
+        let addresses = services.flatMap { service in
             let member = MemberTag(hex: service.memberTag).flatMap { packets.member(of: $0) }
             return endpoints(service).map { DiscoveredAddress($0, of: member) }
         }
-        dispatch(.discovered(hints))
+        dispatch(.discovered(addresses))
         let known = store.state.peers.linkTable.addresses.addresses
         return services.filter { endpoints($0).contains { known[$0] != nil } }
     }
@@ -51,7 +51,7 @@ extension NodeActor {
             logger.debug("dropped by the transport", metadata: ["why": "\(reason)"])
         case .interfacesChanged(let names):
             logger.info("interfaces in use", metadata: ["names": "\(names)"])
-        case .cardsChanged(let cards): dispatch(.cardsChanged(cards))
+        case .cardsChanged(let interfaces): dispatch(.cardsChanged(interfaces))
         case .networkChanged:
             logger.info("this machine may be on another network")
             dispatch(.networkChanged)

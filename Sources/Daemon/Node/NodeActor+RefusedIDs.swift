@@ -7,7 +7,7 @@ extension NodeActor {
     /// now rejects, such as ids with a no-break space. Otherwise nobody could release these locks.
     public func releaseInvalidIDs(in boot: Boot) {
         let articles =
-            boot.ownClaims.filter(\.isHeld).map(\.article) + boot.waits.map(\.waitRequest.article)
+            boot.ownClaims.filter(\.isHeld).map(\.article) + boot.waits.map(\.entry.article)
         for article in Set(articles).sorted() {
             do {
                 _ = try ArticleName.normalized(article.description)

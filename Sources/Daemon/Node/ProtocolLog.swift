@@ -29,7 +29,7 @@ struct ProtocolLog {
             discovered = [:]
         }
         switch action {
-        case .discovered(let hints): for hint in hints { record(hint, in: state) }
+        case .discovered(let addresses): for address in addresses { record(address, in: state) }
         case .linkUp(_, let member, let endpoint, isDialled: true)
         where discovered[endpoint] == nil:
             logFound(member, at: endpoint, by: "address", in: state)
@@ -50,10 +50,10 @@ struct ProtocolLog {
         }
     }
 
-    private mutating func record(_ hint: DiscoveredAddress, in state: NewsroomState) {
-        let earlier = discovered.updateValue(hint.member, forKey: hint.endpoint) ?? nil
-        guard let member = hint.member, member != earlier, member != state.member else { return }
-        logFound(member, at: hint.endpoint, by: "mDNS", in: state)
+    private mutating func record(_ address: DiscoveredAddress, in state: NewsroomState) {
+        let earlier = discovered.updateValue(address.member, forKey: address.endpoint) ?? nil
+        guard let member = address.member, member != earlier, member != state.member else { return }
+        logFound(member, at: address.endpoint, by: "mDNS", in: state)
     }
 
     private func logFound(

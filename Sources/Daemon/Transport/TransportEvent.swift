@@ -30,7 +30,7 @@ public enum TransportEvent: Equatable, Sendable {
 
     /// The machine's connected network interfaces, reported at the start, and after a carrier was
     /// lost or an address or a default route changed.
-    case cardsChanged([NetworkCard])
+    case cardsChanged([InterfaceReport])
     /// The machine is on another network, because a gateway's link-layer address changed.
     case networkChanged
 

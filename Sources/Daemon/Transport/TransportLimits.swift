@@ -19,7 +19,7 @@ public enum TransportLimits {
     public static let inboundHandshakes = 16
 
     /// The maximum number of links to one member, in both directions. Both sides dial, links of a
-    /// previous instance may linger, and a cloned machine has the same key.
+    /// previous instance may linger, and a duplicated machine has the same key.
     public static let linksPerMember = 8
 
     /// The signatures verified per second for all strangers together, about 5 ms of work. A joining

@@ -83,7 +83,7 @@ public struct FileGuard: Sendable {
             return "\(person.plainName) asked for \(article) and holds it now; do not edit it"
         }
         let event = WriterEvent.hookAsks(claim: lock?.claim ?? "")
-        let permission = try await WriterShell(
+        let permission = try await CommandDocument(
             file, home: home, client: client, agent: agent.claims.process
         ).observe(event)
         if permission?.endsClaim(of: .guard) == true {

@@ -102,10 +102,10 @@ public struct FolderSettings: Codable, Hashable, Sendable {
                 "this machine has \(others.count) folders, which is the limit",
                 command: "remove one with `byline folder remove`")
         }
-        guard let twin = others.first(where: { $0.folder?.name == name }) else {
+        guard let namesake = others.first(where: { $0.folder?.name == name }) else {
             return
         }
-        let values = ["path": twin.path, "folder": name]
+        let values = ["path": namesake.path, "folder": name]
         throw FolderError {
             $0.t(
                 "{path} is already watched as {folder}, and one name stands for one folder; "

@@ -34,7 +34,7 @@ final class OpenFile {
 
     private let home: HomeLocation
     private let show: (String, Severity) -> Void
-    private var status = FileStatus(nil)
+    private var status = FileScan(nil)
     private var nextListing = ContinuousClock.now
     private var fileUsesCRLF = false
     /// What became of the unsaved text that the model has just had kept.

@@ -137,7 +137,7 @@ extension Scenario {
     /// new acts and programs enter here.
     package init(variedSeed seed: UInt64) {
         guard !seed.isMultiple(of: 5) else {
-            self.init(unmarkedSeed: seed)
+            self.init(markerlessSeed: seed)
             return
         }
         self.init(seed: seed)
@@ -151,7 +151,7 @@ extension Scenario {
     }
 
     /// A scenario in which most programs leave no marker.
-    private init(unmarkedSeed seed: UInt64) {
+    private init(markerlessSeed seed: UInt64) {
         var random = SplitMix64(seed: seed)
         func pick<Item>(_ items: [Item]) -> Item {
             items[Int.random(in: items.indices, using: &random)]

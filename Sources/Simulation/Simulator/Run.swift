@@ -135,7 +135,7 @@ public enum Run {
         [
             SameState(), OneHolder(), Clocks(), Tokens(), Certificates(), Voters(), Honesty(),
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
-            Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
+            Actions(), Sessions(), Lines(), Revisions(), Caps(), Duplicates(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
             EffectOrder(), Revivals(), Winners(), MissedWrites(), ClaimState(),
             UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(), Removals(),

@@ -8,6 +8,6 @@ enum SimulatorLimits {
     static let silence = Delay.seconds(11)
     /// The number of datagrams recorded for replay.
     static let recordedDatagrams = 256
-    /// The maximum number of machines, including clones and machines that join during the run.
+    /// The maximum number of machines, including duplicates and machines that join during the run.
     static let hosts = TestNewsroom.most + 4
 }

@@ -81,8 +81,8 @@ final class MemoryTransport: NodeTransport, NodeSurveyor, @unchecked Sendable {
 
     /// Does what mDNS and TCP do after a change of the network.
     func catchUp() {
-        let hints = neighbours.map { DiscoveredAddress($0.endpoint, of: $0.member) }
-        if !hints.isEmpty { node?.assumeIsolated { $0.dispatch(.discovered(hints)) } }
+        let addresses = neighbours.map { DiscoveredAddress($0.endpoint, of: $0.member) }
+        if !addresses.isEmpty { node?.assumeIsolated { $0.dispatch(.discovered(addresses)) } }
         links.keys.sorted().forEach(drain)
     }
 

@@ -73,7 +73,7 @@ final class TestOffice: @unchecked Sendable {
     }
 
     /// Copies a stopped daemon's home to a new machine, and does not start it.
-    func clone(_ original: TestDaemon) throws -> TestDaemon {
+    func duplicate(_ original: TestDaemon) throws -> TestDaemon {
         let copy = try addMachine(original.editor)
         try FileManager.default.copyItem(atPath: original.home.state, toPath: copy.home.state)
         return copy

@@ -41,13 +41,14 @@ extension LabSuite {
             }
         }
 
-        @Test func `the warning names the limit that leaves a card out of mDNS, and its fix works`()
+        @Test
+        func `the warning names the limit that leaves an interface out of mDNS, and its fix works`()
             async throws
         {
             try await Lab.with(hosts: 1) { lab in
                 let ada = lab[1]
                 try await lab.found(["Ada"])
-                // Only the loopback fits, as when twenty Docker networks came before the card.
+                // Only the loopback fits, as when twenty Docker networks came before the interface.
                 try ada.sh("sysctl -w net.ipv4.igmp_max_memberships=1")
                 try await ada.start()
                 let finding = try await ada.awaitFinding("undiscoverable")

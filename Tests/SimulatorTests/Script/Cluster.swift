@@ -147,14 +147,14 @@ final class Cluster {
     /// Puts a copy of a machine's disk, key included, into another machine, and starts that.
     ///
     /// - Returns: the new machine's index.
-    func clone(_ index: Int, as disk: Disk) -> Int {
+    func duplicate(_ index: Int, as disk: Disk) -> Int {
         let host = simulation.hosts[index]
-        let twin = simulation.addHost(
+        let duplicate = simulation.addHost(
             identity: host.identity, newsroom: host.newsroom, disk: disk,
             signatures: simulation.options.signatures)
         simulation.taint(host)
-        act(on: twin.index, simulation.start)
-        return twin.index
+        act(on: duplicate.index, simulation.start)
+        return duplicate.index
     }
 
     /// Offsets a machine's wall clock from the simulation's.

@@ -4,7 +4,7 @@ internal import Documents
 
 /// Records a save by the command of `byline edit`, if the article is a file in a folder.
 struct EditedFile {
-    private let file: WriterShell
+    private let file: CommandDocument
     private let lock: Lock
     private let client: DaemonClient
     /// Whether no other program of this editor held the article already.
@@ -19,7 +19,7 @@ struct EditedFile {
         guard let named = try? FolderFile.named(argument, in: home), named.folder.isAvailable else {
             return nil
         }
-        file = WriterShell(named, home: home, client: client, session: session)
+        file = CommandDocument(named, home: home, client: client, session: session)
         self.lock = lock
         self.client = client
         self.isAlone = isAlone

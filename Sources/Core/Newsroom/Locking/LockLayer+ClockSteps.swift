@@ -8,7 +8,7 @@
 extension LockLayer {
     /// - Parameter step: how far the clock has just been set forward.
     package mutating func followClockStep(_ step: Span, _ out: inout Outbox) {
-        guard membership.isActive, !peers.isCloned(member) else { return }
+        guard membership.isActive, !peers.isDuplicated(member) else { return }
         let before = now.wall.deadline(after: step * -1)
         // The two clocks drift a little against each other.
         let start = before.deadline(after: (node.uptime + NewsroomLimits.clockStep) * -1)
@@ -55,7 +55,7 @@ extension LockLayer {
         own.updateWaiters { waiter in
             if !waiter.isRestored { waiter.deadline = waiter.deadline?.deadline(after: step) }
         }
-        if let ask = own.waitRequest.ask, let deadline = own.askDeadline,
+        if let ask = own.entry.ask, let deadline = own.askDeadline,
             thisRun.contains(deadline.deadline(after: ask.lifetime * -1))
         {
             own.askDeadline = deadline.deadline(after: step)

@@ -66,8 +66,8 @@ extension LockLayer {
         let isBarred =
             switch required.machine {
             case .any: false
-            case .speaker: peers.cloneWatch.isSilent
-            case .single: peers.isCloned(member)
+            case .speaker: peers.duplicateWatch.isSilent
+            case .single: peers.isDuplicated(member)
             }
         return isBarred ? .cloned : nil
     }

@@ -30,7 +30,7 @@ extension LockLayer {
         }
         if isOut { out.write(boot.ownClaims.map { .forgetOwnClaim($0.article) }) }
         out.write(
-            boot.waits.map { .forgetOwnWish($0.waitRequest.article) }
+            boot.waits.map { .forgetOwnWish($0.entry.article) }
                 + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
         return isOut ? [] : mutableClaims.expire(kept, absentSince: left, &out)
     }
@@ -91,7 +91,8 @@ extension LockLayer {
     package mutating func applySuccessions(_ out: inout Outbox) {
         // Without a removal, no key has a successor.
         guard !claims.log.peers.membership.facts.roster.removed.isEmpty else { return }
-        guard membership.isActive, !membership.isJoining, !peers.isCutOff, !peers.isCloned(member),
+        guard membership.isActive, !membership.isJoining, !peers.isCutOff,
+            !peers.isDuplicated(member),
             !log.isDiskRefusing
         else {
             return

@@ -30,7 +30,7 @@ extension PeerLayer {
 
     package mutating func begin(instance: Instance) {
         node.instance = instance
-        cloneWatch.begin(instance)
+        duplicateWatch.begin(instance)
         beacons.beginInstance()
     }
 

@@ -16,7 +16,7 @@ public struct PeerLayer: Hashable, Sendable {
     /// Whether this node is connected, alone or cut off.
     var monitor: ConnectivityMonitor
     /// The instances of this member's key, and the keys that are in use on two machines.
-    public internal(set) var cloneWatch = CloneWatch()
+    public internal(set) var duplicateWatch = DuplicateWatch()
     var beacons: BeaconSchedule
     /// The members whose daemons sent a format 1 hello and have not been heard since.
     var format1Peers: Set<MemberID> = []

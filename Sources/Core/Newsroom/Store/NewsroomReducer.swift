@@ -78,14 +78,14 @@ extension NewsroomState {
         case .pathProbed(let endpoint, let isSent):
             followPeerDown(peers.handleProbe(of: endpoint, isSent: isSent, &out), &out)
         case .networkChanged: changeNetwork(&out)
-        case .cardsChanged(let cards): if peers.follow(cards) { changeNetwork(&out) }
+        case .cardsChanged(let interfaces): if peers.follow(interfaces) { changeNetwork(&out) }
         case .networkSurveyed(let survey): peers.endSurvey(with: survey)
         case .networkIdentified(let network):
             peers.learnNetwork(network, &out)
         case .sleeping: announceSleep(&out)
         // After a longer sleep, the gap in time has already triggered the resume.
         case .woke: if peers.sleepAnnounced != nil { resume(after: .zero, &out) }
-        case .discovered(let hints): peers.discovered(hints, &out)
+        case .discovered(let addresses): peers.discovered(addresses, &out)
         case .peersConfigured(let endpoints): peers.configurePeers(endpoints, &out)
         case .written(let write, let records): written(write, records, &out)
         case .refused(let write, let records):

@@ -133,14 +133,15 @@ extension NewsroomState {
 
     /// Runs after every action, so if two keys redeem one use, the first to be known is admitted.
     mutating func admitNewcomers(_ out: inout Outbox) {
-        guard !roster.provisional.isEmpty, !peers.cloneWatch.isSilent, !log.isDiskRefusing else {
+        guard !roster.provisional.isEmpty, !peers.duplicateWatch.isSilent, !log.isDiskRefusing
+        else {
             return
         }
         stage(membership.dueAdmissions(here: peers.membersHere, out.signing), &out)
     }
 
     mutating func removeStrandedSeats(_ out: inout Outbox) {
-        guard !roster.seats.isEmpty, !peers.cloneWatch.isSilent, !log.isDiskRefusing else {
+        guard !roster.seats.isEmpty, !peers.duplicateWatch.isSilent, !log.isDiskRefusing else {
             return
         }
         let ending = locking.claims.beaten(by: roster.strandedSeats)
@@ -150,7 +151,7 @@ extension NewsroomState {
     // MARK: Voting
 
     /// If this member's key runs on two machines, it abstains until the other machine is gone.
-    private var mayVote: Bool { membership.isVoter && !peers.isCloned(member) }
+    private var mayVote: Bool { membership.isVoter && !peers.isDuplicated(member) }
 
     mutating func beginBallotIfDue(_ out: inout Outbox) {
         guard locking.claims.log.peers.membership.needsBallot, mayVote else {

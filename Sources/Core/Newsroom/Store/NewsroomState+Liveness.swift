@@ -63,8 +63,8 @@ extension NewsroomState {
                 log.syncIfBehind(beacon, isNew: isRecent, &out)
             }
         }
-        if beacon.twin != nil || locking.claims.log.peers.cloneWatch.hasNotice(of: other) {
-            peers.updateCloneNotice(of: other, &out)
+        if beacon.duplicate != nil || locking.claims.log.peers.duplicateWatch.hasNotice(of: other) {
+            peers.updateDuplicateNotice(of: other, &out)
         }
         return true
     }
@@ -167,11 +167,11 @@ extension NewsroomState {
         if node.uptime > roster.goneAfter { peers.takeRank() }
         supersedeDuplicate(&out)
         guard locking.claims.log.peers.hasDuplicateEnded else { return }
-        if peers.isCloned(member) {
+        if peers.isDuplicated(member) {
             peers.markDuplicateGone()
             supersedeDuplicate(&out)
             locking.mutableClaims.settle(locking.claims.ownClaims.map(\.article), &out)
-            peers.updateCloneNotice(of: member, &out)
+            peers.updateDuplicateNotice(of: member, &out)
         }
         peers.forgetDuplicate()
     }

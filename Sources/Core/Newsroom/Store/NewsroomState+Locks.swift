@@ -27,7 +27,7 @@ extension NewsroomState {
 
     /// This member's entry in an article's line; nil if she is not waiting.
     public func ownWait(for article: ArticleID) -> WaitEntry? {
-        locking.waitQueue.waits[article]?.waitRequest
+        locking.waitQueue.waits[article]?.entry
     }
 
     // MARK: Sessions

@@ -143,11 +143,11 @@ public enum NewsroomLimits {
     public static let linkAddresses = 3
     /// Addresses from mDNS that belong to no known member. A newcomer needs only one colleague, and
     /// newcomers dial members rather than the reverse.
-    public static let hints = 64
+    public static let discoveredAddresses = 64
     /// Such addresses per host. A host may run several daemons, but not many.
-    public static let hintsPerHost = 4
+    public static let discoveredPerHost = 4
     /// Unverified addresses per member: IPv4 and IPv6 on a few networks.
-    public static let hintsPerMember = 8
+    public static let discoveredPerMember = 8
     /// Configured addresses: one for every member of a newsroom without multicast or mDNS.
     public static let configuredPeers = 64
     /// Sessions, open or disconnected: many times one editor's tabs and commands.
@@ -319,7 +319,7 @@ public enum NewsroomLimits {
     public static let duplicateInstances = 16
     /// Beacon periods that a newer run of this member's key gets to respond, after which it is
     /// considered ended.
-    public static let twinAnswerBeacons: Int64 = 2
+    public static let duplicateAnswerBeacons: Int64 = 2
     /// The minimum interval between new instances started to supersede unresponsive runs of the
     /// same key.
     public static let renewalPause = Span.seconds(10)

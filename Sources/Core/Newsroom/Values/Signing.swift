@@ -19,7 +19,7 @@ public protocol Signing: FactSigning {
     func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?, paths: PathReport?
+        duplicate: DuplicateIdentityReport?, wall: WallTime, activity: Activity?, paths: PathReport?
     ) -> Beacon
 
     /// Signs this member's ack of a claim.

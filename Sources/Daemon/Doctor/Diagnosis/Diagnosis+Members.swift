@@ -37,8 +37,8 @@ extension Diagnosis {
                     + (places.count > 1 ? ", at \(places.listed)" : ""))
         }
         guard isOwnKeyCopied else { return others }
-        let twin = seen.ownKeyHosts.first.map { "the one at \($0)" } ?? "another"
-        return [finding([], "This machine and \(twin) have the same key")] + others
+        let duplicate = seen.ownKeyHosts.first.map { "the one at \($0)" } ?? "another"
+        return [finding([], "This machine and \(duplicate) have the same key")] + others
     }
 
     /// The members that have a machine, if this member is an admin. Nobody else can act on them.

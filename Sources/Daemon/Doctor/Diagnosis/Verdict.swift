@@ -48,7 +48,7 @@ extension Machine {
     func verdict(in seen: Observations) -> Verdict {
         // Without a local daemon or multicast, an open port is the only sign of a member.
         let runs = isOnLAN || isHere || seen.view == nil && tcp == .open
-        if route == .own || isCloned || isArriving { return runs ? .notJudged : .absent }
+        if route == .own || isDuplicated || isArriving { return runs ? .notJudged : .absent }
         if case .remote = route { return runs ? .notJudged : .absent }
         if let network, !seen.settings.uses(network.interface) {
             return isHere ? .notJudged : runs ? .onUnusedLAN : .absent

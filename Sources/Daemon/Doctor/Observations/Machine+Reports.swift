@@ -13,7 +13,7 @@ extension Machine {
         isHeardNearby = last.isHeardNearby(member)
         isArriving =
             first.path(from: member, to: own)?.via == .unheard && inbound?.via != .unheard
-        isCloned = last.links(of: member)?.cloned ?? false
+        isDuplicated = last.links(of: member)?.cloned ?? false
         isUnsynced = last.links(of: member)?.unsynced ?? false
     }
 }

@@ -41,7 +41,7 @@ struct Machine {
     var isHeardNearby = false
     /// Whether the daemon first heard the member while the doctor ran, so that paths still form.
     var isArriving = false
-    var isCloned = false
+    var isDuplicated = false
     var isUnsynced = false
 
     /// The LAN whose subnet contains the machine's address.

@@ -181,7 +181,7 @@ extension Views {
     ) throws(APIError) -> MemberAnswer {
         switch reply {
         case .adopted: return MemberAnswer(.done, outcome(of: change, of: id), member: holder(id))
-        case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
+        case .cloned: throw .forbidden(Warnings.duplicate(of: state.member, in: state))
         case .full(NewsroomLimits.credentialFacts): throw .adminTooDistant
         case .full(let limit):
             throw .limit(

@@ -65,7 +65,7 @@ extension PrometheusText {
         add("members_here", .gauge, "Members that are reachable, including this one.", here.count)
         add(
             "members_cloned", .gauge, "Members whose key runs on two machines.",
-            members.count { state.peers.isCloned($0) })
+            members.count { state.peers.isDuplicated($0) })
         add(
             "members_other_version", .gauge, "Members known to run another version of Byline.",
             members.count { state.log.software(of: $0).map { $0 != Version.current } ?? false })

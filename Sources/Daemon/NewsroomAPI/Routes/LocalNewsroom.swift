@@ -391,7 +391,7 @@ public struct LocalNewsroom: Sendable {
             counters["\(Self.clockAdvancePrefix)\(member)"] = advance
         }
         counters["links"] = UInt64(state.peers.linkTable.links.count)
-        counters["clones"] = UInt64(state.roster.orderedIDs.count { state.peers.isCloned($0) })
+        counters["clones"] = UInt64(state.roster.orderedIDs.count { state.peers.isDuplicated($0) })
         return counters
     }
 }

@@ -73,7 +73,7 @@ extension Views {
             throw .forbidden(
                 "this machine was removed from the newsroom, or is not a member; ask an "
                     + "admin for an invite code, and join again")
-        case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
+        case .cloned: throw .forbidden(Warnings.duplicate(of: state.member, in: state))
         case .full(let limit): throw .limit(message(forLimit: limit, of: command))
         case .tokenTooHigh(let limit):
             throw .limit(

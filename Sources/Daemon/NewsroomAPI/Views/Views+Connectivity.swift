@@ -69,7 +69,7 @@ extension Views {
         case .unheardClaim:
             let token = token.map { " \($0.value)" } ?? ""
             return "this machine has not seen token\(token) yet; try again in a moment"
-        case .cloned(let holder): return Warnings.clone(of: holder, in: state)
+        case .cloned(let holder): return Warnings.duplicate(of: holder, in: state)
         case .cutOff(let reason):
             return "\(cause(reason)), so it cannot tell who holds \(article) now; "
                 + advice(reason)

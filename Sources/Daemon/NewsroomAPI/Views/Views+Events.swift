@@ -56,7 +56,7 @@ extension Views {
             return Event(.seen, "you have seen \(ids.count) of your notices") {
                 $0.notices = ids.map { "\($0)" }
             }
-        case .cloned(let notice): return clone(notice)
+        case .cloned(let notice): return duplicate(notice)
         case .forked(let id):
             return Event(.forked, Warnings.fork(by: id, in: state)) { $0.by = holder(id) }
         case .inviteOverused(let redeemers):
@@ -303,11 +303,11 @@ extension Views {
 
     // MARK: Copied keys
 
-    private func clone(_ notice: CloneNotice) -> Event {
+    private func duplicate(_ notice: DuplicateNotice) -> Event {
         let member = notice.id.member
-        return Event(.cloned, Warnings.clone(of: member, in: state)) {
+        return Event(.cloned, Warnings.duplicate(of: member, in: state)) {
             $0.by = holder(member)
-            $0.hosts = state.peers.hosts(ofCloned: member)
+            $0.hosts = state.peers.hosts(ofDuplicated: member)
             $0.notice = "\(notice.id)"
             $0.at = timestamp(notice.at)
         }

@@ -15,7 +15,7 @@ extension Views {
                 version: isSelf ? Version.current : state.log.software(of: member),
                 addresses: state.peers.addresses(of: member).map(\.description),
                 clockLead: isSelf ? 0 : state.peers.measuredClockLead(of: member)?.milliseconds,
-                cloned: state.peers.isCloned(member), unsynced: unsynced.contains(member),
+                cloned: state.peers.isDuplicated(member), unsynced: unsynced.contains(member),
                 hears: paths(to: member))
         }
     }

@@ -60,7 +60,7 @@ public enum Warnings {
                 .equivocation,
                 fork(by: $0, in: state), member: "\($0)")
         }
-        warnings += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
+        warnings += duplicates(in: state) + clocks(in: state) + logicalClocks(in: state)
         warnings += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
         if let text = unsyncable(in: state) { warn(.cannotSync, text) }
         if state.log.isDiskRefusing {
@@ -253,10 +253,10 @@ public enum Warnings {
     }
 
     /// Returns warnings about members whose key is in use on two machines.
-    private static func clones(in state: NewsroomState) -> [DaemonWarning] {
-        state.roster.orderedIDs.filter { state.peers.isCloned($0) }.map {
-            var warning = DaemonWarning(.copiedKey, clone(of: $0, in: state), member: "\($0)")
-            warning.hosts = state.peers.hosts(ofCloned: $0)
+    private static func duplicates(in state: NewsroomState) -> [DaemonWarning] {
+        state.roster.orderedIDs.filter { state.peers.isDuplicated($0) }.map {
+            var warning = DaemonWarning(.copiedKey, duplicate(of: $0, in: state), member: "\($0)")
+            warning.hosts = state.peers.hosts(ofDuplicated: $0)
             return warning
         }
     }
@@ -276,8 +276,8 @@ public enum Warnings {
 
     /// Returns the warning for a machine whose own key is duplicated, shown in `status` and on a
     /// claim.
-    private static func ownClone(in state: NewsroomState) -> String {
-        let host = state.peers.hosts(ofCloned: state.member).first.map { " at \($0)" } ?? ""
+    private static func ownDuplicate(in state: NewsroomState) -> String {
+        let host = state.peers.hosts(ofDuplicated: state.member).first.map { " at \($0)" } ?? ""
         return """
             this machine and another\(host) are using the same key, probably because a home \
             directory or a disk was copied. They cannot be told apart, so neither may claim or \
@@ -286,10 +286,10 @@ public enum Warnings {
     }
 
     /// Returns the warning about a duplicated key, which may be this machine's or another member's.
-    static func clone(of member: MemberID, in state: NewsroomState) -> String {
-        guard member != state.member else { return ownClone(in: state) }
+    static func duplicate(of member: MemberID, in state: NewsroomState) -> String {
+        guard member != state.member else { return ownDuplicate(in: state) }
         let who = Views(state: state).holder(member)
-        let hosts = state.peers.hosts(ofCloned: member)
+        let hosts = state.peers.hosts(ofDuplicated: member)
         let places = hosts.isEmpty ? "" : ", at \(hosts.joined(separator: " and "))"
         return
             """

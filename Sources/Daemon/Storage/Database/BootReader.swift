@@ -128,7 +128,7 @@ struct BootReader {
             let id = session.flatMap { SessionID($0) }
             guard (id == nil) == (session == nil) else { throw cells.damage("session") }
             return Wait(
-                waitRequest: waitRequest, session: id,
+                entry: waitRequest, session: id,
                 isLasting: try cells.number("lasting") as Int64 == 1,
                 deadline: try cells.time("deadline"), askDeadline: try cells.time("ask_deadline"))
         }

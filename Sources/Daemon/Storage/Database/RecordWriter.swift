@@ -220,7 +220,7 @@ struct RecordWriter {
             VALUES (?, ?, ?, ?, ?, ?)
             """,
             [
-                wait.waitRequest.article.data, Data(WaitEntryCodec.encode(wait.waitRequest)),
+                wait.entry.article.data, Data(WaitEntryCodec.encode(wait.entry)),
                 wait.session?.description, wait.isLasting, wait.deadline?.millisecondsSinceEpoch,
                 wait.askDeadline?.millisecondsSinceEpoch,
             ])

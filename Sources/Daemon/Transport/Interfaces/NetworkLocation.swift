@@ -36,7 +36,7 @@ struct NetworkLocation: Equatable {
     }
 
     /// Returns the connections, each with the network that the kernel's tables show behind it.
-    func cards(among interfaces: [NetworkInterface]) -> [NetworkCard] {
+    func reports(of interfaces: [NetworkInterface]) -> [InterfaceReport] {
         let gateways = DefaultGateway.all(on: interfaces)
         let neighbours = Neighbour.all()
         return connections.map { connection in
@@ -48,7 +48,7 @@ struct NetworkLocation: Equatable {
                 connection.interface, connection.ipv4, connection.gateway, connection.carrierLosses,
                 "\(connection.isUsable)",
             ]
-            return NetworkCard(
+            return InterfaceReport(
                 fingerprint: parts.map { $0 ?? "-" }.joined(separator: " "),
                 isUsable: connection.isUsable, network: networks.first)
         }

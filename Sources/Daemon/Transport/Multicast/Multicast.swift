@@ -161,7 +161,7 @@ final class Multicast {
         if exchange(&location, with: now) != now {
             // Report a move only once, although the new gateway's address is resolved later.
             gateways = GatewayWatch()
-            sink.emit(.cardsChanged(now.cards(among: usable)))
+            sink.emit(.cardsChanged(now.reports(of: usable)))
         }
         if gateways.detectsChange(on: usable) { sink.emit(.networkChanged) }
     }

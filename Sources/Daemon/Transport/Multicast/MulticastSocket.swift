@@ -78,7 +78,8 @@ final class MulticastSocket {
     /// A firewall that drops IGMP and MLD queries keeps the kernel from answering them, and a
     /// snooping switch then prunes the group. The kernel also reports a change of the filter mode
     /// (RFC 3376, 5.1; RFC 3810, 6.1), so this changes the mode and restores it at once. Leaving
-    /// and joining would reprogram the network card, and could make the switch prune the group.
+    /// and joining would reprogram the network interface, and could make the switch prune the
+    /// group.
     ///
     /// A datagram that arrives between the two system calls is lost, and anti-entropy replaces it.
     /// No report is sent while another socket on this machine is in the group, or while the kernel

@@ -65,7 +65,7 @@ public struct NetworkMap: Sendable {
         let lans = (real.isEmpty ? candidates : real)
             .sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
             .prefix(TransportLimits.interfaces)
-        // A card may have given itself an address before it got its lease.
+        // An interface may have given itself an address before it got its lease.
         let all = Self.addresses()
         let isSelfAssigned = { (text: String) in text.hasPrefix("169.254.") }
         let addresses =

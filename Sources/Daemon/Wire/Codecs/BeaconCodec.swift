@@ -16,7 +16,7 @@ enum BeaconCodec {
             version: Version(field.version), digestHint: field.digestHint,
             port: try UInt16(portField: field.port), isGoodbye: field.goodbye,
             echoes: field.echoes.map { BeaconMark($0) },
-            twin: field.hasTwin ? try DuplicateIdentityReport(field: field.twin) : nil,
+            duplicate: field.hasTwin ? try DuplicateIdentityReport(field: field.twin) : nil,
             wall: WallTime(millisecondsSinceEpoch: field.wall),
             activity: field.hasActivity ? try Activity(field: field.activity) : nil,
             paths: field.hasPaths ? PathReport(field: field.paths) : nil,

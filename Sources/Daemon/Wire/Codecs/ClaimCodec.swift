@@ -38,7 +38,7 @@ public enum ClaimCodec {
             $0.pastTerm = claim.past?.term.number ?? 0
             $0.pastLamport = claim.past?.lamport.value ?? 0
             $0.offeredTo = claim.offer?.member.field ?? Data()
-            $0.offeredWish = claim.offer?.waitRequest?.value ?? 0
+            $0.offeredWish = claim.offer?.waitID?.value ?? 0
             $0.reason = claim.reason?.description ?? ""
             if let revision = claim.revision { $0.revision = revision.field }
             $0.takeover = claim.isTakeover
@@ -110,7 +110,7 @@ public enum ClaimCodec {
             claim.clockCorrection = .milliseconds(field.clockCorrection)
         }
         if (1...NewsroomLimits.contextBytes).contains(field.context.count) {
-            // A context that some client could not read costs only itself.
+            // If the context is invalid, drop it and keep the claim.
             claim.context = try? JSONText(checking: field.context).claimContext().bytes
         }
         if field.hasLoss, field.released {
@@ -142,7 +142,7 @@ public enum ClaimCodec {
         guard field.released else { throw .malformed }
         return Offer(
             to: try MemberID(field: field.offeredTo),
-            waitRequest: field.offeredWish == 0 ? nil : try LamportStamp(field: field.offeredWish))
+            waitID: field.offeredWish == 0 ? nil : try LamportStamp(field: field.offeredWish))
     }
 
     /// Decodes the past claim. Terms start at 1, so 0 means none.

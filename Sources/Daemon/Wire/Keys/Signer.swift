@@ -96,7 +96,7 @@ public struct Signer: Signing {
     public func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
+        duplicate: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
         paths: PathReport? = nil
     ) -> Beacon {
         let field = Byline_V1_Beacon.filled {
@@ -108,7 +108,7 @@ public struct Signer: Signing {
             $0.port = UInt32(port)
             $0.goodbye = isGoodbye
             $0.echoes = echoes.map(\.value)
-            if let twin { $0.twin = twin.field }
+            if let duplicate { $0.twin = duplicate.field }
             $0.wall = wall.millisecondsSinceEpoch
             if let activity { $0.activity = activity.field }
             if let paths { $0.paths = paths.field }
@@ -116,7 +116,7 @@ public struct Signer: Signing {
         return Beacon(
             member: member, instance: instance, counter: counter, lamport: lamport,
             version: version, digestHint: digestHint, port: port, isGoodbye: isGoodbye,
-            echoes: echoes, twin: twin, wall: wall, activity: activity, paths: paths,
+            echoes: echoes, duplicate: duplicate, wall: wall, activity: activity, paths: paths,
             statement: statement(.beacon(field)))
     }
 

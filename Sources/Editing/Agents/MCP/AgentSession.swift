@@ -15,7 +15,7 @@ actor AgentSession {
     /// The articles that it has lost, and has not been told of.
     private var lost: Set<String> = []
     /// The held files, as the agent knows them.
-    private var copies: [String: WriterShell] = [:]
+    private var copies: [String: CommandDocument] = [:]
     /// The articles that running calls wait for, by call. A release removes its article's calls.
     var waits: [Int: String] = [:]
     var waitCount = 0
@@ -80,10 +80,10 @@ actor AgentSession {
     }
 
     /// The model of an article's file; nil if the article is no file.
-    func file(of arguments: ToolArguments) -> WriterShell? {
+    func file(of arguments: ToolArguments) -> CommandDocument? {
         copies[arguments.article]
             ?? arguments.file.map {
-                WriterShell($0, home: home, client: client, agent: identity.claims.process)
+                CommandDocument($0, home: home, client: client, agent: identity.claims.process)
             }
     }
 

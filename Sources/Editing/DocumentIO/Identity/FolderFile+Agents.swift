@@ -63,13 +63,13 @@ extension FolderFile {
                 let end = link.ranges(of: "/.git/worktrees/").last?.lowerBound,
                 case let main = Path.join(link.hasPrefix("/") ? "" : top, String(link[..<end])),
                 let inner = Path.relative(path, to: top),
-                let twin = try? at(Path.join(main, inner)),
-                let root = path.between("", "/" + twin.relativePath)
+                let original = try? at(Path.join(main, inner)),
+                let root = path.between("", "/" + original.relativePath)
             else { return nil }
             guard (try? Folder.at(root)) == nil else { return nil }
-            var folder = Folder(root: root, name: twin.folder.name)
-            folder.mainRoot = twin.folder.root
-            return FolderFile(folder: folder, relativePath: twin.relativePath)
+            var folder = Folder(root: root, name: original.folder.name)
+            folder.mainRoot = original.folder.root
+            return FolderFile(folder: folder, relativePath: original.relativePath)
         } ?? nil
     }
 

@@ -20,7 +20,7 @@ extension DocumentRunner {
                 shown.conflict = true
             }
             try? await client.alert(shown)
-        case .broadcast(let notice): _ = try? await client.emit(ChangeMessage.actionType, notice)
+        case .broadcast(let message): _ = try? await client.emit(ChangeMessage.actionType, message)
         case .reportActivity:
             if let link { try? await client.report(ActivityRequest(state: .active), in: link.id) }
         case .moveClaim(let lock, let new):

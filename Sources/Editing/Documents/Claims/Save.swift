@@ -26,7 +26,7 @@ package struct Save: Codable, Hashable, Sendable {
 /// The result of ``TrackedFile/placeSave(mayShareAgentsLock:)``.
 enum SavePlacement: Equatable {
     case done, waiting
-    /// The save was made without the lock, and this notice of it has gone to the holder.
+    /// The save was made without the lock, and this message of it has gone to the holder.
     case broadcast(ChangeMessage)
 }
 
@@ -140,18 +140,18 @@ extension TrackedFile {
             storeSave()
             return .done
         }
-        var notice = ChangeMessage(article: article, kind: .written, revision: save.revision)
-        notice.bytes = save.bytes
-        notice.byEditor = true
-        notice.base = base
-        emit(.broadcast(notice))
+        var message = ChangeMessage(article: article, kind: .written, revision: save.revision)
+        message.bytes = save.bytes
+        message.byEditor = true
+        message.base = base
+        emit(.broadcast(message))
         setClaimNeeded(false)
         if isKnown(save.revision) { recordCuts(byUnrecorded: save) }
         forgetSave()
-        return .broadcast(notice)
+        return .broadcast(message)
     }
 
-    /// Whether a notice of this save without the lock would reach the article's current holder.
+    /// Whether a message of this save without the lock would reach the article's current holder.
     private func canTellHolder(of save: Save, age saveAge: Duration) -> Bool {
         guard let inTouchSince = claim.inTouchSince else { return false }
         // Just after the daemons reconnect, the lock shown may already have ended.

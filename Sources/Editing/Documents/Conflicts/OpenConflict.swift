@@ -4,7 +4,8 @@ package import BylineClient
 package struct OpenConflict: Codable, Hashable, Sendable {
     package let article: String
     package private(set) var texts: [ConflictText] = []
-    /// The keys of texts removed from ``texts``, so that a repeated notice does not add them again.
+    /// The keys of texts removed from ``texts``, so that a repeated message does not add them
+    /// again.
     private var resolved: [String] = []
     /// The resolved texts that were merged or discarded. Nil in data stored before 0.10.0.
     private var ended: [String]? = []
@@ -224,9 +225,9 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     /// Records a member's ``ChangeMessage`` by its Lamport stamp, and returns whether it is new.
     ///
-    /// A restarted daemon delivers the last day's notices again. For example, Grace has overwritten
-    /// Ada's text twice. A repeated first notice would make Grace's first text look like her
-    /// latest, and so remove her second text from the list.
+    /// A restarted daemon delivers the last day's messages again. For example, Grace has
+    /// overwritten Ada's text twice. A repeated first message would make Grace's first text look
+    /// like her latest, and so remove her second text from the list.
     package mutating func recordNotice(stamp: UInt64, from member: String) -> Bool {
         var stamps = noticeStamps ?? [:]
         if let latest = stamps[member], stamp <= latest { return false }

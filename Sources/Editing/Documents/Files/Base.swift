@@ -77,10 +77,10 @@ extension TrackedFile {
         storeConflict(text(revision, by: .thisEditor, from: base), text(save?.revision))
         if holder == nil { alert(.savedOverNewer(save)) }
         guard let save else { return }
-        var notice = ChangeMessage(article: article, kind: .written, revision: revision)
-        notice.byEditor = true
-        notice.replaced = save.revision
-        notice.base = base
-        emit(.broadcast(notice))
+        var message = ChangeMessage(article: article, kind: .written, revision: revision)
+        message.byEditor = true
+        message.replaced = save.revision
+        message.base = base
+        emit(.broadcast(message))
     }
 }

@@ -16,7 +16,7 @@ struct TrackedFile: Sendable {
     var history = SaveHistory()
 
     /// The file's metadata and markers at the last scan; nil while the folder is unavailable.
-    private(set) var status: FileStatus?
+    private(set) var status: FileScan?
     /// The file's metadata after the last processed change; nil if the file did not exist.
     private(set) var metadata: FileMetadata?
     /// The result of the last read; nil if the file is missing, unreadable, or must not be opened.
@@ -75,7 +75,7 @@ struct TrackedFile: Sendable {
     mutating func advanceClock(to time: ClockReading) { now = time }
 
     /// Takes the status that comes with a program's event, between two scans.
-    mutating func update(_ status: FileStatus?) { self.status = status }
+    mutating func update(_ status: FileScan?) { self.status = status }
 
     /// Takes the lock from the daemon's answer to a claim, before its event arrives.
     mutating func update(_ lock: Lock) { articleView.lock = lock }

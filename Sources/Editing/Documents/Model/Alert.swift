@@ -87,7 +87,7 @@ package enum Alert: Hashable, Sendable {
     package var writer: String? {
         switch self {
         case .savedWithoutLock: FileAlert.localWriter
-        case .changed(let notice, _, let source, _) where notice.kind == .written:
+        case .changed(let message, _, let source, _) where message.kind == .written:
             switch source {
             case .colleague(let author), .copy(let author): author.member
             case .thisMachine: FileAlert.localWriter

@@ -5,8 +5,8 @@ package enum Observation: Sendable {
     case scan(Scan)
     /// A program has opened, changed, saved or closed its text. The file's state is nil while its
     /// folder is unavailable.
-    case buffer(Buffer.Event, BufferText, FileStatus?)
-    case writer(WriterEvent, FileStatus?)
+    case buffer(Buffer.Event, BufferText, FileScan?)
+    case writer(WriterEvent, FileScan?)
     case session(SessionEvent)
     /// The editor has chosen an action on the lock, and the caller has performed it.
     case chose(Choice)
@@ -39,14 +39,14 @@ package enum Observation: Sendable {
 package struct Scan: Sendable {
     package var articleView: ArticleView
     /// The file's metadata and markers; nil while the folder is unavailable.
-    package var file: FileStatus?
+    package var file: FileScan?
     /// Whether the recorded saves may have changed since the last scan.
     package var hasNews = true
     package var programs: [ProgramStatus] = []
     /// Whether this machine still holds the lock on the id that the file had before a rename.
     package var holdsFormerArticle = false
 
-    package init(_ articleView: ArticleView, _ file: FileStatus?) {
+    package init(_ articleView: ArticleView, _ file: FileScan?) {
         self.articleView = articleView
         self.file = file
     }

@@ -22,11 +22,11 @@ struct AlertState: Sendable {
     private(set) var due: Set<Check> = []
     private var lastHolderWarning: Duration?
     /// The ``ChangeMessage/outcome`` of the last change that this watcher has reported without an
-    /// author. A colleague's notice of the same change then raises no second alert.
+    /// author. A colleague's message of the same change then raises no second alert.
     private var unattributedChange: String?
     /// A colleague's save that this copy lacks, and when the editor was warned of that.
     private(set) var awaitedSave: (save: Revision, since: Duration)?
-    /// Colleagues' notices that they saved over a newer text. They wait here until it is known
+    /// Colleagues' messages that they saved over a newer text. They wait here until it is known
     /// whether that text was this editor's.
     private(set) var staleSaves: [(ChangeMessage, by: Holder)] = []
     /// When the holder's text was last written to the file.
@@ -70,8 +70,8 @@ struct AlertState: Sendable {
 
     mutating func stopExpecting() { awaitedSave = nil }
 
-    mutating func addStaleSave(_ notice: ChangeMessage, by sender: Holder) {
-        staleSaves.append((notice, sender))
+    mutating func addStaleSave(_ message: ChangeMessage, by sender: Holder) {
+        staleSaves.append((message, sender))
     }
 
     mutating func takeStaleSaves() -> [(ChangeMessage, by: Holder)] {

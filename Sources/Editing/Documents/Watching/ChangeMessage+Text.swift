@@ -26,38 +26,38 @@ extension Wording {
         return isForTerminal ? "\(change) while \(holding)" : join([change, holding])
     }
 
-    func change(_ notice: ChangeMessage, from source: Alert.Source) -> String {
-        var values = ["file": newName(in: notice)]
+    func change(_ message: ChangeMessage, from source: Alert.Source) -> String {
+        var values = ["file": newName(in: message)]
         switch source {
-        case .colleague(let author): return change(notice, by: name(author))
+        case .colleague(let author): return change(message, by: name(author))
         case .unknown:
-            return switch notice.kind {
+            return switch message.kind {
             case .written: t("{article} was overwritten.", values)
             case .deleted: t("{article} was deleted.", values)
             case .renamed: t("{article} was renamed to {file}.", values)
             }
         case .thisMachine:
-            return switch notice.kind {
+            return switch message.kind {
             case .written: t("{article} was overwritten on this machine.", values)
             case .deleted: t("{article} was deleted on this machine.", values)
             case .renamed: t("{article} was renamed to {file} on this machine.", values)
             }
         case .anotherMachine:
-            return switch notice.kind {
+            return switch message.kind {
             case .written: t("{article} was overwritten from another machine.", values)
             case .deleted: t("{article} was deleted from another machine.", values)
             case .renamed: t("{article} was renamed to {file} from another machine.", values)
             }
         case .outside(let program):
             values["program"] = "\(program)"
-            return switch notice.kind {
+            return switch message.kind {
             case .written: t("{article} was overwritten outside {program}.", values)
             case .deleted: t("{article} was deleted outside {program}.", values)
             case .renamed: t("{article} was renamed to {file} outside {program}.", values)
             }
         case .copy(let owner):
             values["device"] = owner.device
-            return switch notice.kind {
+            return switch message.kind {
             case .written: t("The copy of {article} on {device} was overwritten.", values)
             case .deleted: t("The copy of {article} on {device} was deleted.", values)
             case .renamed: t("The copy of {article} on {device} was renamed to {file}.", values)
@@ -65,23 +65,23 @@ extension Wording {
         }
     }
 
-    fileprivate func change(_ notice: ChangeMessage, by name: String) -> String {
-        let values = ["file": newName(in: notice), "name": name]
-        return switch notice.kind {
+    fileprivate func change(_ message: ChangeMessage, by name: String) -> String {
+        let values = ["file": newName(in: message), "name": name]
+        return switch message.kind {
         case .written: t("{article} was overwritten by {name}.", values)
         case .deleted: t("{article} was deleted by {name}.", values)
         case .renamed: t("{article} was renamed to {file} by {name}.", values)
         }
     }
 
-    fileprivate func change(_ notice: ChangeMessage, onMachineOf name: String) -> String {
-        let values = ["file": newName(in: notice), "name": name]
-        return switch notice.kind {
+    fileprivate func change(_ message: ChangeMessage, onMachineOf name: String) -> String {
+        let values = ["file": newName(in: message), "name": name]
+        return switch message.kind {
         case .written: t("{article} was overwritten on the machine of {name}.", values)
         case .deleted: t("{article} was deleted on the machine of {name}.", values)
         case .renamed: t("{article} was renamed to {file} on the machine of {name}.", values)
         }
     }
 
-    private func newName(in notice: ChangeMessage) -> String { notice.to ?? t("another name") }
+    private func newName(in message: ChangeMessage) -> String { message.to ?? t("another name") }
 }

@@ -76,13 +76,13 @@ extension WatcherRole {
         return .done
     }
 
-    private func concernsEditor(_ conflict: Conflict, _ status: FileStatus) -> Bool {
+    private func concernsEditor(_ conflict: Conflict, _ status: FileScan) -> Bool {
         let authors = [conflict.displaced, conflict.current]
         let mayBeAuthor = authors.contains(.unknown) && status.mayHaveUnseenSave
         return authors.contains(.thisEditor) || mayBeAuthor || !own.programs.isEmpty
     }
 
-    private func conflict(with other: ConflictFile, _ status: FileStatus) -> Conflict {
+    private func conflict(with other: ConflictFile, _ status: FileScan) -> Conflict {
         let displaced = author(of: other.revision, status)
         let current = author(of: revision, status)
         var texts = [revision, other.revision].map {
@@ -97,7 +97,7 @@ extension WatcherRole {
         return Conflict(file: other, displaced: displaced, current: current, texts: texts)
     }
 
-    private func author(of revision: String?, _ status: FileStatus) -> Conflict.Author {
+    private func author(of revision: String?, _ status: FileScan) -> Conflict.Author {
         guard let revision else { return .unknown }
         if status.ownRevisions.contains(revision) { return .thisEditor }
         guard let save = file.recordedSaves.first(where: { $0.revision == revision }) else {

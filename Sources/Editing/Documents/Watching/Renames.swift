@@ -56,15 +56,15 @@ extension WatcherRole {
             return .done
         }
         guard lock != nil, !wasAnnounced else { return .done }
-        let notice = ChangeMessage(
+        let message = ChangeMessage(
             article: file.article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         let mayBeByHolder = origin == .local || file.setup.isCopy || found?.isRespelled == true
         let ignoresLock = isSuspect && change.git != .checkout
         if isHeld, found != nil, mayBeByHolder {
             // A rename by the holder is announced, and raises no alert.
-            if alerts.markReported(.change(notice.outcome)) { file.emit(.broadcast(notice)) }
+            if alerts.markReported(.change(message.outcome)) { file.emit(.broadcast(message)) }
         } else if isHeld || ignoresLock {
-            raise(notice, under: lock, from: origin, isKept: isKept)
+            raise(message, under: lock, from: origin, isKept: isKept)
         }
         return .done
     }

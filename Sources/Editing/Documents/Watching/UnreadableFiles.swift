@@ -24,8 +24,8 @@ extension WatcherRole {
             accept(nil)
             return .done
         }
-        let notice = ChangeMessage(article: file.article, kind: .written, bytes: metadata.size)
-        let facts = facts(aboutUnread: change, notice)
+        let message = ChangeMessage(article: file.article, kind: .written, bytes: metadata.size)
+        let facts = facts(aboutUnread: change, message)
         if facts.verdict == .overwrite, age(of: change.at) < alarmDelay(facts) { return .done }
         let wasOutdated = own.programs.contains {
             $0.hasMissedWrite && $0.hasWrittenEnough(for: metadata)
@@ -45,7 +45,8 @@ extension WatcherRole {
                 from: nil, change, isByProgram: facts.author == .ownProgram, isKept: false)
         case .overwrite:
             raise(
-                notice, under: lock, from: facts.origin == .local ? .local : .remote, isKept: false,
+                message, under: lock, from: facts.origin == .local ? .local : .remote,
+                isKept: false,
                 hasReporter: facts.hasReporter)
         }
         return .done
@@ -58,7 +59,7 @@ extension WatcherRole {
         return metadata.modified == file.metadata?.modified || mayBeLateTime
     }
 
-    private func facts(aboutUnread change: PendingChange, _ notice: ChangeMessage) -> WriteFacts {
+    private func facts(aboutUnread change: PendingChange, _ message: ChangeMessage) -> WriteFacts {
         let isLocal = origin == .local
         // Count a local write as made under the lock even if the lock ended right after it.
         let wasUnderOwnClaim = isLocal && change.ownClaim != nil
@@ -68,7 +69,7 @@ extension WatcherRole {
             origin: origin,
             holderRecordsSaves: false)
         guard isLocal else {
-            facts.isReported = alerts.has(.change(notice.outcome))
+            facts.isReported = alerts.has(.change(message.outcome))
             facts.isLateArrival = wasMissedBeforeClaim(change)
             return facts
         }

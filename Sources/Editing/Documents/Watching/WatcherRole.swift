@@ -63,7 +63,7 @@ struct WatcherRole: DocumentRole {
                 at: now)
             if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
         case .readerFound: alerts.schedule(.holder)
-        case .reported(let notice, let by): handleChangeMessage(notice, by: by)
+        case .reported(let message, let by): handleChangeMessage(message, by: by)
         case .received(let transfer): receive(transfer)
         case .unwatched: phase = .abandoned
         case .read(let content) where file.question == .change:
@@ -136,7 +136,9 @@ struct WatcherRole: DocumentRole {
 
     private mutating func placeSave() -> Progress {
         let placement = file.placeSave(mayShareAgentsLock: true)
-        if case .broadcast(let notice) = placement { alerts.markReported(.change(notice.outcome)) }
+        if case .broadcast(let message) = placement {
+            alerts.markReported(.change(message.outcome))
+        }
         return placement == .waiting ? .waiting : .done
     }
 

@@ -150,9 +150,10 @@ extension WatcherRole {
                 }
             file.storeConflict(file.heldText(old?.revision), file.text(revision, origin: origin))
         }
-        let notice = ChangeMessage(article: file.article, kind: .written, revision: revision)
+        let message = ChangeMessage(article: file.article, kind: .written, revision: revision)
         raise(
-            notice, under: lock, from: facts.origin, isKept: isKept, hasReporter: facts.hasReporter)
+            message, under: lock, from: facts.origin, isKept: isKept, hasReporter: facts.hasReporter
+        )
     }
 
     /// Whether an overwrite is a conflict between two editors.

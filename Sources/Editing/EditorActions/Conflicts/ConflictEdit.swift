@@ -36,7 +36,7 @@ package struct ConflictEdit {
         versions = VersionStore(
             in: conflict.home.state, limits: try FolderSettings.load(from: conflict.home).versions)
         try await claim()
-        let writer = WriterShell(
+        let writer = CommandDocument(
             file, home: conflict.home, client: conflict.client, session: session)
         try conflict.view.checkCopy(await writer.observe(.claimed))
         self.conflict.follow(

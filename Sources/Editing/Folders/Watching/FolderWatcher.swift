@@ -134,13 +134,13 @@ public final class FolderWatcher {
     func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
         var (newsroom, events) = mirror.take()
         if newsroom.restoreShortTenures(from: events) { context.services.wake() }
-        let notices = events.compactMap(\.action).compactMap {
+        let messages = events.compactMap(\.action).compactMap {
             $0.newChangeMessage(recordingIn: context.services.conflicts)
         }
-        for (notice, sender) in notices {
-            context.holderAlerts.add(notice, by: sender, in: newsroom)
+        for (message, sender) in messages {
+            context.holderAlerts.add(message, by: sender, in: newsroom)
         }
-        let reports = notices.filter { !$0.by.isSelf }
+        let reports = messages.filter { !$0.by.isSelf }
         for event in events { context.services.conflicts.apply(event) }
         context.beginPass(newsroom)
         events.compactMap(\.action).forEach(context.tellOfReplacedText)
@@ -347,22 +347,23 @@ extension FolderReport {
 extension EmittedAction {
     /// Decodes this action as a watcher's ``ChangeMessage``, and records it in the conflict store.
     ///
-    /// Returns nil if the notice is malformed, is a repetition, or has a field longer than any
+    /// Returns nil if the message is malformed, is a repetition, or has a field longer than any
     /// watcher sends.
     fileprivate func newChangeMessage(recordingIn store: ConflictStore)
-        -> (notice: ChangeMessage, by: Holder)?
+        -> (message: ChangeMessage, by: Holder)?
     {
         guard let payload = content.payload,
-            let notice = try? APICoding.decode(ChangeMessage.self, from: APICoding.encode(payload)),
-            [notice.article, notice.revision, notice.to, notice.base].allSatisfy({
+            let message = try? APICoding.decode(
+                ChangeMessage.self, from: APICoding.encode(payload)),
+            [message.article, message.revision, message.to, message.base].allSatisfy({
                 $0?.utf8.count ?? 0 <= Limits.articleBytes
             })
         else { return nil }
         var isNew = true
-        _ = try? store.update(notice.article) { conflict in
+        _ = try? store.update(message.article) { conflict in
             isNew = conflict.recordNotice(stamp: emission.stamp, from: emission.by.member)
         }
         guard isNew else { return nil }
-        return (notice: notice, by: emission.by)
+        return (message: message, by: emission.by)
     }
 }

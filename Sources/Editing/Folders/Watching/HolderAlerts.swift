@@ -34,14 +34,14 @@ final class HolderAlerts {
         add(alert, forGuest: lock.holder.isSelf ? nil : lock.holder.member)
     }
 
-    /// Queues an alert about a watcher's notice, if a guest of this machine holds the notice's
+    /// Queues an alert about a watcher's message, if a guest of this machine holds the message's
     /// article.
-    func add(_ notice: ChangeMessage, by sender: Holder, in newsroom: NewsroomMirror.View) {
-        guard notice.replaced == nil, let lock = newsroom.lock(of: notice.article),
+    func add(_ message: ChangeMessage, by sender: Holder, in newsroom: NewsroomMirror.View) {
+        guard message.replaced == nil, let lock = newsroom.lock(of: message.article),
             newsroom.isOwnGuest(lock.holder)
         else { return }
-        add(for: lock, in: newsroom, writer: notice.kind == .written ? sender.member : nil) {
-            notice.textForGuest(sender: sender.editor, $0)
+        add(for: lock, in: newsroom, writer: message.kind == .written ? sender.member : nil) {
+            message.textForGuest(sender: sender.editor, $0)
         }
     }
 

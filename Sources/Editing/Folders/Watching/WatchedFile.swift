@@ -54,15 +54,15 @@ final class WatchedFile {
         if old == path || old == movedTo { movedTo = new }
     }
 
-    /// Runs one pass for this file: gives its document the colleagues' notices and a new scan, and
+    /// Runs one pass for this file: gives its document the colleagues' messages and a new scan, and
     /// performs the effects.
-    func update(reports: [(notice: ChangeMessage, by: Holder)]) async {
+    func update(reports: [(message: ChangeMessage, by: Holder)]) async {
         let context = folder.context
         let wasShown = document.shownLock != nil
         runner.services = context.services
         runner.receiveEvents()
         await runner.flush()
-        for report in reports { runner.observe(.reported(report.notice, by: report.by)) }
+        for report in reports { runner.observe(.reported(report.message, by: report.by)) }
         runner.observe(.scan(scan()))
         await runner.flush()
         searchForReaders()
@@ -87,7 +87,7 @@ final class WatchedFile {
         if document.needsFreshListing(for: scan.articleView.lock) {
             folder.listings.invalidate(Path.split(absolutePath).directory)
         }
-        var status = FileStatus(
+        var status = FileScan(
             folder.listings.metadata(of: absolutePath).flatMap { $0.isFile ? $0 : nil })
         if status.metadata != nil { movedTo = nil }
         status.activity = exchange(&activity, with: FileActivity())

@@ -67,7 +67,7 @@ final class WatchedFolder {
     /// One pass.
     ///
     /// - Parameter outage: why the folder is unavailable now.
-    func update(outage: RootProbe.Outage?, reports: [(notice: ChangeMessage, by: Holder)]) async {
+    func update(outage: RootProbe.Outage?, reports: [(message: ChangeMessage, by: Holder)]) async {
         isHung = outage?.isHung == true
         planter.problems = []
         // The directory may still be there without its name.
@@ -75,12 +75,12 @@ final class WatchedFolder {
         readDisk(isAvailable: outage == nil)
         findHeldFiles()
         // The lock of a stale save may have ended already.
-        for (notice, _) in reports where notice.replaced != nil {
-            if let tree, let path = path(of: notice.article, in: tree) { watch(path) }
+        for (message, _) in reports where message.replaced != nil {
+            if let tree, let path = path(of: message.article, in: tree) { watch(path) }
         }
         for file in Array(files.values) {
             await file.update(
-                reports: reports.filter { $0.notice.article == file.document.article })
+                reports: reports.filter { $0.message.article == file.document.article })
         }
         if let tree { followSaves(in: tree) }
         files = files.filter { !$0.value.document.isFinished }

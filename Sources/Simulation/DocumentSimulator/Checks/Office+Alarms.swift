@@ -14,8 +14,8 @@ extension Office {
         checkMarkerlessSave(alert, on: machine)
         let hasCause =
             switch alert {
-            case .changed(let notice, let holder, let source, _):
-                hasCause(notice, holder, source, on: machine)
+            case .changed(let message, let holder, let source, _):
+                hasCause(message, holder, source, on: machine)
             case .stale(let save): lacks(save.revision, name, on: machine)
             case .arrived(let save):
                 !lacks(save.revision, name, on: machine) || isSuperseded(save.revision)
@@ -82,14 +82,14 @@ extension Office {
     }
 
     private func hasCause(
-        _ notice: ChangeMessage, _ holder: Holder, _ source: Alert.Source, on machine: Machine
+        _ message: ChangeMessage, _ holder: Holder, _ source: Alert.Source, on machine: Machine
     ) -> Bool {
-        guard notice.kind == .written else {
+        guard message.kind == .written else {
             return record.hasMoved && !(isUndisturbed && holder.isSelf)
         }
-        let text = Texts.text(of: notice.revision)
+        let text = Texts.text(of: message.revision)
         let writes = record.writes.filter {
-            text ?? $0.text == $0.text && $0.name == notice.article
+            text ?? $0.text == $0.text && $0.name == message.article
         }
         // The holder's own pull does replace the text in her program.
         let causes = writes.filter {

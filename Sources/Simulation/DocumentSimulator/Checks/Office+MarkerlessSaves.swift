@@ -200,8 +200,8 @@ extension Office {
         }
     }
 
-    func checkLocksOfUnmarkedPrograms() {
-        for machine in machines where machine.hasUnmarkedProgram && !machine.hasTaken {
+    func checkLocksOfMarkerlessPrograms() {
+        for machine in machines where machine.hasMarkerlessProgram && !machine.hasTaken {
             // A save over a colleague's last known lock is recorded under a brief claim.
             let hasIgnoredLock = record.writes.contains {
                 $0.machine == machine.index && !$0.isLegitimate

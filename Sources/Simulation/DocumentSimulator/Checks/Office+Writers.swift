@@ -10,7 +10,7 @@ extension Office {
     func checkWriters() {
         var faults: [(invariant: DocumentInvariant, text: String, limit: Int)] = []
         let writers = machinesInTouch.filter {
-            $0.program?.isDirty == true && !$0.hasUnmarkedProgram
+            $0.program?.isDirty == true && !$0.hasMarkerlessProgram
         }
         for machine in writers {
             guard let program = machine.program, let lock = machine.lock(of: Directory.article)
@@ -31,7 +31,7 @@ extension Office {
                 || machine.lock(of: Directory.article)?.isEditorsOwn == true
         }
         if ahead.count > 1 { faults.append((.oneWriter, "\(ahead.map(\.index)) all go ahead", 8)) }
-        checkLocksOfUnmarkedPrograms()
+        checkLocksOfMarkerlessPrograms()
         let earlier = exchange(&record.faults, with: [:])
         for (invariant, text, limit) in faults {
             record.faults[text] = earlier[text] ?? now

@@ -29,7 +29,7 @@ struct Record {
     }
 
     var writes: [Write] = []
-    var notices: [ChangeMessage] = []
+    var messages: [ChangeMessage] = []
     var reports: [AncestryReport] = []
     var replacements: [ReplacedText] = []
     /// The saves of a free article that a watcher had to keep, and those of them that it had to

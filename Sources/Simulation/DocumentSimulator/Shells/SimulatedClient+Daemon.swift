@@ -11,9 +11,9 @@ extension SimulatedClient {
         guard let article = try? ArticleID(name) else { return }
         switch effect {
         case .send(let request): return answer(request, about: article, then: reply)
-        case .broadcast(let notice):
-            office.record.notices.append(notice)
-            let payload = Array("\(office.record.notices.count - 1)".utf8)
+        case .broadcast(let message):
+            office.record.messages.append(message)
+            let payload = Array("\(office.record.messages.count - 1)".utf8)
             if let type = Self.text(ChangeMessage.actionType) { machine.send(.emit(type, payload)) }
         case .moveClaim(_, let new):
             if let new = try? ArticleID(new) {

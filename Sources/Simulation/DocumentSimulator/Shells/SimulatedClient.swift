@@ -63,9 +63,9 @@ final class SimulatedClient {
         return lastView
     }
 
-    func status() -> FileStatus? {
+    func status() -> FileScan? {
         guard machine.hasFolder else { return nil }
-        var status = FileStatus(machine.directory.files[name]?.metadata)
+        var status = FileScan(machine.directory.files[name]?.metadata)
         if office.isOpenInWord, name == Directory.article {
             status.outside = .init(article: name, program: "Microsoft Office", user: nil)
         }

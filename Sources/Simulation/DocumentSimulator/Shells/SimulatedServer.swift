@@ -71,7 +71,7 @@ final class SimulatedServer {
         if !client.isBusy, document.shouldReload, program?.server === self { program?.loadWindow() }
     }
 
-    private func status() -> FileStatus? {
+    private func status() -> FileScan? {
         var status = client.status()
         status?.hasWindowMarker =
             program.map { SimulatedProgram.isTaken($0.markerName, on: machine) } == true

@@ -12,7 +12,7 @@ final class SimulatedWatcher {
     private var deletedFiles: Set<String> = []
     /// The held articles that had no file.
     private var unresolved: Set<String> = []
-    var reports: [(notice: ChangeMessage, by: Holder)] = []
+    var reports: [(message: ChangeMessage, by: Holder)] = []
     private var lastReport: AncestryReport?
     private var hadFolder = true
     /// Whether this is the first scan of the folder, which searches processes for open markers.
@@ -78,8 +78,8 @@ final class SimulatedWatcher {
         if machine.hasFolder { findFiles() }
         var pause = machine.storage.isCopy ? DocumentLimits.idlePause : DocumentLimits.pollPause
         for (name, file) in files.sorted(by: { $0.key < $1.key }) {
-            for report in reports where report.notice.article == name {
-                file.observe(.reported(report.notice, by: report.by))
+            for report in reports where report.message.article == name {
+                file.observe(.reported(report.message, by: report.by))
             }
             file.observe(.scan(scan(at: file)))
             pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
@@ -124,7 +124,7 @@ final class SimulatedWatcher {
         for name in [Directory.article, Directory.moved] {
             let wasMissing = unresolved.remove(name) != nil
             let isNamed = reports.contains {
-                $0.notice.article == name && $0.notice.replaced != nil
+                $0.message.article == name && $0.message.replaced != nil
             }
             if !conflictFiles(of: name).isEmpty || isNamed
                 || machine.storage == .git && activity[name] != nil
@@ -179,7 +179,7 @@ final class SimulatedWatcher {
         scan.file?.tellsLocalChanges = !machine.storage.isCopy
         scan.file?.conflictFiles = conflictFiles(of: file.name)
         scan.file?.mergedRevisions = machine.conflict.endedTexts
-        scan.file?.mayHaveUnseenSave = machine.acts.contains(.sed) || machine.hasUnmarkedProgram
+        scan.file?.mayHaveUnseenSave = machine.acts.contains(.sed) || machine.hasMarkerlessProgram
         scan.file?.ownRevisions = Set(
             machine.office.record.saves(on: machine).filter(machine.versions.contains).map(
                 Texts.revision))

@@ -85,7 +85,7 @@ final class Machine {
     }
 
     var storage: Scenario.Storage { office.scenario.storage }
-    var hasUnmarkedProgram: Bool { office.scenario.programs[index] == .unmarked }
+    var hasMarkerlessProgram: Bool { office.scenario.programs[index] == .unmarked }
     var lastDownload: Duration? { downloads.last }
     var isAwake: Bool { isOn && !isAsleep }
     var isReachable: Bool { isAwake && !isAtHome && isDaemonRunning }
@@ -133,7 +133,7 @@ final class Machine {
             let delay = Duration.milliseconds(Int.random(in: 1...1_000, using: &office.random))
             later(delay) { [unowned self] in recordRead() }
         }
-        guard office.scenario.selfReloading.contains(index), hasUnmarkedProgram else { return }
+        guard office.scenario.selfReloading.contains(index), hasMarkerlessProgram else { return }
         later(.milliseconds(10)) { [unowned self] in
             if let program, !program.isDirty, directory.busy == 0 { program.reload() }
         }
@@ -224,7 +224,7 @@ final class Machine {
             } else if let watcher,
                 conflict.recordNotice(stamp: action.id.lamport.value, from: sender.member)
             {
-                watcher.reports.append((office.record.notices[index], sender))
+                watcher.reports.append((office.record.messages[index], sender))
             }
         default: break
         }

@@ -24,7 +24,7 @@ enum Observation {
     case wakes(Host)
     /// The network of a machine that has woken or booted is up.
     case getsNetwork(Host)
-    /// The disk was restored from an old copy or cloned.
+    /// The disk was restored from an old copy or duplicated.
     case tainted(Host)
     /// An editor on a healthy office network tries to save an article that she claimed today.
     /// `refusal` is nil if the save is permitted.

@@ -42,7 +42,7 @@ final class Exclusivity: Checker {
 
     private func sharedWait(_ state: NewsroomState, before: [ArticleID: Wait]) -> String? {
         let shared = state.locking.waitQueue.waits.filter { article, wait in
-            guard let last = before[article], last.waitRequest.lamport == wait.waitRequest.lamport
+            guard let last = before[article], last.entry.lamport == wait.entry.lamport
             else {
                 return wait.isLasting && isExclusive(wait.session)
             }

@@ -4,7 +4,7 @@ internal import Replication
 /// I5: no honest node signs two entries with the same instance and version, reuses a stamp, breaks
 /// a promise, or acts on a promise that is not yet on its disk.
 ///
-/// A machine whose disk was restored or cloned has lost its promises, so only the first rule
+/// A machine whose disk was restored or duplicated has lost its promises, so only the first rule
 /// applies to it.
 final class Honesty: Checker {
     private struct Write: Hashable {

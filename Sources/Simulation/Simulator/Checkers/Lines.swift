@@ -48,8 +48,8 @@ final class Lines: Checker {
     private func start(_ host: Host, _ boot: Boot) {
         forget(host)
         for wait in boot.waits {
-            waits[host.index, default: [:]][wait.waitRequest.article] = Wait(
-                stamp: wait.waitRequest.lamport)
+            waits[host.index, default: [:]][wait.entry.article] = Wait(
+                stamp: wait.entry.lamport)
         }
     }
 
@@ -82,7 +82,7 @@ final class Lines: Checker {
     private func trackWaitsAndOffers(_ host: Host, _ process: Process) {
         if !process.state.locking.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
             waits[host.index] = process.state.locking.waitQueue.waits.mapValues {
-                Wait(stamp: $0.waitRequest.lamport)
+                Wait(stamp: $0.entry.lamport)
             }
         }
         let known = offered[host.index] ?? [:]
@@ -172,11 +172,11 @@ final class Lines: Checker {
             other.isHonest, !other.isTainted, other.isRunning, let theirs = other.process?.state,
             !state.membership.isOutsider, !simulation.isRemoved(other)
         else { return false }
-        guard let stamp = offer.waitRequest else { return true }
+        guard let stamp = offer.waitID else { return true }
         // The recipient withdrew its request, but a crash before the write restored it.
         let written = state.log.replica.entry(offer.member, .wish(article))?.payload.body
         if written == .withdrawnWish { return false }
-        return theirs.locking.waitQueue.waits[article]?.waitRequest.lamport == stamp
+        return theirs.locking.waitQueue.waits[article]?.entry.lamport == stamp
     }
 
     /// Slightly less than a successor's turn, to allow for one tick and for clock drift.
@@ -202,7 +202,7 @@ final class Lines: Checker {
         at other: Host, _ wait: Newsroom.Wait, of host: Host, _ simulation: Simulation
     ) {
         guard let state = other.process?.state, let own = host.process?.state else { return }
-        let article = wait.waitRequest.article
+        let article = wait.entry.article
         let line = state.locking.line(of: article).map(\.member)
         if !line.contains(host.member) {
             simulation.fail(

@@ -78,7 +78,7 @@ final class Sessions: Checker {
                 sessions: Set(owners.sessions), isLasting: owners.isLasting, since: claim.since)
         }
         for wait in boot.waits where wait.session != nil {
-            run.waits[wait.waitRequest.article] = wait
+            run.waits[wait.entry.article] = wait
         }
         runs[host.index] = run
     }
@@ -255,7 +255,7 @@ final class Sessions: Checker {
     /// Returns whether an agent's exclusive claim went to a person whose ask was due.
     private func isGranted(_ released: Claim, _ owned: Owned, _ run: Run, at now: Moment) -> Bool {
         guard !owned.isLasting, owned.sessions.isDisjoint(with: run.sharing),
-            let offer = released.offer, let waitRequest = offer.waitRequest,
+            let offer = released.offer, let waitRequest = offer.waitID,
             let asked = owned.asks[StampID(lamport: waitRequest, member: offer.member)]
         else { return false }
         return now - asked >= NewsroomLimits.yieldDeadline

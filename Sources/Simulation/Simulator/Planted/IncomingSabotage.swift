@@ -20,7 +20,7 @@ extension Simulation {
         case .orphanJudgedFromOwnHearingOnly: Simulation.droppingRelayedBeacons
         case .beaconReplayAccepted: Simulation.acceptingReplayedBeacons
         case .unprovenInstanceHeard: Simulation.acceptingUnprovenBeacons
-        case .twinReportIgnored: Simulation.ignoringCloneReports
+        case .twinReportIgnored: Simulation.ignoringDuplicateReports
         default: nil
         }
     }
@@ -124,9 +124,9 @@ extension Simulation {
         }
     }
 
-    private static let ignoringCloneReports: MessageChange = { message, _, _ in
+    private static let ignoringDuplicateReports: MessageChange = { message, _, _ in
         guard case .beacons(let beacons) = message else { return message }
-        return .beacons(beacons.map { $0.with(keepsTwin: false) })
+        return .beacons(beacons.map { $0.with(keepsDuplicate: false) })
     }
 
     private static let acceptingReplayedBeacons: MessageChange = { message, _, state in
@@ -207,12 +207,13 @@ extension NewsroomEntry {
 extension Beacon {
     fileprivate func with(
         instance: Instance? = nil, counter: UInt64? = nil, lamport: LamportStamp? = nil,
-        keepsTwin: Bool = true
+        keepsDuplicate: Bool = true
     ) -> Beacon {
         Beacon(
             member: member, instance: instance ?? self.instance, counter: counter ?? self.counter,
             lamport: lamport ?? self.lamport, version: version, digestHint: digestHint, port: port,
-            isGoodbye: isGoodbye, echoes: echoes, twin: keepsTwin ? twin : nil, wall: wall,
+            isGoodbye: isGoodbye, echoes: echoes, duplicate: keepsDuplicate ? duplicate : nil,
+            wall: wall,
             activity: activity, paths: paths, statement: statement)
     }
 }

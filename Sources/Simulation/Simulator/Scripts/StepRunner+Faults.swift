@@ -93,7 +93,7 @@ extension StepRunner {
             simulation.taint(host)
             host.disk = copy
             simulation.start(host)
-        case .clone: clone(host)
+        case .clone: duplicate(host)
         case .corrupt: simulation.corrupt(host, using: &random)
         case .forge: simulation.forge(from: host, using: &random)
         case .garbage: simulation.sendGarbage(from: host, to: hosts.last ?? host, using: &random)
@@ -101,20 +101,20 @@ extension StepRunner {
     }
 
     /// Copies a disk, including its key, to a new machine.
-    private func clone(_ host: Host) {
+    private func duplicate(_ host: Host) {
         guard host.runs > 0, simulation.hosts.count < SimulatorLimits.hosts else { return }
-        let twin = simulation.addHost(
+        let duplicate = simulation.addHost(
             identity: host.identity, newsroom: host.newsroom, disk: host.disk,
             signatures: simulation.options.signatures)
         simulation.taint(host)
-        simulation.taint(twin)
-        simulation.start(twin)
+        simulation.taint(duplicate)
+        simulation.start(duplicate)
     }
 }
 
 extension Simulation {
     /// Marks a key's hosts as unable to guarantee their promises, because a disk was restored or
-    /// cloned.
+    /// duplicated.
     func taint(_ host: Host) {
         for other in hosts where other.member == host.member { other.isTainted = true }
         observe(.tainted(host))

@@ -7,7 +7,7 @@ extension StepRunner {
         let options = simulation.options
         // Without multicast, nodes can only find peers whose addresses they know.
         repair(hasMulticast: hasMulticast || !options.knowsAddresses)
-        separateClones()
+        separateDuplicates()
         // A take-over that waits for a yield still changes a lock.
         if options.hasWriters { simulation.run(.seconds(6)) }
         // A lease that ends still changes a lock.
@@ -17,7 +17,8 @@ extension StepRunner {
         simulation.run(.seconds(options.hasSessions ? 8 : 5))
         simulation.recoverVoters()
         simulation.run(.seconds(5))
-        // State lost through a restored or cloned disk cannot be expected to converge this soon.
+        // State lost through a restored or duplicated disk cannot be expected to converge this
+        // soon.
         if !simulation.isExempt(from: .liveness) { simulation.observe(.converged) }
         simulation.run(.seconds(25))
         simulation.observe(.finished)
@@ -38,7 +39,7 @@ extension StepRunner {
     }
 
     /// Closes all programs, repairs what can be repaired, and starts every member's machine,
-    /// including clones.
+    /// including duplicates.
     private func repair(hasMulticast: Bool) {
         let open = connections.keys.sorted { ($0.host, $0.number) < ($1.host, $1.number) }
         open.forEach(close)
@@ -69,11 +70,11 @@ extension StepRunner {
 
     /// Lets machines that share a key detect each other. Then stops all but the first of each key,
     /// as an admin would after the warning.
-    private func separateClones() {
-        let clones = simulation.hosts.filter { host in
+    private func separateDuplicates() {
+        let duplicates = simulation.hosts.filter { host in
             simulation.hosts.contains { $0.index < host.index && $0.member == host.member }
         }
-        guard !clones.isEmpty else { return }
+        guard !duplicates.isEmpty else { return }
         // With three copies, the second takes over the identity 20 s after the first has gone.
         let meetingTime = Delay.seconds(25)
         simulation.run(meetingTime)
@@ -86,7 +87,7 @@ extension StepRunner {
         }
         simulation.observe(.clonesMet)
         simulation.run(.seconds(15))
-        clones.forEach(simulation.crash)
+        duplicates.forEach(simulation.crash)
         simulation.rates.isMulticastOn = hasMulticast
         // The remaining machine resumes 20 s later.
         simulation.run(.seconds(20))

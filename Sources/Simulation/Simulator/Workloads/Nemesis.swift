@@ -38,7 +38,7 @@ final class Nemesis {
         // name, four seeds in five have none.
         guard kinds != .all || Int.random(in: 0..<5, using: &random) == 0 else { return }
         if kinds.contains(.identity) {
-            faults += [Nemesis.restoreDisk, Nemesis.restoreDisk, Nemesis.clone]
+            faults += [Nemesis.restoreDisk, Nemesis.restoreDisk, Nemesis.duplicate]
         }
         if kinds.contains(.byzantine) { faults += [Nemesis.corrupt] }
     }
@@ -238,7 +238,7 @@ final class Nemesis {
         perform(runner.backups[host.index] == nil ? .backup : .rollback, host)
     }
 
-    private func clone() {
+    private func duplicate() {
         let host = someHost
         if simulation.isOwn(host) { perform(.clone, host) }
     }

@@ -56,7 +56,7 @@ extension WaitLineWorkload: Checker {
         case .starts(let host, let boot):
             for wait in boot.waits where Bool.random(using: &random) {
                 runner.later(.random(in: 1...300, using: &random), self) {
-                    $0.runner.act(.wait, host, wait.waitRequest.article, .flag(.lasting))
+                    $0.runner.act(.wait, host, wait.entry.article, .flag(.lasting))
                 }
             }
         default: return

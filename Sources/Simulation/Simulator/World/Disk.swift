@@ -86,7 +86,7 @@ package struct Disk: Equatable {
         case .claimOwners(let article, let owners):
             let isKept = ownClaims[article] != nil && !owners.sessions.isEmpty
             stored.claimOwners[article] = isKept ? owners : nil
-        case .ownWish(let wait): waits[wait.waitRequest.article] = wait
+        case .ownWish(let wait): waits[wait.entry.article] = wait
         case .forgetOwnWish(let article): waits[article] = nil
         case .ownAnswer(let answer): ownAnswers[answer.article, default: [:]][answer.asker] = answer
         case .forgetOwnAnswer(let article, let asker): ownAnswers[article]?[asker] = nil

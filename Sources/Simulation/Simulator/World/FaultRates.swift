@@ -100,7 +100,7 @@ public struct FaultKinds: OptionSet, Hashable, Sendable {
     public static let process = FaultKinds(rawValue: 2)
     /// Crashes at a write, slow and full disks.
     public static let disk = FaultKinds(rawValue: 4)
-    /// Disks restored from old copies, disks cloned with their key, and another newsroom on the
+    /// Disks restored from old copies, disks duplicated with their key, and another newsroom on the
     /// same network.
     public static let identity = FaultKinds(rawValue: 8)
     /// Members that violate the protocol, and members that run a later version.

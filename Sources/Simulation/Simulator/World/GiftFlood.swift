@@ -25,7 +25,7 @@ extension Simulation {
                 let claim = Claim(
                     article: article, id: StampID(lamport: stamp, member: host.member),
                     term: Term(clamping: 1), status: .released,
-                    offer: Offer(to: recipient, waitRequest: nil))
+                    offer: Offer(to: recipient, waitID: nil))
                 return host.signer.sign(
                     .claim(claim), key: .claim(article), instance: state.node.instance,
                     version: Version(version + UInt64(place)), lamport: stamp)
@@ -49,7 +49,7 @@ extension Simulation {
             for (giver, contender) in contest.contenders {
                 // The first recipient may have passed the article on to this node.
                 guard let offer = contender.claim.offer, offer.member == state.member,
-                    offer.waitRequest == nil
+                    offer.waitID == nil
                 else { continue }
                 counts[giver, default: 0] += 1
             }

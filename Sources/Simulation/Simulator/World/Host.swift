@@ -17,7 +17,7 @@ final class Host {
     var hasNetwork = true
     /// How often its network has arrived late.
     var connections = 0
-    /// Whether a dock gives it a second card.
+    /// Whether a dock gives it a second interface.
     var isDocked = false
     var disk: Disk
     var clock: HostClock

@@ -26,7 +26,7 @@ extension Simulation {
                     instance: beacon.instance, counter: beacon.counter,
                     lamport: Simulation.ahead(of: clock, &random), version: beacon.version,
                     digestHint: beacon.digestHint, port: beacon.port, isGoodbye: beacon.isGoodbye,
-                    echoes: beacon.echoes, twin: beacon.twin, wall: beacon.wall,
+                    echoes: beacon.echoes, duplicate: beacon.duplicate, wall: beacon.wall,
                     activity: activity, paths: beacon.paths)
             })
     }

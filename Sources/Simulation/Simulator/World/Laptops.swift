@@ -1,6 +1,6 @@
 internal import Newsroom
 
-// A laptop's network comes late after a wake or a boot, and a dock adds a card.
+// A laptop's network comes late after a wake or a boot, and a dock adds an interface.
 extension Simulation {
     /// Delays the network of a machine that is about to wake or boot.
     func delayNetwork(of host: Host, by delay: Delay, withNewAddress: Bool = false) {
@@ -20,23 +20,23 @@ extension Simulation {
         guard !host.hasNetwork else { return }
         host.hasNetwork = true
         observe(.getsNetwork(host))
-        reportCards(of: host)
+        reportInterfaces(of: host)
         connectivityChanged()
     }
 
     /// Docks a machine, or undocks it. Its Wi-Fi stays up.
     func toggleDock(of host: Host) {
         host.isDocked.toggle()
-        reportCards(of: host)
+        reportInterfaces(of: host)
     }
 
-    func reportCards(of host: Host) {
+    func reportInterfaces(of host: Host) {
         guard host.isRunning else { return }
-        let cards = (host.isDocked ? ["wifi", "dock"] : ["wifi"]).map {
-            NetworkCard(
+        let interfaces = (host.isDocked ? ["wifi", "dock"] : ["wifi"]).map {
+            InterfaceReport(
                 fingerprint: "\($0) \(host.connections)", isUsable: true, network: network(of: host)
             )
         }
-        dispatch(.cardsChanged(host.hasNetwork ? cards : []), to: host)
+        dispatch(.cardsChanged(host.hasNetwork ? interfaces : []), to: host)
     }
 }

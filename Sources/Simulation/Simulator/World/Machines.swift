@@ -42,7 +42,7 @@ extension Simulation {
         trace.record(now, host.index, "starts run \(host.runs)")
         observe(.starts(host, boot))
         dispatch(.started(boot), to: host)
-        reportCards(of: host)
+        reportInterfaces(of: host)
         for other in hosts { breakDeadConnections(of: other) }
         for notice in boot.notices { show(notice.claim, to: host, process) }
         for heard in boot.answers { show(heard.id, to: host, process) }
@@ -116,7 +116,7 @@ extension Simulation {
         observe(.wakes(host))
         if host.isSleepAnnounced { dispatch(.woke, to: host) }
         host.isSleepAnnounced = false
-        if host.connections > 0 { reportCards(of: host) }
+        if host.connections > 0 { reportInterfaces(of: host) }
         if let process = host.process {
             setTimer(of: host, process, to: .milliseconds(NewsroomLimits.tick.milliseconds))
             for (packet, endpoint) in process.takeUnread() {

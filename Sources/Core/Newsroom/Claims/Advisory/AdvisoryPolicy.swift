@@ -43,7 +43,7 @@ public enum AdvisoryPolicy {
         if decider.isEnded, passers.isEmpty, !isNamed {
             return .claimAgain(naming: [mine.id, winner.id])
         }
-        guard !node.isCloned else { return lost }
+        guard !node.isDuplicated else { return lost }
 
         // Vacant. Grace released the article in the evening, when Ada had left. Ada claims it in
         // the morning, before Grace arrives. Nobody else wants it, so she keeps it.
@@ -85,7 +85,8 @@ public enum AdvisoryPolicy {
         // Ada has won a tie with the stamp 41, but Grace's token is 43. A store that has seen 43
         // would refuse Ada's saves.
         if rivals.contains(where: { threatens($0, mine) }) {
-            return node.isCloned ? .keep : .claimAgain(naming: [mine.id], mark: .tieWinnerRenews)
+            return node.isDuplicated
+                ? .keep : .claimAgain(naming: [mine.id], mark: .tieWinnerRenews)
         }
         // While Ada was cut off, Grace may have held the article with a higher token, and has
         // deleted her release since.

@@ -4,7 +4,7 @@ internal import Replication
 extension ClaimLayer {
     /// Removes the mark from this member's claims once no rival can be on its way.
     mutating func clearCutOffMarks(_ out: inout Outbox) {
-        guard !markedArticles.isEmpty, peers.hasStayedInTouch, !peers.isCloned(member) else {
+        guard !markedArticles.isEmpty, peers.hasStayedInTouch, !peers.isDuplicated(member) else {
             return
         }
         for article in markedArticles.sorted().prefix(NewsroomLimits.releasesAtOnce) {

@@ -29,7 +29,7 @@ extension ClaimLayer {
     /// that never saw it reuses the term.
     package mutating func flushQueuedAcks(_ out: inout Outbox) {
         let articles = advisoryAcks.takeQueuedAcks()
-        guard !membership.isOutsider, !peers.cloneWatch.isSilent, roster.includes(member) else {
+        guard !membership.isOutsider, !peers.duplicateWatch.isSilent, roster.includes(member) else {
             return
         }
         var acks: [PlainAck] = []

@@ -18,7 +18,7 @@ extension ClaimLayer {
     /// possible. It is ignored while two machines use the key, because either could have written
     /// it.
     package mutating func recall(_ entry: NewsroomEntry, _ out: inout Outbox) {
-        guard entry.instance < node.instance, membership.isActive, !peers.isCloned(member),
+        guard entry.instance < node.instance, membership.isActive, !peers.isDuplicated(member),
             case .claim(let stored) = entry.payload.body, log.ignoreReminders(of: stored.id)
         else { return }
         let mine = lockTable.claim(of: stored.article, by: member)

@@ -114,7 +114,7 @@ extension ClaimLayer {
 
     /// Returns the reason why this node cannot verify a lock; nil if it can.
     public func unverifiedReason(about lock: Claim) -> UnverifiedReason? {
-        if peers.isCloned(lock.member) { return .cloned(lock.member) }
+        if peers.isDuplicated(lock.member) { return .cloned(lock.member) }
         if let reason = peers.connectivity.cutOffReason { return .cutOff(reason) }
         guard lock.member == member else {
             return peers.isUnaccountedFor(lock.member) ? .lastKnown : nil
@@ -127,7 +127,7 @@ extension ClaimLayer {
 
     /// Whether this node can verify its own locks, apart from `unconfirmedArticles`.
     package var isTrusted: Bool {
-        peers.isConnectedOrAlone && !log.isMute && !peers.isFarAhead && !peers.isCloned(member)
+        peers.isConnectedOrAlone && !log.isMute && !peers.isFarAhead && !peers.isDuplicated(member)
     }
 
     /// Returns each member's newest claim of an article and the claims promised here, sorted.

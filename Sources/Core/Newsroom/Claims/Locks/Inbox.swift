@@ -60,7 +60,7 @@ extension ClaimLayer {
             .filter { $0.author != member && !inbox.seenFacts.contains($0.id) }
         var derived = changes.map { Announcement.membership(member, $0) }
         derived += unseenRecoveries.map { Announcement.membership($0.admin, $0.fact) }
-        derived += peers.cloneWatch.unseen.map(Announcement.cloned)
+        derived += peers.duplicateWatch.unseen.map(Announcement.cloned)
         // order-free: callers sort them, or look one up
         return Array(inbox.notices.values) + derived.compactMap(UnseenNotice.init)
     }
@@ -112,7 +112,7 @@ extension ClaimLayer {
             switch notice.announcement {
             case .lost: events.append(.lossSeen(notice.id))
             case .revisionForked(let fork): revisions.reduce(.forkSeen(fork))
-            case .cloned: peers.markCloneSeen(notice.id, &out)
+            case .cloned: peers.markDuplicateSeen(notice.id, &out)
             default: continue
             }
         }

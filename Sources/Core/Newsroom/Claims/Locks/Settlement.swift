@@ -21,7 +21,7 @@ package struct HolderKnowledge: Hashable, Sendable {
     /// A member who has not acknowledged the claim has deleted releases with higher stamps.
     var mayHaveMissedRival = false
     /// Two machines run with this key. If both claimed again, they would chase each other.
-    var isCloned = false
+    var isDuplicated = false
     /// A held rival has just become known. See ``Rivalries``.
     var isContested = false
     /// The claims that were released before this tenure began.
@@ -31,7 +31,7 @@ package struct HolderKnowledge: Hashable, Sendable {
 extension ClaimLayer {
     /// Applies the lock rules to each changed article: withdraws, claims again or acknowledges.
     package mutating func settle(_ articles: some Sequence<ArticleID>, _ out: inout Outbox) {
-        let acknowledges = !membership.isOutsider && !peers.cloneWatch.isSilent
+        let acknowledges = !membership.isOutsider && !peers.duplicateWatch.isSilent
         for article in Set(articles).sorted() {
             settleClaim(of: article, &out)
             if acknowledges { rules.acknowledge(&self, article, &out) }
@@ -71,7 +71,8 @@ extension ClaimLayer {
                 && peers.detector.hasListened(at: moment),
             claimedBeforeMeetingDecider: claimed.map { time in met.map { $0 > time } ?? true }
                 ?? false,
-            mayHaveMissedRival: mayHaveMissedRival(of: mine), isCloned: peers.isCloned(member),
+            mayHaveMissedRival: mayHaveMissedRival(of: mine),
+            isDuplicated: peers.isDuplicated(member),
             isContested: rivalries.contested.contains(mine.article),
             earlierReleases: Set(earlier.map(\.claim.id)))
     }

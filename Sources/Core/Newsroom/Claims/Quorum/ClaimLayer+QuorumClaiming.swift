@@ -69,7 +69,7 @@ extension ClaimLayer {
     /// Retries this member's pending claims: makes a new claim if that helps, or else requests the
     /// acks again.
     mutating func retryPendingClaims(_ out: inout Outbox) {
-        for article in rounds.attempted where !peers.isCloned(member) {
+        for article in rounds.attempted where !peers.isDuplicated(member) {
             guard var attempt = rounds.attempt(for: article), moment >= attempt.next,
                 let mine = ownPending(article)
             else { continue }

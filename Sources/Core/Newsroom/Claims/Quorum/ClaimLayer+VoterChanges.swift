@@ -43,7 +43,7 @@ extension ClaimLayer {
     package mutating func applyNewVoters(_ out: inout Outbox) {
         reindex(&out)
         for article in rounds.attempted {
-            guard let mine = ownPending(article), !peers.isCloned(member) else { continue }
+            guard let mine = ownPending(article), !peers.isDuplicated(member) else { continue }
             node.mark(.claimRenewedForNewVoters)
             claimAgain(mine, naming: mine.supersedes, &out)
         }

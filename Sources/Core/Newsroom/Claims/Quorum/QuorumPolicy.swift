@@ -40,7 +40,7 @@ public enum QuorumPolicy {
         switch rank(own, among: contenders) {
         case .keep where node.mayHaveMissedRival:
             return .claimAgain(naming: [mine.id], mark: .forgottenRivalOutranked)
-        case .claimAgain where node.isCloned: return .keep
+        case .claimAgain where node.isDuplicated: return .keep
         case let settlement: return settlement
         }
     }

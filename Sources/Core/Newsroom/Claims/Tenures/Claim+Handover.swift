@@ -14,7 +14,7 @@ extension Claim {
         guard member != successor else { return nil }
         let isOffered = offer?.member == successor
         // An ordinary release to the first in line is reported only if it has a change report.
-        let wasMoved = isHeld || isOffered && (loss != nil || offer?.waitRequest == nil)
+        let wasMoved = isHeld || isOffered && (loss != nil || offer?.waitID == nil)
         return wasMoved || isUnsaved || isOffered && handover.changes != nil ? handover : nil
     }
 }

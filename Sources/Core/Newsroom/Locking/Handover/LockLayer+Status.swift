@@ -30,7 +30,7 @@ extension LockLayer {
     }
 
     package mutating func publishStatus(_ out: inout Outbox) {
-        guard !membership.isOutsider, !peers.cloneWatch.isSilent,
+        guard !membership.isOutsider, !peers.duplicateWatch.isSilent,
             ownStatus != log.replica.status(of: member)
         else {
             return

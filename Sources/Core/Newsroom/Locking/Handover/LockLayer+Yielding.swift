@@ -151,7 +151,7 @@ extension LockLayer {
     /// Begins and ends yields, and completes the transfers that waited for them.
     package mutating func processHandovers(_ out: inout Outbox) {
         guard !node.isStopping else { return }
-        if !handovers.requesters.isEmpty, membership.isActive, !peers.cloneWatch.isSilent {
+        if !handovers.requesters.isEmpty, membership.isActive, !peers.duplicateWatch.isSilent {
             for (lock, requester) in requestedLocks {
                 beginYield(of: lock, to: requester, then: nil, &out)
             }

@@ -40,7 +40,7 @@ extension LocalWaiter {
 
 /// This member's place in one line, with the programs that wait for it.
 struct OwnPlace {
-    var waitRequest: WaitEntry
+    var entry: WaitEntry
     var askDeadline: WallTime?
     private(set) var waiters: [LocalWaiter]
 
@@ -48,7 +48,7 @@ struct OwnPlace {
     var wait: Wait? {
         waiters.first.map {
             Wait(
-                waitRequest: waitRequest, session: $0.session, isLasting: $0.isLasting,
+                entry: entry, session: $0.session, isLasting: $0.isLasting,
                 deadline: $0.deadline,
                 askDeadline: askDeadline)
         }
@@ -75,7 +75,7 @@ struct OwnPlace {
     }
 
     mutating func closeAsk() {
-        waitRequest.ask = nil
+        entry.ask = nil
         askDeadline = nil
     }
 }

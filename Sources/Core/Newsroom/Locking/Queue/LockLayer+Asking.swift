@@ -24,7 +24,7 @@ extension LockLayer {
         let agent = sessionTable.attributed(question.requester).agent
         let kept = keptPlace(for: article, by: question.requester)
         // The holder would take an ask in a person's wait request for the person's own.
-        if let kept, kept.waitRequest.agent == nil, agent != nil {
+        if let kept, kept.entry.agent == nil, agent != nil {
             return out.answer(.awaitedHere)
         }
         let stamp = node.clock.tick()
@@ -33,10 +33,10 @@ extension LockLayer {
         var own =
             kept
             ?? OwnPlace(
-                waitRequest: WaitEntry(
+                entry: WaitEntry(
                     article: article, lamport: stamp, member: member,
                     metadata: ClaimMetadata(agent: agent)), waiters: [])
-        own.waitRequest.ask = ask
+        own.entry.ask = ask
         own.askDeadline = deadline
         var asker =
             own[question.session]
@@ -53,7 +53,7 @@ extension LockLayer {
     /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
     /// leaves it after a refusal, but stays if the holder names a later time.
     mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
-        guard var own = waitQueue.ownPlace(for: article), let ask = own.waitRequest.ask,
+        guard var own = waitQueue.ownPlace(for: article), let ask = own.entry.ask,
             let holder = claims.lockTable.lock(of: article)?.member,
             let answerBody = log.replica.entry(holder, .answer(article, member))?.payload.body,
             case .answer(let answer) = answerBody, answer.ask == ask.lamport
@@ -235,7 +235,7 @@ extension LockLayer {
     }
 
     private mutating func surrender(_ lock: Claim, to waitRequest: WaitEntry, _ out: inout Outbox) {
-        let offer = Offer(to: waitRequest.member, waitRequest: waitRequest.lamport)
+        let offer = Offer(to: waitRequest.member, waitID: waitRequest.lamport)
         mutableClaims.lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }
 }

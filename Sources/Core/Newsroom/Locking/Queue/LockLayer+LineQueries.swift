@@ -47,7 +47,7 @@ extension LockLayer {
         else {
             return false
         }
-        guard let stamp = offer.waitRequest,
+        guard let stamp = offer.waitID,
             let entry = log.replica.entry(offer.member, .wish(article))
         else {
             return true

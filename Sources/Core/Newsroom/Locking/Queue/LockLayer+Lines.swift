@@ -33,7 +33,7 @@ extension LockLayer {
         var own =
             keptPlace(for: article, by: details)
             ?? OwnPlace(
-                waitRequest: WaitEntry(
+                entry: WaitEntry(
                     article: article, lamport: node.clock.tick(), member: member,
                     metadata: details.metadata), waiters: [])
         var waiter = LocalWaiter(
@@ -42,7 +42,7 @@ extension LockLayer {
         if details.session == nil, let shared = own[nil] { waiter.extend(to: shared.deadline) }
         if details.continuesAsk == true { own.removeWaiters(where: \.isOnlyAsking) }
         own.set(waiter)
-        storePlace(own, stamp: own.waitRequest.lamport, &out)
+        storePlace(own, stamp: own.entry.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
     }
@@ -59,12 +59,12 @@ extension LockLayer {
         _ own: OwnPlace, stamp: LamportStamp? = nil, having heard: ReceivedAnswer? = nil,
         _ out: inout Outbox
     ) {
-        let article = own.waitRequest.article
+        let article = own.entry.article
         guard let wait = own.wait else { return leaveLine(article, having: heard, &out) }
         let before = waitQueue.store(wait, for: own.waiters)
         guard before != wait else { return }
-        if before?.waitRequest != wait.waitRequest {
-            let entry = write(.wish(wait.waitRequest), .wish(article), stamp: stamp, &out)
+        if before?.entry != wait.entry {
+            let entry = write(.wish(wait.entry), .wish(article), stamp: stamp, &out)
             log.publish([entry], &out)
         }
         if let heard { recordReceivedAnswer(heard, &out) }
@@ -130,9 +130,9 @@ extension LockLayer {
             let isHers = $0.agent == nil || $0.ask != nil || membership.isAgent(recipient)
             return isHers && !isFulfilled($0) ? $0 : nil
         }
-        let offer = Offer(to: recipient, waitRequest: waitRequest?.lamport)
+        let offer = Offer(to: recipient, waitID: waitRequest?.lamport)
         guard
-            offer.waitRequest != nil
+            offer.waitID != nil
                 || claims.lockTable.openGifts(from: member, to: recipient)
                     < NewsroomLimits.openGifts
         else {
@@ -149,7 +149,7 @@ extension LockLayer {
     /// which its turn has come.
     package mutating func processLines(after action: Action, _ out: inout Outbox) {
         let isActive = claims.log.peers.membership.isActive
-        if isActive && !claims.log.peers.cloneWatch.isSilent {
+        if isActive && !claims.log.peers.duplicateWatch.isSilent {
             for article in out.touchedInOrder {
                 forgetDeliveredAnswers(about: article, &out)
                 announceNewAsks(about: article, &out)
@@ -161,7 +161,7 @@ extension LockLayer {
             countGift(article)
             refuseGift(of: article)
         }
-        guard isActive, !claims.log.peers.isCloned(member) else { return }
+        guard isActive, !claims.log.peers.isDuplicated(member) else { return }
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
         let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)
         for article in waits(toReviewAfter: action, out).union(given).sorted() {
@@ -182,7 +182,7 @@ extension LockLayer {
     }
 
     private func isGiven(_ vacancy: Vacancy) -> Bool {
-        guard let offer = vacancy.offer, offer.waitRequest == nil else { return false }
+        guard let offer = vacancy.offer, offer.waitID == nil else { return false }
         if let giver = vacancy.claim?.member, log.isLastKnown(giver) { return false }
         // A node that has just started does not know yet which of its articles were gifts.
         return vacancy.claim?.member == member
@@ -225,7 +225,7 @@ extension LockLayer {
 
     private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
         var wait = waitQueue.ownPlace(for: article)
-        if wait.map({ isFulfilled($0.waitRequest) }) ?? false
+        if wait.map({ isFulfilled($0.entry) }) ?? false
             || claims.lockTable.lock(of: article)?.member == member
         {
             return forgetWait(for: article, &out)
@@ -234,7 +234,7 @@ extension LockLayer {
         if isGiven(vacancy), vacancy.claim?.member == member {
             withdrawGift(vacancy, of: article, &out)
         }
-        if wait?.waitRequest.agent != nil, !membership.isAgent(member),
+        if wait?.entry.agent != nil, !membership.isAgent(member),
             vacancy.offer?.isGift(to: member) == true,
             isGiven(vacancy), recipient(of: article) == member
         {
@@ -254,7 +254,7 @@ extension LockLayer {
         guard waitQueue.takeTurn(for: article, at: moment) else { return }
         var details = sessionTable.attributed(
             ClaimDetails(
-                metadata: wait?.waitRequest.metadata ?? ClaimMetadata(),
+                metadata: wait?.entry.metadata ?? ClaimMetadata(),
                 session: waiters.first?.session))
         details.session = waiters.first.flatMap(owner)
         details.untilPageCloses = waiters.first?.untilPageCloses
@@ -267,7 +267,7 @@ extension LockLayer {
             }
         }
         countGift(article)
-        if let wait = waitQueue.waits[article], isFulfilled(wait.waitRequest) {
+        if let wait = waitQueue.waits[article], isFulfilled(wait.entry) {
             forgetWait(for: article, &out)
         }
     }
@@ -309,7 +309,7 @@ extension LockLayer {
         let answers = waitQueue.undeliveredAnswers
         waitQueue.collect()
         let waitRequests = waitQueue.waits.keys.sorted().compactMap { article in
-            waitQueue.waits[article].map { write(.wish($0.waitRequest), .wish(article), &out) }
+            waitQueue.waits[article].map { write(.wish($0.entry), .wish(article), &out) }
         }
         return waitRequests + answers.map { write($0, &out) }
     }

@@ -9,7 +9,9 @@ extension LockLayer {
     /// Withdraws everything that has expired. Runs on waking, so that the first beacon after a
     /// suspend already announces the withdrawal.
     package mutating func expireWaits(_ out: inout Outbox) {
-        guard !waitQueue.waits.isEmpty, membership.isActive, !peers.isCloned(member) else { return }
+        guard !waitQueue.waits.isEmpty, membership.isActive, !peers.isDuplicated(member) else {
+            return
+        }
         for article in waitQueue.waits.keys.sorted() { expireWait(for: article, &out) }
     }
 
@@ -39,7 +41,7 @@ extension LockLayer {
         of article: ArticleID
     ) -> (remaining: OwnPlace, notice: ReceivedAnswer?)? {
         guard let own = waitQueue.ownPlace(for: article) else { return nil }
-        let ask = own.waitRequest.ask
+        let ask = own.entry.ask
         let askDeadline = ask.map {
             own.askDeadline ?? log.pastRuns.lastAlive.deadline(after: $0.lifetime)
         }
@@ -52,7 +54,7 @@ extension LockLayer {
         }
         guard isAskOver || remaining.waiters.count < own.waiters.count else { return nil }
         // A wait whose turn came in time has led to a claim, and the claim decides.
-        guard claims.ownPending(article) == nil, !isFulfilled(own.waitRequest),
+        guard claims.ownPending(article) == nil, !isFulfilled(own.entry),
             claims.lockTable.lock(of: article)?.member != member
         else { return nil }
         guard isAskOver || remaining.waiters.isEmpty else { return (remaining, nil) }

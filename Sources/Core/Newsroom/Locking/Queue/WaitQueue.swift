@@ -21,8 +21,8 @@ public struct WaitQueue: Hashable, Sendable {
 
     init(waits stored: [Wait] = [], ownAnswers: [Answer] = []) {
         for wait in stored {
-            waits[wait.waitRequest.article] = wait
-            waiters[wait.waitRequest.article] = [LocalWaiter(restoring: wait)]
+            waits[wait.entry.article] = wait
+            waiters[wait.entry.article] = [LocalWaiter(restoring: wait)]
         }
         for answer in ownAnswers { recordAnswer(answer) }
     }
@@ -71,16 +71,16 @@ public struct WaitQueue: Hashable, Sendable {
     func ownPlace(for article: ArticleID) -> OwnPlace? {
         waits[article].map {
             OwnPlace(
-                waitRequest: $0.waitRequest, askDeadline: $0.askDeadline,
+                entry: $0.entry, askDeadline: $0.askDeadline,
                 waiters: waiters[article] ?? [])
         }
     }
 
     /// Stores a wait with its waiters, and returns the wait that it replaces.
     mutating func store(_ wait: Wait, for waiters: [LocalWaiter]) -> Wait? {
-        self.waiters[wait.waitRequest.article] = waiters
-        let before = waits.updateValue(wait, forKey: wait.waitRequest.article)
-        if before != wait { obsoleteEntries[.wish(wait.waitRequest.article)] = nil }
+        self.waiters[wait.entry.article] = waiters
+        let before = waits.updateValue(wait, forKey: wait.entry.article)
+        if before != wait { obsoleteEntries[.wish(wait.entry.article)] = nil }
         return before
     }
 

@@ -96,7 +96,7 @@ extension LockLayer {
             claims.ownPending(mine.article) == nil
             && claims.lockTable.lock(of: mine.article)?.id == mine.id
         let next = isLock ? line(of: mine.article).first : nil
-        let recipient = recipient ?? next.map { Offer(to: $0.member, waitRequest: $0.lamport) }
+        let recipient = recipient ?? next.map { Offer(to: $0.member, waitID: $0.lamport) }
         var mine = mine
         if let name, isLock, !isLastSave(name, under: mine) {
             mine.revision = claims.makeRevision(name, under: mine)

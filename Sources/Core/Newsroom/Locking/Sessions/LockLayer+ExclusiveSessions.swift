@@ -27,7 +27,7 @@ extension LockLayer {
             else { return refusal }
             // The offer keeps the line from claiming the article between the two entries.
             let offer =
-                claims.ownPending(article) == nil ? Offer(to: member, waitRequest: nil) : nil
+                claims.ownPending(article) == nil ? Offer(to: member, waitID: nil) : nil
             releaseOwnClaim(mine, to: offer, &out)
             return nil
         // A session that has ended, or has not reconnected since a restart, may be exclusive.
@@ -70,14 +70,14 @@ extension LockLayer {
         guard let own = waitQueue.ownPlace(for: article) else { return nil }
         let isSameSession = details.session != nil && own[details.session] != nil
         let isDisplaced =
-            own.waitRequest.agent != nil && !isSameSession
+            own.entry.agent != nil && !isSameSession
             && sessionTable.attributed(details).agent == nil
         return isDisplaced ? nil : own
     }
 
     private func isAwaitedExclusively(_ wait: Wait) -> Bool {
         guard let id = wait.session, !wait.isLasting else { return false }
-        return sessionTable.sessions[id]?.isExclusive ?? (wait.waitRequest.agent != nil)
+        return sessionTable.sessions[id]?.isExclusive ?? (wait.entry.agent != nil)
     }
 
     /// Returns whether an exclusive session owns one of this member's claims. Until the sessions
@@ -111,7 +111,7 @@ extension LockLayer {
                     && log.hasAllWrites(of: $0.member)
             }
             guard let first, let lock = claims.lockTable.lock(of: article) else { continue }
-            releaseOwnClaim(lock, to: Offer(to: first.member, waitRequest: first.lamport), &out)
+            releaseOwnClaim(lock, to: Offer(to: first.member, waitID: first.lamport), &out)
         }
     }
 }

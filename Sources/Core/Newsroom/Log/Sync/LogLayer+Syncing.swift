@@ -60,8 +60,8 @@ extension LogLayer {
         {
             digest.members[other] = progress
         }
-        if peers.cloneWatch.isSilent, let twin = peers.cloneWatch.twin {
-            digest.members[member] = Progress(instance: twin.run, version: twin.version)
+        if peers.duplicateWatch.isSilent, let duplicate = peers.duplicateWatch.duplicate {
+            digest.members[member] = Progress(instance: duplicate.run, version: duplicate.version)
         }
         out.send(.digest(digest, factsDigest: facts.digest), to: [id])
     }

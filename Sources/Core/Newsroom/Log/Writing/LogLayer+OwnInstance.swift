@@ -14,7 +14,7 @@ extension LogLayer {
         let start = node.clock.tick()
         let nonce = node.random.next()
         let known = replica.namespaces[member]?.newest?.instance
-        guard let highest = [known, peers.cloneWatch.twin?.run].compactMap(\.self).max(),
+        guard let highest = [known, peers.duplicateWatch.duplicate?.run].compactMap(\.self).max(),
             highest >= Instance(start: start, nonce: nonce), highest.nonce < .max
         else { return Instance(start: start, nonce: nonce) }
         return Instance(

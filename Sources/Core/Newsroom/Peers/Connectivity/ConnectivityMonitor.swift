@@ -28,7 +28,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     /// Whether the node has been connected or alone since `awakeSince`.
     private var hasBeenInTouch = false
 
-    var cards = InterfaceMonitor()
+    var interfaces = InterfaceMonitor()
     var acknowledgements = Acknowledgements()
     var networks: KnownNetworks
 
@@ -55,7 +55,7 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     }
 
     mutating func changeNetwork(at now: Moment) {
-        if cards.hasAddress { listeningSince = now }
+        if interfaces.hasAddress { listeningSince = now }
         networks.reset(at: now)
         suspectsPartition = nil
     }
@@ -64,12 +64,13 @@ package struct ConnectivityMonitor: Hashable, Sendable {
     /// seconds after its wake, and listening counts from then.
     func isListening(for span: Span, at now: Moment) -> Bool {
         let awaitsNetwork =
-            !cards.hasAddress && !hasBeenInTouch && now - awakeSince < NewsroomLimits.networkWait
+            !interfaces.hasAddress && !hasBeenInTouch
+            && now - awakeSince < NewsroomLimits.networkWait
         return awaitsNetwork || now - listeningSince < span
     }
 
     mutating func recordContact(at time: Moment) {
-        cards.recordContact()
+        interfaces.recordContact()
         lastHeard = max(lastHeard ?? time, time)
         suspectsPartition = nil
     }

@@ -1,8 +1,8 @@
-/// Tells a move to another network from a change of cards that leaves the machine in place.
+/// Distinguishes a change of network from adding or removing an interface.
 struct InterfaceMonitor: Hashable, Sendable {
-    /// The fingerprints of the connected cards; nil before the first report.
+    /// The fingerprints of the connected interfaces; nil before the first report.
     private var current: Set<String>?
-    /// The cards over which this node may have learned who is in the office.
+    /// The interfaces over which this node may have learned who is in the office.
     private var witnesses: Set<String> = []
     private(set) var hasAddress = true
 
@@ -12,13 +12,15 @@ struct InterfaceMonitor: Hashable, Sendable {
     ///
     /// Ada works alone on the office's Wi-Fi. She docks and undocks, and nothing changes. If she
     /// docks while she is cut off on her phone's hotspot, the cable is a new network.
-    mutating func follow(_ cards: [NetworkCard], office: [NetworkID], isInTouch: Bool) -> Bool {
-        let fingerprints = Set(cards.map(\.fingerprint))
-        hasAddress = cards.contains(where: \.isUsable)
+    mutating func follow(_ interfaces: [InterfaceReport], office: [NetworkID], isInTouch: Bool)
+        -> Bool
+    {
+        let fingerprints = Set(interfaces.map(\.fingerprint))
+        hasAddress = interfaces.contains(where: \.isUsable)
         guard let before = exchange(&current, with: fingerprints), before != fingerprints else {
             return false
         }
-        let staysInOffice = cards.contains {
+        let staysInOffice = interfaces.contains {
             before.contains($0.fingerprint) && $0.network.map(office.contains) == true
         }
         let keepsEvidence = isInTouch && !witnesses.isEmpty && witnesses.isSubset(of: fingerprints)

@@ -210,9 +210,9 @@ extension PeerLayer {
         monitor.networks.endSurvey(with: survey, at: moment)
     }
 
-    /// Takes this machine's cards, and returns whether it may be on another network.
-    package mutating func follow(_ cards: [NetworkCard]) -> Bool {
-        monitor.cards.follow(cards, office: knownNetworks, isInTouch: isConnectedOrAlone)
+    /// Takes this machine's interfaces, and returns whether it may be on another network.
+    package mutating func follow(_ interfaces: [InterfaceReport]) -> Bool {
+        monitor.interfaces.follow(interfaces, office: knownNetworks, isInTouch: isConnectedOrAlone)
             && membership.isActive
     }
 

@@ -33,11 +33,11 @@ extension FailureDetector {
         guard let peer = peers[beacon.member], let known = peer.instance else { return false }
         guard beacon.instance < known else {
             let isAsNew = beacon.instance == known && beacon.counter <= peer.counter
-            // Another copy of a clone's beacon may reveal its host.
-            return isAsNew && (beacon.twin == nil || peer.host != nil)
+            // Another copy of a duplicate's beacon may reveal its host.
+            return isAsNew && (beacon.duplicate == nil || peer.host != nil)
         }
-        // If the member is not heard, the newer instance may have been a clone's, and this older
-        // one may be the survivor.
+        // If the member is not heard, the newer instance may have been a duplicate's, and this
+        // older one may be the survivor.
         return peer.status != .gone && !hearsNobody && !isNewForDuplicate(beacon)
     }
 
@@ -48,7 +48,8 @@ extension FailureDetector {
     /// The counter decides what is unseen, and not the signature. Otherwise a dishonest machine
     /// with that key could sign each relayed copy again, and the copies would multiply without end.
     func isNewForDuplicate(_ beacon: Beacon) -> Bool {
-        guard let run = beacon.twin?.run, let newest = peers[beacon.member]?.instance, run >= newest
+        guard let run = beacon.duplicate?.run, let newest = peers[beacon.member]?.instance,
+            run >= newest
         else { return false }
         let counters = duplicateCounters[beacon.member] ?? [:]
         if let relayed = counters[beacon.instance] { return beacon.counter > relayed }
@@ -56,8 +57,8 @@ extension FailureDetector {
     }
 
     /// Forgets an instance that a link announced but that never sent a beacon. Otherwise all
-    /// beacons of an older instance that is still running would count as stale. A clone's instance
-    /// can end before its first beacon.
+    /// beacons of an older instance that is still running would count as stale. A duplicate's
+    /// instance can end before its first beacon.
     func forgetUnheardRun(of other: MemberID, _ peer: inout Peer) {
         let newest = newestBeacons[other]
         guard newest?.instance != peer.instance else { return }

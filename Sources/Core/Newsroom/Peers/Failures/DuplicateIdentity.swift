@@ -1,6 +1,7 @@
 public import Replication
 
-/// The other instances of this member's key: remains of old runs, or daemons on cloned machines.
+/// The other instances of this member's key: remains of old runs, or daemons on duplicated
+/// machines.
 ///
 /// A restored disk or a quick restart leaves instances that peers still mention, but that are not
 /// alive. A beacon with this key proves that its instance runs concurrently if it echoes a beacon
@@ -32,36 +33,40 @@ package struct DuplicateIdentity: Hashable, Sendable {
 /// that other members see no change in its locks. The second yields, and peers ignore its writes.
 extension PeerLayer {
     /// Returns whether a member's key is in use on two machines.
-    public func isCloned(_ other: MemberID) -> Bool {
+    public func isDuplicated(_ other: MemberID) -> Bool {
         other == member
-            ? cloneWatch.twin?.isAlive == true
-            : detector.currentBeacon(of: other)?.twin?.isAlive == true
+            ? duplicateWatch.duplicate?.isAlive == true
+            : detector.currentBeacon(of: other)?.duplicate?.isAlive == true
     }
 
     /// Returns the known hosts that use a member's key. For this member, it is only the other host.
-    public func hosts(ofCloned other: MemberID) -> [String] {
-        guard other != member else { return [cloneWatch.twin?.host].compactMap { $0?.description } }
+    public func hosts(ofDuplicated other: MemberID) -> [String] {
+        guard other != member else {
+            return [duplicateWatch.duplicate?.host].compactMap { $0?.description }
+        }
         let linked = linkTable.direct(to: other).flatMap { linkTable.links[$0]?.endpoint.host }
         let hosts = [
             detector.peers[other]?.host ?? linked,
-            detector.currentBeacon(of: other)?.twin?.host?.description,
+            detector.currentBeacon(of: other)?.duplicate?.host?.description,
         ]
         return Set(hosts.compactMap(\.self)).sorted()
     }
 
     /// Assigns this daemon's rank among the machines with this key, now that peers can hear it.
-    package mutating func takeRank() { cloneWatch.takeRank(node.instance, &membership.node.clock) }
+    package mutating func takeRank() {
+        duplicateWatch.takeRank(node.instance, &membership.node.clock)
+    }
 
     /// Notifies admins and both machines, once, that a member's key is in use on two machines. The
     /// notice is removed when the duplicate is gone and the notice has been seen.
-    package mutating func updateCloneNotice(of other: MemberID, _ out: inout Outbox) {
-        guard isCloned(other) else { return cloneWatch.endClone(of: other) }
-        guard !cloneWatch.hasNotice(of: other), other == member || membership.isAdmin else {
+    package mutating func updateDuplicateNotice(of other: MemberID, _ out: inout Outbox) {
+        guard isDuplicated(other) else { return duplicateWatch.endNotice(of: other) }
+        guard !duplicateWatch.hasNotice(of: other), other == member || membership.isAdmin else {
             return
         }
-        let notice = CloneNotice(
+        let notice = DuplicateNotice(
             id: StampID(lamport: node.clock.tick(), member: other), at: now.wall)
-        cloneWatch.add(notice)
+        duplicateWatch.add(notice)
         out.add(.notify(.cloned(notice)))
     }
 
@@ -70,25 +75,25 @@ extension PeerLayer {
         _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, _ content: BeaconContent,
         _ out: inout Outbox
     ) -> Bool {
-        guard !node.isStopping, !cloneWatch.isOwn(beacon.instance) else { return false }
+        guard !node.isStopping, !duplicateWatch.isOwn(beacon.instance) else { return false }
         node.advanceClock(beacon.lamport, from: member)
         takeRank()
         let isUnseen = !detector.echoes.holds(beacon.mark)
         let date = detector.logDuplicateBeacon(
             beacon, since: max(node.started, moment - roster.goneAfter))
         handleDuplicate(beacon.instance, content, &out)
-        let isNews = cloneWatch.hear(
+        let isNews = duplicateWatch.hear(
             beacon, signedAfter: date, host: endpoint?.reportedHost,
             goneAfter: roster.goneAfter, at: moment)
         if isNews {
             sendBeacon(content, &out)
-            updateCloneNotice(of: member, &out)
+            updateDuplicateNotice(of: member, &out)
         }
         // A colleague that is linked only to this machine ignores its older instance.
-        if isUnseen, date != nil, source != nil, cloneWatch.isSilent {
+        if isUnseen, date != nil, source != nil, duplicateWatch.isSilent {
             out.send(.beacons([beacon]), to: linkTable.greeted(except: source))
         }
-        return isCloned(member)
+        return isDuplicated(member)
     }
 
     /// Records that another instance of this member's key exists or existed.
@@ -97,35 +102,37 @@ extension PeerLayer {
     ) {
         node.advanceClock(run.start, from: member)
         // Report the instance immediately. If it is alive, it will answer.
-        if !node.isStopping && cloneWatch.meet(run, at: moment) { sendBeacon(content, &out) }
+        if !node.isStopping && duplicateWatch.meet(run, at: moment) { sendBeacon(content, &out) }
     }
 
     /// Returns whether this daemon must now start an instance above that of the duplicate.
     package mutating func startsRenewal() -> Bool {
-        cloneWatch.startRenewal(
+        duplicateWatch.startRenewal(
             of: node.instance, answerTime: roster.duplicateAnswerTime, at: moment)
     }
 
     package var hasDuplicateEnded: Bool {
-        cloneWatch.hasDuplicateEnded(
+        duplicateWatch.hasDuplicateEnded(
             listeningSince: detector.listeningSince, goneAfter: roster.goneAfter, at: moment)
     }
 
     package mutating func markDuplicateGone() {
-        cloneWatch.markDuplicateGone(answerTime: roster.duplicateAnswerTime, at: moment)
+        duplicateWatch.markDuplicateGone(answerTime: roster.duplicateAnswerTime, at: moment)
     }
 
-    package mutating func forgetDuplicate() { cloneWatch.forgetDuplicate(below: node.instance) }
+    package mutating func forgetDuplicate() { duplicateWatch.forgetDuplicate(below: node.instance) }
 
     /// Marks the notice of a duplicate key as seen. Returns false if there is none with this id.
-    package mutating func markCloneSeen(_ id: StampID, _ out: inout Outbox) {
-        if cloneWatch.see(id) { updateCloneNotice(of: id.member, &out) }
+    package mutating func markDuplicateSeen(_ id: StampID, _ out: inout Outbox) {
+        if duplicateWatch.see(id) { updateDuplicateNotice(of: id.member, &out) }
     }
 }
 
 extension Roster {
     /// The longest time that a live instance of this member's key takes to answer.
-    fileprivate var duplicateAnswerTime: Span { beaconPeriod * NewsroomLimits.twinAnswerBeacons }
+    fileprivate var duplicateAnswerTime: Span {
+        beaconPeriod * NewsroomLimits.duplicateAnswerBeacons
+    }
 }
 
 extension Endpoint {

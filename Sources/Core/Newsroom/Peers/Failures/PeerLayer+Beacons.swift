@@ -23,7 +23,7 @@ extension PeerLayer {
         out.add(.multicast(.beacons([beacon])))
         // Every link gets the first beacon, a goodbye, and a report of a duplicate key, which the
         // other machine may be able to receive only through peers.
-        let isForAll = beacon.counter == 1 || beacon.isGoodbye || beacon.twin != nil
+        let isForAll = beacon.counter == 1 || beacon.isGoodbye || beacon.duplicate != nil
         out.send(
             .beacons([beacon]),
             to: isForAll ? linkTable.greeted() : relayLinks(of: member, from: nil))
@@ -36,7 +36,7 @@ extension PeerLayer {
             version: content.version, digestHint: content.digestHint, port: node.port,
             isGoodbye: node.isStopping || monitor.sleepAnnounced != nil,
             echoes: detector.echoes.newest(since: moment - roster.goneAfter),
-            twin: cloneWatch.report, wall: now.wall, activity: content.activity,
+            duplicate: duplicateWatch.report, wall: now.wall, activity: content.activity,
             paths: pathReport)
         detector.recordOwn(beacon, at: moment)
         return beacon
@@ -80,12 +80,12 @@ extension PeerLayer {
         guard !linkTable.links.isEmpty else { return }
         for beacon in fresh {
             // The other machine with this key never requests beacons of its own member.
-            let isForTwin = beacon.twin != nil
+            let isForDuplicate = beacon.duplicate != nil
             let wanting =
-                beacon.isGoodbye || isForTwin
+                beacon.isGoodbye || isForDuplicate
                 ? linkTable.greeted(except: source) : feedLinks(of: beacon.member, except: source)
             let targets = wanting.filter {
-                isForTwin || linkTable.links[$0]?.member != beacon.member
+                isForDuplicate || linkTable.links[$0]?.member != beacon.member
             }
             out.send(
                 ago > .zero ? .heardBeacons([beacon], ago: ago) : .beacons([beacon]), to: targets)

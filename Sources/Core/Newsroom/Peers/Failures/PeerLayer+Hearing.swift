@@ -52,7 +52,7 @@ extension PeerLayer {
     package mutating func accept(
         _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, ago: Span, isRecent: Bool
     ) -> Bool {
-        let host = beacon.twin == nil ? nil : endpoint?.reportedHost
+        let host = beacon.duplicate == nil ? nil : endpoint?.reportedHost
         let lead =
             beaconMeasuresClock(on: source, isRecent: isRecent)
             ? beacon.clockLead(over: now.wall, ago: ago) : measuredClockLead(of: beacon.member)
@@ -86,7 +86,7 @@ extension PeerLayer {
         case .counts: return true
         case .isOutdated(let newer):
             node.drop(.staleBeacon)
-            // This is a clone or a restored disk. Its own newer beacon makes it start a higher
+            // This is a duplicate or a restored disk. Its own newer beacon makes it start a higher
             // instance.
             guard let newer else { return false }
             out.send(

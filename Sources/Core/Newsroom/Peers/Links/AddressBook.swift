@@ -43,8 +43,8 @@ public struct AddressBook: Hashable, Sendable {
     /// The earliest time at which another address can become due, after `due` last found none.
     private(set) var nextDue = Moment.distantPast
 
-    /// The number of consecutive failed dials after which a hinted address is forgotten.
-    static let hintFailures = 12
+    /// The number of consecutive failed dials after which a discovered address is forgotten.
+    static let failureLimit = 12
 
     mutating func learn(_ endpoint: Endpoint, member: MemberID? = nil, at now: Moment) {
         // A peer that accepts no links announces port 0.
@@ -97,7 +97,7 @@ public struct AddressBook: Hashable, Sendable {
     }
 
     /// Takes the stored addresses, and returns those to delete from the disk. Each member's newest
-    /// is kept, because she may start hours later. Her older ones are dialled like hints.
+    /// is kept, because she may start hours later. Her older ones are dialled like discovered ones.
     mutating func restore(_ boot: Boot, _ roster: Roster, at now: Moment) -> [Endpoint] {
         var evicted: [Endpoint] = []
         for endpoint in boot.peersOldestFirst {
@@ -138,7 +138,7 @@ public struct AddressBook: Hashable, Sendable {
         return outdated.map(Record.forgetPeer) + [.peer(member, endpoint)]
     }
 
-    /// Lets the addresses of a former member expire like hints.
+    /// Lets the addresses of a former member expire like discovered ones.
     mutating func stopKeeping(_ member: MemberID) {
         latestLinks[member] = nil
         for endpoint in endpointsOf[member] ?? [] where !configured.contains(endpoint) {
@@ -148,29 +148,31 @@ public struct AddressBook: Hashable, Sendable {
 
     /// Adds an address from mDNS, which anyone can send. Returns false if a limit is reached. It
     /// never changes a known address.
-    mutating func take(_ hint: DiscoveredAddress, at now: Moment) -> Bool {
-        guard addresses[hint.endpoint] == nil else { return true }
-        if let member = hint.member {
-            guard makeRoom(among: endpointsOf[member] ?? [], atMost: NewsroomLimits.hintsPerMember)
+    mutating func take(_ address: DiscoveredAddress, at now: Moment) -> Bool {
+        guard addresses[address.endpoint] == nil else { return true }
+        if let member = address.member {
+            guard
+                makeRoom(
+                    among: endpointsOf[member] ?? [], atMost: NewsroomLimits.discoveredPerMember)
             else { return false }
         } else {
-            let neighbours = unclaimed.filter { $0.host == hint.endpoint.host }
-            guard makeRoom(among: neighbours, atMost: NewsroomLimits.hintsPerHost),
-                makeRoom(among: unclaimed, atMost: NewsroomLimits.hints)
+            let neighbours = unclaimed.filter { $0.host == address.endpoint.host }
+            guard makeRoom(among: neighbours, atMost: NewsroomLimits.discoveredPerHost),
+                makeRoom(among: unclaimed, atMost: NewsroomLimits.discoveredAddresses)
             else { return false }
-            unclaimed.insert(hint.endpoint)
+            unclaimed.insert(address.endpoint)
         }
-        learn(hint.endpoint, member: hint.member, at: now)
+        learn(address.endpoint, member: address.member, at: now)
         return true
     }
 
-    /// Returns whether there is room for another hint. At the limit, it evicts the hint with the
-    /// most failures, if any has failed.
+    /// Returns whether there is room for another discovered address. At the limit, it evicts the
+    /// one with the most failures, if any has failed.
     private mutating func makeRoom(among rivals: Set<Endpoint>, atMost limit: Int) -> Bool {
-        let hints = rivals.filter { addresses[$0]?.isKept == false }
-        guard hints.count >= limit else { return true }
+        let discovered = rivals.filter { addresses[$0]?.isKept == false }
+        guard discovered.count >= limit else { return true }
         var worst: (failures: Int, endpoint: Endpoint)?
-        for endpoint in hints {
+        for endpoint in discovered {
             guard let address = addresses[endpoint], address.failures > 0, !address.isDialling
             else { continue }
             let candidate = (failures: address.failures, endpoint: endpoint)
@@ -243,7 +245,7 @@ public struct AddressBook: Hashable, Sendable {
         guard var address = addresses[endpoint] else { return }
         nextDue = .distantPast
         address.failures += 1
-        if address.failures >= AddressBook.hintFailures && !address.isKept {
+        if address.failures >= AddressBook.failureLimit && !address.isKept {
             return forget(endpoint)
         }
         let doubled = NewsroomLimits.dialPause * (1 << Int64(min(address.failures - 1, 10)))

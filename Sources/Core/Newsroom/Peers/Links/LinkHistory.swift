@@ -3,7 +3,7 @@ internal import Replication
 /// Where each member had her newest links, in this run or an earlier one. The disk has the same.
 struct LinkHistory: Hashable, Sendable {
     /// Each member's addresses, oldest first.
-    private var endpoints: [MemberID: [Endpoint]] = [:]
+    private var linked: [MemberID: [Endpoint]] = [:]
     private var members: [Endpoint: MemberID] = [:]
 
     func contains(_ endpoint: Endpoint) -> Bool { members[endpoint] != nil }
@@ -16,8 +16,8 @@ struct LinkHistory: Hashable, Sendable {
     {
         remove(endpoint)
         members[endpoint] = member
-        endpoints[member, default: []].append(endpoint)
-        let counted = (endpoints[member] ?? []).filter {
+        linked[member, default: []].append(endpoint)
+        let counted = (linked[member] ?? []).filter {
             $0.isIPv6 == endpoint.isIPv6 && !configured.contains($0)
         }
         let evicted = Array(counted.dropLast(NewsroomLimits.linkAddresses))
@@ -27,8 +27,8 @@ struct LinkHistory: Hashable, Sendable {
 
     mutating func remove(_ endpoint: Endpoint) {
         guard let member = members.removeValue(forKey: endpoint) else { return }
-        endpoints[member]?.removeAll { $0 == endpoint }
+        linked[member]?.removeAll { $0 == endpoint }
     }
 
-    func newest(of member: MemberID) -> Endpoint? { endpoints[member]?.last }
+    func newest(of member: MemberID) -> Endpoint? { linked[member]?.last }
 }

@@ -52,8 +52,8 @@ public struct LinkTable: Hashable, Sendable {
     mutating func end(_ id: LinkID, because refusal: Refusal, _ roster: Roster, at now: Time) {
         guard let link = links[id] else { return }
         links[id]?.isEnding = true
-        let hasTwin = greeted(except: id).contains { links[$0]?.member == link.member }
-        if !hasTwin { addresses.failed(link.endpoint, at: now.monotonic) }
+        let hasOtherLink = greeted(except: id).contains { links[$0]?.member == link.member }
+        if !hasOtherLink { addresses.failed(link.endpoint, at: now.monotonic) }
         if refusal != .enoughLinks, link.hello != nil || roster.includes(link.member) {
             recordRejection(refusal, on: id, at: now)
         }
@@ -138,24 +138,24 @@ public struct LinkTable: Hashable, Sendable {
     ) -> LinkID? {
         guard let link = links[id] else { return nil }
         let lower = min(member, link.member)
-        for (other, twin) in links.sorted(by: { $0.key < $1.key })
-        where other != id && twin.member == link.member && twin.isGreeted {
-            if let hello = link.hello, let twinHello = twin.hello,
-                hello.instance != twinHello.instance
+        for (other, existing) in links.sorted(by: { $0.key < $1.key })
+        where other != id && existing.member == link.member && existing.isGreeted {
+            if let hello = link.hello, let existingHello = existing.hello,
+                hello.instance != existingHello.instance
             {
                 // An older instance on a newer link is another machine with the same key, or a
                 // restored disk. Keep the link, so that it learns of the newer instance.
-                guard hello.instance > twinHello.instance else { continue }
-                // At another address it may be a clone, and this node may be the only path between
-                // the two. A dead link closes by itself.
-                guard twin.endpoint.host == link.endpoint.host else { continue }
+                guard hello.instance > existingHello.instance else { continue }
+                // At another address it may be a duplicate, and this node may be the only path
+                // between the two. A dead link closes by itself.
+                guard existing.endpoint.host == link.endpoint.host else { continue }
                 // The peer has restarted, so the link to its previous instance is dead.
                 return other
             }
             // Both sides apply the same rule: keep the lower member's dial, or else the newer link.
-            let twinDialler = twin.isDialled ? member : twin.member
+            let existingDialler = existing.isDialled ? member : existing.member
             let dialler = link.isDialled ? member : link.member
-            return twinDialler == lower && dialler != lower ? id : other
+            return existingDialler == lower && dialler != lower ? id : other
         }
         if isBehind {
             // Keep the link until its entries have arrived. It counts towards the limit for later

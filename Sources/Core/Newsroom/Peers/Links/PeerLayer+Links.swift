@@ -92,9 +92,9 @@ extension PeerLayer {
         return min(max(NewsroomLimits.dialPauseHeard, shared), NewsroomLimits.dialPauseMax)
     }
 
-    package mutating func discovered(_ hints: [DiscoveredAddress], _ out: inout Outbox) {
-        for hint in hints where hint.member != member {
-            if !linkTable.addresses.take(hint, at: moment) { node.drop(.hintCap) }
+    package mutating func discovered(_ addresses: [DiscoveredAddress], _ out: inout Outbox) {
+        for address in addresses where address.member != member {
+            if !linkTable.addresses.take(address, at: moment) { node.drop(.hintCap) }
         }
         dialSoon(&out)
     }

@@ -6,21 +6,21 @@ public struct Offer: Hashable, Sendable, Codable {
     /// The recipient.
     public let member: MemberID
     /// The stamp of the recipient's wait request; nil if the holder gave the article unasked.
-    public let waitRequest: LamportStamp?
+    public let waitID: LamportStamp?
 
     private enum CodingKeys: String, CodingKey {
         case member
-        case waitRequest = "wish"
+        case waitID = "wish"
     }
 
     /// Creates an offer.
-    public init(to member: MemberID, waitRequest: LamportStamp?) {
+    public init(to member: MemberID, waitID: LamportStamp?) {
         self.member = member
-        self.waitRequest = waitRequest
+        self.waitID = waitID
     }
 
     /// Returns whether this offers the article to `recipient` without a wait request from it.
     package func isGift(to recipient: MemberID) -> Bool {
-        member == recipient && waitRequest == nil
+        member == recipient && waitID == nil
     }
 }

@@ -29,7 +29,7 @@ public struct WaitEntry: Hashable, Sendable, Codable, HasClaimMetadata {
 /// One of this member's wait requests, with the lifetime of the first program that waits for it.
 public struct Wait: Hashable, Sendable, Codable {
     /// The replicated wait request.
-    public package(set) var waitRequest: WaitEntry
+    public package(set) var entry: WaitEntry
     /// The session with which the wait ends; nil if it lasts until it is fulfilled or cancelled.
     public internal(set) var session: SessionID?
     /// Whether the resulting claim outlives the session.
@@ -41,15 +41,15 @@ public struct Wait: Hashable, Sendable, Codable {
 
     private enum CodingKeys: String, CodingKey {
         case session, isLasting, deadline, askDeadline
-        case waitRequest = "wish"
+        case entry = "wish"
     }
 
     /// Creates a wait.
     public init(
-        waitRequest: WaitEntry, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
+        entry: WaitEntry, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
         askDeadline: WallTime? = nil
     ) {
-        self.waitRequest = waitRequest
+        self.entry = entry
         self.session = session
         self.isLasting = isLasting
         self.deadline = deadline
@@ -58,6 +58,6 @@ public struct Wait: Hashable, Sendable, Codable {
 
     /// Whether this member is in line only because of its open ask.
     package var isOnlyAsking: Bool {
-        waitRequest.lamport == waitRequest.ask?.lamport && session == nil
+        entry.lamport == entry.ask?.lamport && session == nil
     }
 }

@@ -26,7 +26,7 @@ public final class Beacon: Hashable, Sendable, Codable {
     /// them.
     public let echoes: [BeaconMark]
     /// Another instance of the same key that the sender knows of.
-    public let twin: DuplicateIdentityReport?
+    public let duplicate: DuplicateIdentityReport?
     /// The sender's wall clock, for display.
     public let wall: WallTime
     /// The activity of the sender's users; nil from a daemon that does not report it.
@@ -36,11 +36,18 @@ public final class Beacon: Hashable, Sendable, Codable {
     /// The signed bytes.
     public let statement: SignedStatement
 
+    /// Recorded runs contain these keys.
+    private enum CodingKeys: String, CodingKey {
+        case member, instance, counter, lamport, version, digestHint, port, isGoodbye, echoes
+        case wall, activity, paths, statement
+        case duplicate = "twin"
+    }
+
     /// Creates a beacon.
     public init(
         member: MemberID, instance: Instance, counter: UInt64, lamport: LamportStamp,
         version: Version, digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
+        duplicate: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
         paths: PathReport? = nil, statement: SignedStatement
     ) {
         self.member = member
@@ -52,7 +59,7 @@ public final class Beacon: Hashable, Sendable, Codable {
         self.port = port
         self.isGoodbye = isGoodbye
         self.echoes = echoes
-        self.twin = twin
+        self.duplicate = duplicate
         self.wall = wall
         self.activity = activity
         self.paths = paths

@@ -8,7 +8,7 @@ public struct DiscoveredAddress: Hashable, Sendable, Codable {
     /// The reported member; nil if the name matches nobody in the roster.
     public let member: MemberID?
 
-    /// Creates a hint.
+    /// Creates an address.
     public init(_ endpoint: Endpoint, of member: MemberID?) {
         self.endpoint = endpoint
         self.member = member

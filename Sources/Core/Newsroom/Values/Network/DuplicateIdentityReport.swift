@@ -22,7 +22,7 @@ public struct DuplicateIdentityReport: Hashable, Sendable, Codable {
 }
 
 /// A notice that a member's key is in use on two machines.
-public struct CloneNotice: Hashable, Sendable {
+public struct DuplicateNotice: Hashable, Sendable {
     /// The notice's id. Its member is the duplicated key.
     public let id: StampID
     /// When the duplicate was detected, by this machine's clock.

@@ -42,8 +42,8 @@ public indirect enum Action: Hashable, Sendable, Codable {
     case pathProbed(Endpoint, isSent: Bool)
     /// The machine is on a different network: another router answers at its gateway's address.
     case networkChanged
-    /// These are the machine's connected cards, at the start or after a change.
-    case cardsChanged([NetworkCard])
+    /// These are the machine's connected interfaces, at the start or after a change.
+    case cardsChanged([InterfaceReport])
     /// The result of `Effect.surveyNetwork`.
     case networkSurveyed(NetworkSurvey)
     /// The peer of an `Effect.identifyNetwork` is on this network.

@@ -42,7 +42,7 @@ public enum Announcement: Hashable, Sendable {
     /// The editor has seen these notices. The ids are those of `Command.see`.
     case seen([StampID])
     /// Two machines are using one key. Announced to admins and to both machines.
-    case cloned(CloneNotice)
+    case cloned(DuplicateNotice)
     /// This member and a colleague saved different texts from one revision.
     case revisionForked(RevisionFork)
     /// A member signed two different entries with the same version.

@@ -223,7 +223,7 @@ public struct Boot: Hashable, Sendable, Codable {
     public var estimatedCeiling: LamportStamp {
         var stamps = [forgotten]
         stamps += ownClaims.map(\.id.lamport) + ownActions.map(\.id.lamport)
-        stamps += waits.map(\.waitRequest.lamport) + answers.map(\.answer.ask)
+        stamps += waits.map(\.entry.lamport) + answers.map(\.answer.ask)
         stamps += notices.map(\.claim.lamport)
         stamps += facts.filter { $0.author == member }.map(\.lamport)
         // order-free: a maximum

@@ -47,9 +47,9 @@ public struct UnseenNotice: Hashable, Sendable {
             at = nil
             record = nil
             seenRecord = .factSeen(fact.id)
-        case .cloned(let clone):
-            id = clone.id
-            at = clone.at
+        case .cloned(let duplicate):
+            id = duplicate.id
+            at = duplicate.at
             record = nil
             seenRecord = nil
         case .claimed, .released, .uncertified, .offered, .given, .asked, .line, .taken, .amended,

@@ -2,13 +2,13 @@ internal import Newsroom
 internal import Replication
 
 /// Checks that once two machines with one key have met, every member knows it and neither machine
-/// saves or claims. Other members must see no further effect: the clones' locks are not released
-/// and claimed again.
-final class Clones: Checker {
+/// saves or claims. Other members must see no further effect: the duplicates' locks are not
+/// released and claimed again.
+final class Duplicates: Checker {
     /// The instances of the machines that share a key, while both run and no other fault occurs.
     private var runs: [Int: Instance] = [:]
-    private var cloned: Set<MemberID> = []
-    /// The hosts that were members when the clones met. Removed machines are not notified.
+    private var duplicated: Set<MemberID> = []
+    /// The hosts that were members when the duplicates met. Removed machines are not notified.
     private var members: Set<Int> = []
     /// The earlier claims that each host has deferred while its clock catches up with an inflated
     /// one.
@@ -17,9 +17,9 @@ final class Clones: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .clonesMet: begin(simulation)
-        case .stopped(let host) where cloned.remove(host.member) != nil: runs[host.index] = nil
-        case .reduced(let host, _, _) where !cloned.isEmpty && members.contains(host.index):
-            checkClones(at: host, simulation)
+        case .stopped(let host) where duplicated.remove(host.member) != nil: runs[host.index] = nil
+        case .reduced(let host, _, _) where !duplicated.isEmpty && members.contains(host.index):
+            checkDuplicates(at: host, simulation)
         case .performs(let host, .notify(let announcement)) where members.contains(host.index):
             checkAnnouncement(announcement, host, simulation)
         default: return
@@ -43,14 +43,15 @@ final class Clones: Checker {
             guard let state = host.process?.state,
                 hosts.contains(where: { $0 !== host && $0.member == host.member })
             else { continue }
-            cloned.insert(host.member)
+            duplicated.insert(host.member)
             runs[host.index] = state.node.instance
-            for other in hosts where other.process?.state.peers.isCloned(host.member) != true {
+            for other in hosts where other.process?.state.peers.isDuplicated(host.member) != true {
                 simulation.fail(
-                    .clones, "node \(other.index) does not know that node \(host.index) is cloned")
+                    .clones,
+                    "node \(other.index) does not know that node \(host.index) is duplicated")
             }
         }
-        for host in hosts { checkClones(at: host, simulation) }
+        for host in hosts { checkDuplicates(at: host, simulation) }
     }
 
     private func claims(at host: Host) -> [StampID] {
@@ -59,21 +60,23 @@ final class Clones: Checker {
         return table.contests.values.flatMap { $0.contenders.values.map(\.claim.id) }
     }
 
-    private func checkClones(at host: Host, _ simulation: Simulation) {
-        host.process?.ask { checkClones(at: $0, of: host, simulation) }
+    private func checkDuplicates(at host: Host, _ simulation: Simulation) {
+        host.process?.ask { checkDuplicates(at: $0, of: host, simulation) }
     }
 
-    private func checkClones(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
-        if cloned.contains(host.member), let run = runs[host.index], run != state.node.instance {
-            simulation.fail(.clones, "node \(host.index) started a new instance while cloned")
+    private func checkDuplicates(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
+        if duplicated.contains(host.member), let run = runs[host.index], run != state.node.instance
+        {
+            simulation.fail(.clones, "node \(host.index) started a new instance while duplicated")
         }
         // order-free: any of them
         for contest in state.locking.claims.lockTable.contests.values {
-            guard let lock = contest.lock?.claim, cloned.contains(lock.member),
+            guard let lock = contest.lock?.claim, duplicated.contains(lock.member),
                 simulation.permits(lock.article, lock.id, on: state)
             else { continue }
             simulation.fail(
-                .clones, "node \(host.index) permits a save under cloned \(TraceText.name(lock))")
+                .clones,
+                "node \(host.index) permits a save under duplicated \(TraceText.name(lock))")
         }
     }
 
@@ -82,11 +85,12 @@ final class Clones: Checker {
     ) {
         switch announcement {
         case .claimed(let claim), .taken(let claim, _), .given(let claim, _), .pending(let claim):
-            guard cloned.contains(claim.member) else { return }
+            guard duplicated.contains(claim.member) else { return }
             // A deferred claim is announced late, but only once.
             guard deferred[host.index]?.remove(claim.id) == nil else { return }
             simulation.fail(
-                .clones, "node \(host.index) announces \(TraceText.name(claim)) of a cloned key")
+                .clones, "node \(host.index) announces \(TraceText.name(claim)) of a duplicated key"
+            )
         default: return
         }
     }

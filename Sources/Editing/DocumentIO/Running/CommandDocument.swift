@@ -2,7 +2,7 @@ package import BylineClient
 package import Documents
 
 /// The file of an agent, or of the command of `byline edit`, while its shell holds the lock.
-package final class WriterShell {
+package final class CommandDocument {
     private let runner: DocumentRunner
     /// Whether the folder is a synced copy, in which other machines' markers are ignored.
     private let isCopy: Bool
@@ -48,7 +48,7 @@ package final class WriterShell {
             do { try await Task.sleep(for: .milliseconds(2)) } catch { await Task.yield() }
         }
         defer { isBusy = false }
-        var status = runner.file.folder.isAvailable ? FileStatus(runner.file.metadata) : nil
+        var status = runner.file.folder.isAvailable ? FileScan(runner.file.metadata) : nil
         if status != nil, !isCopy {
             status?.outside = runner.file.findOutsideMarker(isTextEditor: false)
         }

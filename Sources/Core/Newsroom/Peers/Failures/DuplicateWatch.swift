@@ -1,11 +1,11 @@
 package import Replication
 
 /// Tracks the instances of this member's key, and the keys that are in use on two machines.
-public struct CloneWatch: Hashable, Sendable {
+public struct DuplicateWatch: Hashable, Sendable {
     /// Another instance of this member's key, if one is known.
-    package private(set) var twin: DuplicateIdentity?
+    package private(set) var duplicate: DuplicateIdentity?
     /// The notices about keys that are in use on two machines, or were and have not been seen yet.
-    private var clones: [MemberID: CloneNotice] = [:]
+    private var notices: [MemberID: DuplicateNotice] = [:]
     /// This daemon's own instances: the first and the most recent ones.
     private var ownRuns: [Instance] = []
     /// This daemon's rank. Of two daemons with one key, the lower rank acts for the member.
@@ -35,24 +35,27 @@ public struct CloneWatch: Hashable, Sendable {
 
     /// Whether another machine with this key acts for the member.
     package var isSilent: Bool {
-        guard let twin, twin.isAlive, let other = twin.speaker?.rank, let own = shownRank else {
+        guard let duplicate, duplicate.isAlive, let other = duplicate.speaker?.rank,
+            let own = shownRank
+        else {
             return false
         }
         return other < own
     }
 
     var report: DuplicateIdentityReport? {
-        guard let twin, let rank = shownRank else { return nil }
+        guard let duplicate, let rank = shownRank else { return nil }
         return DuplicateIdentityReport(
-            run: twin.run, rank: rank, isAlive: twin.isAlive, host: twin.host)
+            run: duplicate.run, rank: rank, isAlive: duplicate.isAlive, host: duplicate.host)
     }
 
     /// Records that another instance of this key exists or existed. Returns true if it is the
     /// newest.
     mutating func meet(_ run: Instance, at now: Moment) -> Bool {
-        guard !isOwn(run), run > twin?.run ?? Instance.lowest else { return false }
-        twin = DuplicateIdentity(
-            run: run, since: now, heard: twin?.heard, speaker: twin?.speaker, host: twin?.host)
+        guard !isOwn(run), run > duplicate?.run ?? Instance.lowest else { return false }
+        duplicate = DuplicateIdentity(
+            run: run, since: now, heard: duplicate?.heard, speaker: duplicate?.speaker,
+            host: duplicate?.host)
         return true
     }
 
@@ -61,10 +64,10 @@ public struct CloneWatch: Hashable, Sendable {
     mutating func hear(
         _ beacon: Beacon, signedAfter date: Moment?, host: Text?, goneAfter: Span, at now: Moment
     ) -> Bool {
-        guard var other = twin else { return false }
+        guard var other = duplicate else { return false }
         if other.run == beacon.instance { other.version = max(other.version, beacon.version) }
         let wasAlive = other.isAlive
-        if let date, let report = beacon.twin, !beacon.isGoodbye {
+        if let date, let report = beacon.duplicate, !beacon.isGoodbye {
             other.heard = max(other.heard ?? date, date)
             other.host = host ?? other.host
             let isOutranked = other.speaker.map {
@@ -74,7 +77,7 @@ public struct CloneWatch: Hashable, Sendable {
                 other.speaker = DuplicateIdentity.Speaker(rank: report.rank, heard: date)
             }
         }
-        twin = other
+        duplicate = other
         if other.isAlive { hasBeenSilent = hasBeenSilent || isSilent }
         return other.isAlive && !wasAlive
     }
@@ -88,9 +91,9 @@ public struct CloneWatch: Hashable, Sendable {
     /// accept its writes. The first of two machines with one key does so, as does a daemon that
     /// finds an old instance that does not answer.
     mutating func startRenewal(of run: Instance, answerTime: Span, at now: Moment) -> Bool {
-        guard let twin, twin.run > run, !isSilent else { return false }
-        if !twin.isAlive {
-            guard now - twin.since >= answerTime,
+        guard let duplicate, duplicate.run > run, !isSilent else { return false }
+        if !duplicate.isAlive {
+            guard now - duplicate.since >= answerTime,
                 lastRenewal.map({ now - $0 >= NewsroomLimits.renewalPause }) ?? true
             else { return false }
         }
@@ -101,39 +104,39 @@ public struct CloneWatch: Hashable, Sendable {
     /// Returns whether the other instance has ended. An old instance ends after `goneAfter`, and
     /// one that was running on another machine after the orphan timeout.
     func hasDuplicateEnded(listeningSince: Moment, goneAfter: Span, at now: Moment) -> Bool {
-        guard let twin else { return false }
+        guard let duplicate else { return false }
         // This also applies while cut off: no peer hears this instance above a copy's ended one.
-        return now - max(twin.heard ?? twin.since, listeningSince)
-            > (twin.isAlive ? Self.duplicateTimeout(goneAfter) : goneAfter)
+        return now - max(duplicate.heard ?? duplicate.since, listeningSince)
+            > (duplicate.isAlive ? Self.duplicateTimeout(goneAfter) : goneAfter)
     }
 
     /// Records that the other machine is gone, leaving only an old instance that will not answer.
     mutating func markDuplicateGone(answerTime: Span, at now: Moment) {
         hasBeenSilent = false
-        twin = twin.map { DuplicateIdentity(run: $0.run, since: now - answerTime) }
+        duplicate = duplicate.map { DuplicateIdentity(run: $0.run, since: now - answerTime) }
         lastRenewal = nil
     }
 
     mutating func forgetDuplicate(below run: Instance) {
-        if let twin, twin.run < run { self.twin = nil }
+        if let duplicate, duplicate.run < run { self.duplicate = nil }
     }
 
     // order-free: for sorting
-    package var unseen: [CloneNotice] { clones.values.filter { !$0.isSeen } }
+    package var unseen: [DuplicateNotice] { notices.values.filter { !$0.isSeen } }
 
-    package func hasNotice(of member: MemberID) -> Bool { clones[member] != nil }
+    package func hasNotice(of member: MemberID) -> Bool { notices[member] != nil }
 
-    mutating func add(_ notice: CloneNotice) { clones[notice.id.member] = notice }
+    mutating func add(_ notice: DuplicateNotice) { notices[notice.id.member] = notice }
 
     mutating func see(_ id: StampID) -> Bool {
-        guard clones[id.member]?.id == id else { return false }
-        clones[id.member]?.isSeen = true
+        guard notices[id.member]?.id == id else { return false }
+        notices[id.member]?.isSeen = true
         return true
     }
 
     /// Records that the member's key is on one machine again. The notice is removed once it is
     /// seen.
-    mutating func endClone(of member: MemberID) {
-        if clones[member]?.isSeen == true { clones[member] = nil }
+    mutating func endNotice(of member: MemberID) {
+        if notices[member]?.isSeen == true { notices[member] = nil }
     }
 }

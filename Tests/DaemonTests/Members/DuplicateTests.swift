@@ -2,7 +2,7 @@ import BylineClient
 import TestSupport
 import Testing
 
-@Suite(.long) struct CloneTests {
+@Suite(.long) struct DuplicateTests {
     private let office: TestOffice
     private let ada, grace, linus: TestDaemon
 
@@ -16,7 +16,7 @@ import Testing
     /// Copies Grace's home, and lets her daemon continue.
     private func copyOfGrace() async throws -> TestDaemon {
         await grace.stop()
-        let copy = try office.clone(grace)
+        let copy = try office.duplicate(grace)
         try await grace.start()
         try await office.agree()
         return copy

@@ -5,7 +5,7 @@ import Testing
 @testable import NewsroomPeers
 @testable import NewsroomValues
 
-@Suite("Two machines with one key") struct CloneWatchTests {
+@Suite("Two machines with one key") struct DuplicateWatchTests {
     private let start = Moment(milliseconds: 0)
     private let own = Instance(start: LamportStamp(clamping: 5), nonce: 1)
 
@@ -18,13 +18,14 @@ import Testing
         Beacon(
             member: MemberID(.zero), instance: run, counter: 1, lamport: run.start, version: .zero,
             digestHint: 0, port: 0, isGoodbye: false, echoes: [],
-            twin: DuplicateIdentityReport(run: own, rank: self.run(rank), isAlive: true, host: nil),
+            duplicate: DuplicateIdentityReport(
+                run: own, rank: self.run(rank), isAlive: true, host: nil),
             wall: .unknown, activity: nil, statement: SignedStatement(content: [], signature: []))
     }
 
     /// Returns a watch whose daemon has rank 8 and has seen a later instance.
-    private func met() -> CloneWatch {
-        var watch = CloneWatch()
+    private func met() -> DuplicateWatch {
+        var watch = DuplicateWatch()
         var clock = LamportClock(restartingFrom: LamportStamp(clamping: 7))
         watch.begin(own)
         watch.takeRank(own, &clock)
@@ -34,7 +35,7 @@ import Testing
         return watch
     }
 
-    private func hear(_ rank: UInt64, in watch: inout CloneWatch) -> Bool {
+    private func hear(_ rank: UInt64, in watch: inout DuplicateWatch) -> Bool {
         watch.hear(
             beacon(of: run(9), rank: rank), signedAfter: start, host: nil,
             goneAfter: NewsroomLimits.goneAfter, at: start)
@@ -51,7 +52,8 @@ import Testing
         }
     }
 
-    @Test("A daemon waits for a possible clone's answer before superseding it, and between tries")
+    @Test(
+        "A daemon waits for a possible duplicate's answer before superseding it, and between tries")
     func anOldRunIsOutlived() {
         var watch = met()
         let answerTime = Span.seconds(2)
@@ -64,7 +66,7 @@ import Testing
         #expect(renews(at: start + answerTime + NewsroomLimits.renewalPause))
     }
 
-    @Test("A clone is gone only after a silence that is long enough to orphan a lock")
+    @Test("A duplicate is gone only after a silence that is long enough to orphan a lock")
     func anotherMachineIsGoneLate() {
         var watch = met()
         func isOver(after silence: Span) -> Bool {

@@ -48,8 +48,11 @@ extension LabSuite {
             try await Lab.with(hosts: 1) { lab in
                 let ada = lab[1]
                 try await lab.found(["Ada"])
-                // Only the loopback fits, as when twenty Docker networks came before the interface.
-                try ada.sh("sysctl -w net.ipv4.igmp_max_memberships=1")
+                // Avahi joins the newest interfaces first, so one Docker network fills this limit.
+                try ada.sh(
+                    "sysctl -w net.ipv4.igmp_max_memberships=1",
+                    "ip link add docker0 up type veth peer name container0",
+                    "ip link set container0 up", "ip address add 172.17.0.1/16 dev docker0")
                 try await ada.start()
                 let finding = try await ada.awaitFinding("undiscoverable")
                 #expect(finding.fix.contains("igmp_max_memberships"), "\(finding)")

@@ -56,7 +56,9 @@ extension LabSuite {
                     ["scripts/lab", "exec", "1", "byline", "folder", "watch"], lab: lab.name,
                     output: ada.log, errors: ada.log)
                 defer { watcher.send(SIGKILL) }
-                #expect(try await ada.awaitFindings()[check: "folders"] == "ok: 1 folder available")
+                // The share lies on a local disk, which is a limitation and no problem.
+                let check = try await ada.awaitFindings()[check: "folders"]
+                #expect(check.hasPrefix("ok: 1 folder available. In Articles, Byline"), "\(check)")
                 try ada.sh("mv \(folder) \(folder).moved")
                 #expect(try await ada.awaitFinding("folder-problem").cause.contains(folder))
                 try await ada.stop()

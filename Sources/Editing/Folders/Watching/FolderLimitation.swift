@@ -37,8 +37,10 @@ package enum FolderLimitation: Sendable {
         return sentence ?? nil
     }
 
-    /// One whole sentence, in English.
-    func sentence(about folder: String) -> String { sentence(about: folder, .terminal).asSentence }
+    /// Whole sentences, in English.
+    func sentence(about folder: String) -> String {
+        sentence(about: folder, Wording(about: "", language: "en"))
+    }
 
     func sentence(about folder: String, _ words: Wording) -> String {
         let name = ["folder": folder]

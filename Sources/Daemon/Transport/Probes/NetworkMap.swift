@@ -92,7 +92,7 @@ public struct NetworkMap: Sendable {
     }
 
     /// The kernel's limit on the multicast groups of one socket, if this machine has more
-    /// interfaces than that. An mDNS responder then omits the interfaces that came last.
+    /// interfaces than that. Avahi joins the newest first, and so omits the oldest ones.
     public var exceededMembershipLimit: Int? {
         let setting = "/proc/sys/net/ipv4/igmp_max_memberships"
         let text = try? String(contentsOfFile: setting, encoding: .utf8)

@@ -271,7 +271,7 @@ let testTargets: [Target] = [
     tests("StorageTests", on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
     tests("LocalAPITests", on: nio + apiSupport + ["LocalAPI", "Web", logging]),
     tests("ClientTests", on: apiSupport + ["Newsroom", "Replication"]),
-    tests("CommandTests", on: ["byline", argumentParser]),
+    tests("CommandTests", on: ["BylineClient", "byline", argumentParser]),
     tests("ManualTests", on: apiSupport),
     tests("WebTests", on: ["TestSupport", "Web"], exclude: ["redux"]),
     tests("SeatsTests", on: ["BylineClient", "Seats", logging]),
@@ -303,8 +303,9 @@ let testTargets: [Target] = [
         on: nio + [
             "Agents", "BylineClient", "DocumentIO", "Documents", "EditorActions", "Folders",
             "Hooks", "JSONRPC", "LanguageServer", "LocalAPI", "Newsroom", "NewsroomAPI", "Node",
-            "Replication", "Storage", "TestSupport", "Transport", "TypedNames", "Vocabulary",
-            "Wire", "bylined", "APITestSupport", argumentParser, crypto, logging, lifecycle,
+            "Notifications", "Replication", "Storage", "TestSupport", "Transport", "TypedNames",
+            "Vocabulary", "Wire", "bylined", "APITestSupport", argumentParser, crypto, logging,
+            lifecycle,
         ]),
     tests(
         "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents", "TestSupport"],

@@ -68,7 +68,8 @@ import Testing
             $0.daemon = DaemonSummary(
                 name: "l", policy: "m", cutOff: false, version: "n", instance: "o", warnings: [])
         }
-        #expect(try object(event).count == Mirror(reflecting: event).children.count)
+        let sent = Mirror(reflecting: event).children.filter { $0.label != "offers" }
+        #expect(try object(event).count == sent.count)
         #expect(try APICoding.decode(Event.self, from: APICoding.encode(event)) == event)
     }
 }

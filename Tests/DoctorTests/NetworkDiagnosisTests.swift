@@ -87,6 +87,20 @@ import Testing
         #expect(report.codes == ["vpn-captures-route"])
     }
 
+    @Test(arguments: [true, false])
+    func `an editor is told of Docker's subnet, and not of a VPN`(isUnplugged: Bool) throws {
+        let grace = Machine.colleague {
+            $0.route = .diverted(office, to: "docker0")
+            $0.tcp = .silent
+        }
+        let report = try diagnose(grace) {
+            $0.lans[0].route = .diverted(office, to: "docker0")
+            if isUnplugged { $0.unplugged = ["docker0"] }
+        }
+        let text = try #require(report.findings.first?.editorText)
+        #expect(text.contains("containers") && !text.contains("VPN"))
+    }
+
     @Test func `a laptop away from the office is not told to open its firewall`() throws {
         let grace = Machine.colleague {
             $0.switchOff()

@@ -48,7 +48,8 @@ import Testing
         name: String, value: any Encodable & Sendable
     ) throws {
         let schema = try schema(name)
-        let fields = Mirror(reflecting: value).children
+        // An event's `offers` never leave the daemon.
+        let fields = Mirror(reflecting: value).children.filter { $0.label != "offers" }
         // `message` is computed from `text`.
         let computed = value is LockAnswer || value is CheckAnswer ? 1 : 0
         #expect(

@@ -59,6 +59,28 @@ import Testing
         service.stop()
     }
 
+    @Test("a revised alert replaces its notification, but a closed one stays closed")
+    func revising() async throws {
+        #expect(try await bus.start())
+        let service = NotificationService(at: bus.address, capabilities: ["body", "actions"])
+        #expect(await eventually { service.isReady })
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        func alert(_ offers: [HolderState.Offer]?) -> Event {
+            Event(.fileHeld, "Grace holds a", of: "a") { $0.offers = offers }
+        }
+        notifier.take(alert([.wait, .take]))
+        #expect(await eventually { notifier.counts.shown == 1 })
+        notifier.revise(alert([.wait, .takeAnyway]))
+        #expect(await eventually { service.shown.map(\.isReplacement) == [false, true] })
+        #expect(service.offeredButtons == ["wait", "Wait", "anyway", "Take over anyway"])
+        notifier.revise(alert(nil))
+        notifier.revise(alert([.ask, .wait]))
+        notifier.take(lost("b"))
+        #expect(await eventually { notifier.counts.shown == 2 })
+        #expect(service.shown.map(\.summary) == ["a", "a", "b"])
+        service.stop()
+    }
+
     @Test("a loss is shown with its markup escaped, and unrelated events are not shown")
     func shown() async throws {
         #expect(try await bus.start())

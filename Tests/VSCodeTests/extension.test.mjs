@@ -107,6 +107,20 @@ test("a colleague's file is read-only and announced once, and its buttons run co
   assert.ok(!window.isReadOnly(story));
 });
 
+test("a doubt about the holder is announced only if it lasts, and its button has three arguments", async (context) => {
+  const { window, story } = await withStory(context);
+  const actions = [action(story, "Take over anyway", "take", "Ada", "anyway")];
+  const bars = [{ code: "held", severity: 2, message: "Ada cannot be reached.", actions }];
+  const doubt = { ...heldBy("Ada", story), bars, actions };
+  for (const state of [heldBy("Ada", story), doubt, heldBy("Ada", story), doubt]) {
+    await sendState(window, story, state);
+  }
+  assert.deepEqual(texts(window), ["story.md: Ada has it."]);
+  await window.advance(2000);
+  await window.messages[1].press("Take over anyway");
+  assert.deepEqual(window.server.take()[0].params.arguments, [`${story.uri}`, "Ada", "anyway"]);
+});
+
 test("an old button does not take the file from its next holder", async (context) => {
   const { window, story } = await withStory(context);
   await sendState(window, story, heldBy("Ada", story));

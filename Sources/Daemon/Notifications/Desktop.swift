@@ -133,6 +133,16 @@ final class Desktop: @unchecked Sendable {
         _ = show(shown.notification, number: shown.number)
     }
 
+    /// Replaces or withdraws the notification of a topic, if that is still open or waits for room.
+    func replace(topic: String?, with new: DesktopNotification?) {
+        receive()
+        backlog = backlog.compactMap { waiting in
+            waiting.notification.topic == topic ? new.map { (waiting.number, $0) } : waiting
+        }
+        guard let shown = open.first(where: { $0.notification.topic == topic }) else { return }
+        if let new { _ = show(new, number: shown.number) } else { withdraw(shown.id) }
+    }
+
     /// Withdraws the notifications whose cause this event ends.
     func withdraw(endedBy event: Event, upTo last: UInt64) {
         backlog.removeAll { $0.number <= last && $0.notification.cause?.isEnded(by: event) == true }

@@ -53,15 +53,25 @@ public struct NotificationButton: Hashable, Sendable {
             if [.take, .ask, .wait].contains(verb), request.session == nil {
                 request.untilPageCloses = true
             }
-            return Self(
-                key: request.answer?.rawValue ?? verb.rawValue, label: label, article: article,
-                action: .request(verb, request))
+            // A press of *Take over* may arrive just after the notification was replaced.
+            let key = request.offline == true ? "anyway" : request.answer?.rawValue ?? verb.rawValue
+            return Self(key: key, label: label, article: article, action: .request(verb, request))
         }
-        // The notification has named the holder, so the press is the confirmation.
-        let take = button(Language.current.t("Take over"), .take) {
-            $0.confirmed = true
-            $0.from = event.lock?.holder.member
-            $0.session = event.session
+        func offering(_ offer: HolderState.Offer) -> Self {
+            let label = Wording.editor.title(of: offer)
+            switch offer {
+            case .ask: return button(label, .ask) { $0.session = event.session }
+            case .wait: return button(label, .wait) { $0.session = event.session }
+            case .withdraw: return button(label, .release) { _ in }
+            case .take, .takeAnyway:
+                // The notification has named the holder, so the press is the confirmation.
+                return button(label, .take) {
+                    $0.confirmed = true
+                    $0.from = event.lock?.holder.member
+                    $0.session = event.session
+                    if offer == .takeAnyway { $0.offline = true }
+                }
+            }
         }
         switch event.name {
         case .lost where event.undoUntil != nil:
@@ -76,14 +86,10 @@ public struct NotificationButton: Hashable, Sendable {
                     $0.to = event.by?.member
                 }
             }
-        case .blocked: return [take]
+        case .blocked: return [offering(.take)]
         case .fileUnreported: return [button(Language.current.t("Claim"), .claim) { _ in }]
-        case .fileHeld where event.session != nil:
-            let ask = button(Language.current.t("Ask"), .ask) { $0.session = event.session }
-            return [
-                event.lock?.state == .orphaned ? take : ask,
-                button(Language.current.t("Wait"), .wait) { $0.session = event.session },
-            ]
+        case .fileHeld:
+            return (event.offers ?? (event.session == nil ? [] : [.ask, .wait])).map(offering)
         case _ where event.conflict == true: return [comparing(article)]
         default: return []
         }

@@ -87,6 +87,23 @@ public final class Notifier: Sendable {
         DesktopNotification(event, names: names.withLock { $0 }).map(enqueue)
     }
 
+    /// Replaces the notification about a colleague's lock, unless the editor has dismissed it. An
+    /// alert without ``Event/offers`` has ended, and its notification is withdrawn.
+    package func revise(_ alert: Event) {
+        guard let new = DesktopNotification(alert, names: names.withLock { $0 }) else { return }
+        let replacement = alert.offers == nil ? nil : new
+        // On the queue, so that no notification is being shown meanwhile.
+        queue.async {
+            self.state.withLock { state in
+                state.waiting = state.waiting.compactMap { waiting in
+                    guard waiting.notification.topic == new.topic else { return waiting }
+                    return replacement.map { Waiting(notification: $0, number: waiting.number) }
+                }
+            }
+            self.desktop.replace(topic: new.topic, with: replacement)
+        }
+    }
+
     /// Takes the files' real names from the watcher's report.
     package func learnNames(from folders: [FolderReport]) {
         names.withLock { $0 = FileNames(in: folders) }

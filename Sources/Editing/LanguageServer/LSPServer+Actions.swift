@@ -5,35 +5,38 @@ internal import Documents
 /// Performs the code actions.
 extension LSPServer {
     /// Performs an action, and shows its result.
-    func perform(_ action: LockAction, on uri: String, member: String?) async {
+    func perform(_ action: LockAction, on uri: String, _ command: ActionCommand) async {
         guard let file = documents[uri] else { return }
         defer { wake() }
+        let words = view(of: file).words
         do {
-            guard let answer = try await request(action, for: file, member: member) else { return }
+            guard let answer = try await request(action, for: file, command) else { return }
+            // The second take-over of an unreachable holder's claim succeeds.
+            let mayRepeat = action == .take && answer.refusal == .cutOff
             guard !file.showsBars else {
-                // Its state shows a success, and a holder who cannot be reached.
-                if answer.outcome == .refused, file.document.claim.unreachableClaim == nil {
-                    show(answer.editorText ?? answer.text, as: .warning)
-                }
-                return
+                // Its state shows a success.
+                guard answer.outcome == .refused else { return }
+                let hasButton = view(of: file).holderState == .unreachable
+                let advice = mayRepeat && !hasButton ? words.t("To do so, choose it again.") : nil
+                return show(words.join([answer.editorText ?? answer.text, advice]), as: .warning)
             }
             let text = [
                 answer.text, answer.warning, action == .take ? answer.lock?.handover?.text : nil,
-                action == .take && answer.refusal == .cutOff ? "to do so, choose it again" : nil,
+                mayRepeat ? "to do so, choose it again" : nil,
             ]
             show(
                 text.compactMap(\.self).joined(separator: "; "),
                 as: answer.outcome == .refused ? .warning : .information)
         } catch {
-            show(
-                file.showsBars
-                    ? view(of: file).words.t("That did not work. Try again.") : error.description,
-                as: .error)
+            guard file.showsBars else { return show(error.description, as: .error) }
+            let cause =
+                if case .api(_, let error) = error { error.editorText } else { String?.none }
+            show(cause ?? words.t("That did not work. Try again."), as: .error)
         }
     }
 
     private func request(
-        _ action: LockAction, for file: OpenFile, member: String?
+        _ action: LockAction, for file: OpenFile, _ command: ActionCommand
     ) async throws(ClientError) -> LockAnswer? {
         let article = file.document.article
         let runner = file.runner
@@ -46,12 +49,18 @@ extension LSPServer {
         }
         switch action {
         case .take:
+            let lock = try await client.lock(of: article)
+            let isAsWarned = lock?.state == .unverified && lock?.holder.member == command.member
+            guard isAsWarned || !command.isAnyway else {
+                show(view(of: file).words.t("That choice is out of date."), as: .information)
+                return nil
+            }
             // The action's title named the holder, so choosing it is the confirmation.
             request.confirmed = true
-            request.from = member
+            request.from = command.member
             request.context = file.document.reporterContext
-            let claim = mirror.view.lock(of: article)?.claim
-            request.offline = file.document.claim.mayTakeOffline(claim)
+            let claim = lock?.claim
+            request.offline = command.isAnyway || file.document.claim.mayTakeOffline(claim)
             let answer = try await client.perform(.take, article, request)
             runner.observe(.chose(.takeOver(answer, of: claim)))
             return answer
@@ -78,7 +87,7 @@ extension LSPServer {
             runner.observe(.chose(.release))
             return try await client.perform(.release, article)
         case .give, .decline, .later:
-            request.to = member
+            request.to = command.member
             request.answer = action == .give ? .give : action == .later ? .later : .decline
             if action == .later { request.seconds = Double(DocumentLimits.laterMinutes * 60) }
             return try await client.perform(.answer, article, request)

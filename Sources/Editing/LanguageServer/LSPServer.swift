@@ -159,7 +159,7 @@ public actor LSPServer {
             else { throw .invalidParameters("run one of the code actions of an open document") }
             // A take-over waits for the holder's save, and clients block until they are answered.
             connection.respond(to: id, with: Connection.Empty?.none)
-            Task { await perform(action, on: uri, member: command.arguments.dropFirst().first) }
+            Task { await perform(action, on: uri, command) }
         case "byline/willLoad":
             connection.respond(to: id, with: await advise(onLoading: try call.parameters()))
         case "byline/willSave":

@@ -131,14 +131,19 @@ struct UserMessage: Encodable {
 struct ActionCommand: Codable, Hashable, Sendable {
     var title: String?
     let command: String
-    /// The document's URI and, for some actions, a member's id.
+    /// The document's URI, for some actions a member's id, and for *Take over anyway* a third one.
     let arguments: [String]
 }
 
 extension ActionCommand {
+    private static let anyway = "anyway"
+
+    var member: String? { arguments.dropFirst().first }
+    var isAnyway: Bool { arguments.dropFirst(2).first == Self.anyway }
+
     init(_ offer: LockView.Offer, on uri: String) {
         self.init(
             title: offer.title.withoutControls, command: offer.action.rawValue,
-            arguments: [uri, offer.member].compactMap(\.self))
+            arguments: [uri, offer.member, offer.isAnyway ? Self.anyway : nil].compactMap(\.self))
     }
 }

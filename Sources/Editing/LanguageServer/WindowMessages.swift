@@ -87,10 +87,10 @@ struct WindowState: Encodable, Hashable {
         let words = file.runner.services.wording(document.article)
         summary = view.isUnprotected ? words.t("Not protected") : words.summary(of: view.lock)
         let title = file.isDirty ? words.t("Release without saving") : words.t("Release")
-        let release = view.actions.filter { $0.action == .release }.map {
-            ActionCommand(($0.action, title, nil), on: uri)
-        }
-        actions = bars.flatMap(\.actions) + release
+        let release = ActionCommand(
+            title: title, command: LockAction.release.rawValue, arguments: [uri])
+        let mayRelease = view.lock?.isEditorsOwn == true && !view.isUnprotected
+        actions = bars.flatMap(\.actions) + (mayRelease ? [release] : [])
     }
 }
 

@@ -14,7 +14,16 @@ const INFORMATION = 3;
  * stale after each of Ada's saves, until VS Code has reloaded it.
  */
 const SETTLE_MS = 2000;
-const IMMEDIATE_CODES = ["held", "asked"];
+
+/**
+ * A holder who can no longer be asked may be back in a moment, as just after this machine has woken.
+ * @type {(bar: Bar, before: State | undefined) => boolean}
+ */
+function isImmediate({ code, actions }, before) {
+  if (code !== "held") return code === "asked";
+  const wasHeld = before?.bars.some((bar) => bar.code === "held");
+  return !wasHeld || actions.some(({ command }) => command === "byline.ask");
+}
 
 /** @type {(severity: number, message: string, ...titles: string[]) => Promise<string | undefined>} */
 function showMessage(severity, message, ...titles) {
@@ -86,14 +95,15 @@ class Display {
 
   /** @param {Map<string, State>} states by URI */
   show(states) {
-    this.#states = states;
+    const before = this.#states;
+    this.#states = new Map(states);
     this.#showStatus();
     const earlier = this.#progress;
     this.#progress = new Map();
     for (const [uri, state] of states) {
       for (const bar of state.bars) {
         const key = identity(uri, state, bar);
-        const progress = earlier.get(key) ?? this.#begin(bar);
+        const progress = earlier.get(key) ?? this.#begin(isImmediate(bar, before.get(uri)));
         this.#progress.set(key, progress);
         // Each wording of a request is shown once: with and without the advice to save.
         const wording = bar.code === "asked" ? bar.message : "";
@@ -103,6 +113,9 @@ class Display {
         if (announced) this.#notify(uri, announced);
       }
     }
+    // A bar that is replaced only for a moment is not announced again.
+    if ([...this.#progress.values()].every(({ isSettled }) => isSettled)) return;
+    for (const [key, progress] of earlier) if (progress.shown.size > 0) this.#progress.set(key, progress);
   }
 
   /** Lets the editor choose among the active file's actions. */
@@ -117,9 +130,9 @@ class Display {
     this.#choose(uri, (await vscode.window.showQuickPick(items, options))?.action);
   }
 
-  /** @type {(bar: Bar) => Progress} */
-  #begin(bar) {
-    const progress = { isSettled: IMMEDIATE_CODES.includes(bar.code), shown: new Set() };
+  /** @type {(isSettled: boolean) => Progress} */
+  #begin(isSettled) {
+    const progress = { isSettled, shown: new Set() };
     const settle = () => {
       progress.isSettled = true;
       this.show(this.#states);

@@ -1,7 +1,4 @@
 import BylineClient
-import Foundation
-import JSONRPC
-import LanguageServer
 import TestSupport
 import Testing
 
@@ -17,41 +14,12 @@ import Testing
     private let story = "Articles/story.md"
     private let office: TestOffice
     private let desk: TestDesk
-    private let pipes = (toServer: Pipe(), toEditor: Pipe())
-    private let editor: Connection
-    private let server: Task<Bool, Never>
+    private let editor: TestEditor
 
     init() async throws {
         office = try await TestOffice("Ada", "Grace", hasRealDate: true)
         desk = try await TestDesk(office.ada)
-        func connect(_ input: Pipe, _ output: Pipe) -> Connection {
-            Connection(
-                .headers, limit: 1 << 20, input: input.fileHandleForReading.fileDescriptor,
-                output: output.fileHandleForWriting.fileDescriptor)
-        }
-        editor = connect(pipes.toEditor, pipes.toServer)
-        let real = LSPServer(
-            connection: connect(pipes.toServer, pipes.toEditor), home: office.ada.home
-        ) { false }
-        server = Task { [pipes] in
-            defer { withExtendedLifetime(pipes) {} }
-            return await real.run()
-        }
-        editor.request("initialize", Connection.Empty(), id: .number(1))
-        send("didOpen", text: "One.\n")
-    }
-
-    private func send(_ method: String, text: String) {
-        let document: [String: JSONValue] = [
-            "uri": .string("file://\(desk.root)/story.md"), "version": .integer(1),
-            "text": .string(text),
-        ]
-        editor.notify(
-            "textDocument/" + method,
-            [
-                "textDocument": JSONValue.object(document),
-                "contentChanges": .array([.object(["text": .string(text)])]),
-            ])
+        editor = TestEditor(opening: "story.md", at: desk)
     }
 
     /// Returns once Grace's daemon shows a lock that meets a condition.
@@ -64,14 +32,13 @@ import Testing
     }
 
     private func killEditor() async {
-        editor.notify("exit", Connection.Empty())
-        _ = await server.value
+        await editor.kill()
         await office.settle()
     }
 
     @Test func `a change claims the file, and its text is kept when the editor dies`() async throws
     {
-        send("didChange", text: "Unsaved.\n")
+        editor.send("didChange", text: "Unsaved.\n")
         try await lock { $0.holder.editor == "Ada" && $0.changes?.state == .unsaved }
         await killEditor()
         let kept = VersionStore(in: office.ada.home.state).versions(of: story)
@@ -83,12 +50,8 @@ import Testing
         async throws
     {
         #expect(try await office.grace.claim(story).outcome == .held)
-        while true {
-            let call = try #require(await editor.next(), "the server closed before the diagnostic")
-            let published = try? call.parameters(as: Published.self)
-            if published?.diagnostics.contains(where: { $0.message.contains("Grace") }) == true {
-                break
-            }
+        try await editor.receive(Published.self) {
+            $0.diagnostics.contains { $0.message.contains("Grace") }
         }
         await killEditor()
         #expect(try await office.ada.holder(of: story) == "Grace")

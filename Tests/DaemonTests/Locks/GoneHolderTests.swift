@@ -28,10 +28,11 @@ import Testing
         await office.advance(by: .seconds(5))
         let refused = try await ada.command("claim", "ferry")
         #expect(refused.status == 3 && !refused.errors.contains("ask"), "\(refused)")
-        #expect(refused.errors.contains("Grace on host-2 is gone; anyone may claim ferry in 10 s"))
+        #expect(refused.errors.contains("holds ferry, but is gone; anyone may claim it in 10 s"))
+        for name in ["Grace", "ferry"] { #expect(refused.errors.ranges(of: name).count == 1) }
         let editorText = try await ada.claim("ferry").editorText ?? ""
-        #expect(editorText.contains("Grace is gone. Anyone may claim ferry in 10 s."))
-        try await ada.byline("why ferry", saying: "is gone; anyone may claim ferry in 10 s")
+        #expect(editorText.contains("but is gone. Anyone may claim it in 10 s."))
+        try await ada.byline("why ferry", saying: "is gone; anyone may claim it in 10 s")
         await office.advance(by: .seconds(9))
         #expect(try await ada.claim("ferry").outcome == .refused)
         await office.advance(by: .milliseconds(1_200))
@@ -55,10 +56,10 @@ import Testing
         for _ in ["before the lock is orphaned", "and after"] {
             for verb in [LockRequest.Verb.claim, .ask] {
                 let answer = try await ada.perform(verb, "ferry")
-                #expect(answer.text.contains("Grace on host-2 is gone; Grace has unsaved"))
-                #expect(answer.editorText?.contains("Only a take-over gets ferry") == true)
+                #expect(answer.text.contains("Grace is gone, and has unsaved changes in ferry"))
+                #expect(answer.editorText?.contains("Only a take-over gets it") == true)
             }
-            try await ada.byline("why ferry", saying: "is gone; only a take-over gets ferry")
+            try await ada.byline("why ferry", saying: "is gone; only a take-over gets it")
             await office.advance(by: .seconds(20))
         }
     }

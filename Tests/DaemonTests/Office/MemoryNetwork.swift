@@ -19,6 +19,8 @@ final class MemoryNetwork: @unchecked Sendable {
     var cuts: Set<Set<String>> = []
     var unplugged: Set<String> = []
     var hasMulticast = true
+    /// Whether new links can be made.
+    var hasTCP = true
     /// The running daemons, by host.
     var ports: [String: MemoryTransport] = [:]
     fileprivate var lastLink: UInt64 = 0
@@ -122,7 +124,7 @@ final class MemoryTransport: NodeTransport, NodeSurveyor, @unchecked Sendable {
     }
 
     func dial(_ target: Endpoint) {
-        guard isUp, network.connects(host, target.host) else {
+        guard isUp, network.hasTCP, network.connects(host, target.host) else {
             return deliver(.dialFailed(target, .unreachable))
         }
         guard let peer = network.ports[target.host], peer !== self else {

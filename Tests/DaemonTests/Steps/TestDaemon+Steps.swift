@@ -7,6 +7,11 @@ extension TestDaemon {
     /// The unseen notices. Reading them does not mark them as seen.
     var notices: [Event] { get async throws { try await client.notices() } }
 
+    /// The first event of a new stream.
+    var snapshot: Event {
+        get async throws { try #require(try await client.events().first { _ in true }) }
+    }
+
     /// Claims an article or takes it over, and requires that this machine then holds it.
     @discardableResult
     func hold(

@@ -93,6 +93,8 @@ public struct Event: Codable, Hashable, Sendable {
     public var alert: Int?
     /// For `fileChanged`: true if the editor's overwritten text is among her kept versions.
     public var keptVersion: Bool?
+    /// For `fileHeld`: the buttons of its notification. They never leave the daemon.
+    package var offers: [HolderState.Offer]?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"

@@ -174,6 +174,14 @@ public struct Lock: Codable, Hashable, Sendable {
     }
 }
 
+extension Lock {
+    /// Whether an ordinary claim by somebody else would be refused.
+    package var keepsOthersOut: Bool { state != .orphaned || isUnsaved }
+
+    /// Whether the holder has, or may have, unsaved changes.
+    package var isUnsaved: Bool { if let changes { changes.state.isUnsaved } else { false } }
+}
+
 /// A claim's context, which is decoded only when needed. One that cannot be read, as from an older
 /// daemon, is left out, and its lock is not.
 package struct OpaqueContext: Decodable, Hashable, Sendable {

@@ -213,6 +213,9 @@ public struct FileAlert: Codable, Hashable, Sendable {
     package var endsWhenRead: Bool?
     /// Whether a restarted watcher raises the alert again, so that the daemon need not store it.
     package var recurs: Bool?
+    /// Whether the alert says who holds the file. The daemon then writes its text, and rewrites it
+    /// whenever the holder's state changes.
+    package var describesHolder: Bool?
     /// The event's ``Event/keptVersion``.
     package var keptVersion: Bool?
     /// For a guest, whose language only the gateway knows: ``editorText`` by language.

@@ -23,6 +23,12 @@ package struct Snapshot: Sendable {
     /// Returns an article's lock; nil if the article is free or has only pending claims.
     package func lock(of article: String) -> Lock? { locks[LockKey(article: article)] }
 
+    /// Returns whether this machine has a pending claim of an article.
+    package func isClaiming(_ article: String) -> Bool {
+        guard let own = here.values.first(where: \.isSelf) else { return false }
+        return locks[LockKey(article: article, claimant: own.member)] != nil
+    }
+
     /// The number of locks and pending claims.
     package var lockCount: Int { locks.count }
 

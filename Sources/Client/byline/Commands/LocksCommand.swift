@@ -8,9 +8,8 @@ struct LocksCommand: AsyncParsableCommand {
         commandName: "locks",
         abstract: "List the held articles and their holders.",
         discussion: """
-            An article that is not listed is free, unless a warning says that this machine may \
-            have missed changes. `orphaned` means that the holder has been gone \
-            for 15 s: anyone may claim the article, unless it has unsaved changes. `idle` means \
+            It lists the locks that this machine knows of. `orphaned` means that the holder has \
+            been gone for 15 s: anyone may claim the article, unless it has unsaved changes. `idle` means \
             that the holder has been inactive for two minutes. `unverified` means that your daemon \
             cannot confirm the lock. `pending` (policy quorum) means that nobody holds the article \
             yet: a majority must first acknowledge the claim.

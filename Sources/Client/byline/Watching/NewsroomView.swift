@@ -27,7 +27,9 @@ struct NewsroomView {
         lines += locks.isEmpty ? ["No article is held."] : table(room, size.columns, now)
         lines.append("")
         let listed = knowsPresence ? everyone.filter { $0.state != .gone } : []
-        lines += people(listed, size.columns, now).prefix(max(1, size.lines / 6))
+        // The members may use all remaining lines, but leave up to a third to the events.
+        let left = size.lines - lines.count - 1
+        lines += people(listed, max(1, left - min(log.count, left / 3)), size.columns, now)
         lines.append("")
         let rest = max(0, size.lines - lines.count)
         lines += log.suffix(rest).flatMap { entry in
@@ -81,18 +83,30 @@ struct NewsroomView {
         return lines + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
     }
 
-    /// Returns the names of these members, wrapped to `columns`.
-    private func people(_ listed: [Presence], _ columns: Int, _ now: Timestamp) -> [String] {
-        var lines = [""]
-        for member in listed.sorted(by: { ($0.editor, $0.member) < ($1.editor, $1.member) }) {
+    /// Returns as many of these members' names as fit into `room` lines, and the number of the rest.
+    private func people(_ listed: [Presence], _ room: Int, _ columns: Int, _ now: Timestamp)
+        -> [String]
+    {
+        var names = listed.sorted { ($0.editor, $0.member) < ($1.editor, $1.member) }.map {
+            member in
             let idle =
                 member.activity == .idle
                 ? " (\(Phrases.activity(.idle, since: member.lastActive, now: now)))" : ""
             let remark = member.state == .here ? idle : " (\(member.state.rawValue))"
-            let name =
-                Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
-                + Phrases.away(member.away) + remark
-            let text = name.withoutControls.cut(toCells: columns)
+            let name = Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
+            return (name + Phrases.away(member.away) + remark).withoutControls
+        }
+        var lines = Self.wrapped(names, at: columns)
+        while lines.count > room {
+            names.removeLast()
+            lines = Self.wrapped(names + ["and \(listed.count - names.count) more"], at: columns)
+        }
+        return lines
+    }
+
+    private static func wrapped(_ names: [String], at columns: Int) -> [String] {
+        var lines = [""]
+        for text in names.map({ $0.cut(toCells: columns) }) {
             let line = lines[lines.count - 1]
             if line.isEmpty {
                 lines[lines.count - 1] = text

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Languages
 internal import Transport
 
 /// This machine's interfaces and routes.
@@ -81,7 +82,7 @@ extension Diagnosis {
         _ code: Code, _ severity: DoctorReport.Level = .problem, of bridge: String,
         with network: NetworkMap.Network, about affected: [Machine] = []
     ) -> Finding {
-        Finding(
+        var finding = Finding(
             code, severity, about: affected.map(\.name),
             cause: "The subnet of \(bridge), a network for containers or virtual machines, clashes "
                 + "with this machine's own network \(network.subnet). Packets for colleagues go "
@@ -90,6 +91,10 @@ extension Diagnosis {
                 + "`bip` and `default-address-pools` in /etc/docker/daemon.json. "
                 + "To see the routes:",
             commands: ["ip route"])
+        finding.editorText = Language.current.t(
+            "A network for containers or virtual machines on this machine has the office's "
+                + "addresses. Tell your administrator.")
+        return finding
     }
 
     private func diversion(

@@ -39,6 +39,15 @@ public final class EventSinks: Sendable {
         }
     }
 
+    /// Passes a rewritten alert to the desktop alone, after the events that are queued.
+    func revise(_ alert: Event) {
+        guard let notifier else { return }
+        queue.async {
+            self.flush()
+            notifier.revise(alert)
+        }
+    }
+
     private func flush() {
         for event in waiting.withLock({ exchange(&$0, with: []) }) {
             // Application actions may be numerous, so only the node's debug log has them.

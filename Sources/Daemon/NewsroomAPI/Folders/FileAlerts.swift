@@ -70,6 +70,8 @@ final class FileAlerts: Sendable {
         func isOver(in state: NewsroomState) -> Bool {
             guard let then = event.lock else { return false }
             var current: Lock? { (try? ArticleID(then.article)).flatMap(Views(state: state).lock) }
+            // An alert that follows its holder also outlasts a renewal of her claim.
+            if event.offers != nil { return current?.holder.member != then.holder.member }
             if case .lock = Cause(of: event) { return current?.claim != then.claim }
             guard then.holder.isSelf, [.fileStale, .fileArrived].contains(event.name) else {
                 return false
@@ -146,10 +148,40 @@ final class FileAlerts: Sendable {
             contents.lastNumber = max(contents.lastNumber + 1, Int(event.at?.milliseconds ?? 0))
             added.event.alert = contents.lastNumber
             contents.endAlerts { $0.isReplaced(by: event) }
+            // The new alert's notification takes the place of theirs.
+            for (index, alert) in contents.alerts.enumerated() where alert.isReplaced(by: event) {
+                contents.alerts[index].event.offers = nil
+            }
             contents.alerts.removeAll { $0.recurs && $0.event.text == event.text }
             contents.alerts.append(added)
             contents.trim()
             contents.version += 1
+        }
+    }
+
+    /// Rewrites the alerts about colleagues' locks whose state has changed, and returns them. An
+    /// alert whose lock keeps nobody out any more ends, and is returned without ``Event/offers``.
+    func followHolders(in state: NewsroomState) -> [Event] {
+        contents.withLock { contents in
+            var changed: [Event] = []
+            for (index, alert) in contents.alerts.enumerated() where alert.event.offers != nil {
+                let old = alert.event
+                let article = old.article.flatMap { try? ArticleID($0) }
+                let isOver = alert.isEnded || alert.isOver(in: state)
+                if !isOver, var new = article.flatMap(Views(state: state).holderAlert) {
+                    guard new.offers != old.offers || new.text != old.text else { continue }
+                    new.session = old.session
+                    new.at = old.at
+                    new.alert = old.alert
+                    contents.alerts[index].event = new
+                } else {
+                    contents.alerts[index].event.offers = nil
+                    contents.alerts[index].isEnded = true
+                }
+                changed.append(contents.alerts[index].event)
+                contents.version += 1
+            }
+            return changed
         }
     }
 

@@ -40,6 +40,7 @@ extension LocalNewsroom {
             folders.alerts.add(event)
             publish(event)
         }
+        for event in folders.alerts.followHolders(in: state) { sinks.revise(event) }
         let move = moveWarning(in: state)
         folders.reminders.withLock { $0.checkMove(move, in: state) }.map(publish)
         let warnings = folders.warnings(in: state).map { Views(state: state).withEditorText($0) }
@@ -112,14 +113,15 @@ extension LocalNewsroom {
         let session = try sessionID(alert.session)
         let event = await node.read { state in
             let views = Views(state: state)
-            let event = Event(alert.event, "\(text)", of: "\(article)") {
+            var event = Event(alert.event, "\(text)", of: "\(article)") {
                 $0.lock = views.lock(of: article)
-                $0.session = session?.description
                 $0.conflict = alert.conflict
                 $0.keptVersion = alert.keptVersion
-                $0.at = views.timestamp(state.now.wall)
                 $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }
+            if alert.describesHolder == true { event = views.holderAlert(about: article) ?? event }
+            event.session = session?.description
+            event.at = views.timestamp(state.now.wall)
             folders.reminders.withLock { $0.hasOpenedDocument = true }
             let overwrite = alert.writer.map {
                 FileAlerts.Overwrite(

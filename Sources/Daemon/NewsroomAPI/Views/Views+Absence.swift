@@ -21,20 +21,20 @@ extension Views {
     /// her.
     func mentioningAbsence(in answer: LockAnswer, about article: ArticleID) -> LockAnswer {
         guard let lock = state.locking.claims.lock(of: article)?.claim,
-            secondsUntilOrphaned(lock) != nil
+            let seconds = secondsUntilOrphaned(lock)
         else { return answer }
         let isRefused = answer.refusal == .heldByOther || answer.refusal == .unsaved
         let place = answer.outcome.isOpen ? answer.place : nil
         guard isRefused || place != nil else { return answer }
         func text(in words: Wording) -> String {
             let values = ["name": words.holder(of: answer.lock), "place": "\(place ?? 1)"]
-            let absence = absence(ofHolder: lock, in: words)
             guard isRefused else {
                 let position = words.t("You are number {place} in line for {article}.", values)
-                return words.join([position, absence])
+                return words.join([position, absence(ofHolder: lock, in: words)])
             }
             return words.join([
-                words.t("{name} holds {article}.", values), absence,
+                words.t("{name} holds {article}, but is gone.", values),
+                prospect(of: lock, after: seconds, in: words),
                 lock.isUnsaved ? nil : words.t("Wait in line, or take it over."),
             ])
         }
@@ -46,10 +46,26 @@ extension Views {
             return answer
         }
         // Only the blockage says since when the changes are unsaved.
-        let position = place.map { "you are number \($0) in line for \(article); " } ?? ""
-        let blockage = blockage(by: lock).after("\(position)\(holder(lock.member)) is gone; ")
+        let position = place.map { "you are number \($0) in line; " } ?? ""
+        let blockage = blockage(by: lock, isGone: true).after(position)
         answer.text = blockage.text.withoutControls
         return answer.naming(blockage.time)
+    }
+
+    /// Returns the alert for an editor who has opened a colleague's file; nil if no colleague
+    /// keeps her out.
+    func holderAlert(about article: ArticleID) -> Event? {
+        guard let claim = state.locking.claims.lock(of: article)?.claim,
+            claim.member != state.member, let lock = lock(of: article), lock.keepsOthersOut
+        else { return nil }
+        var facts = HolderState.Facts()
+        facts.presence = .init(state.peers[claim.member]?.status ?? .gone)
+        facts.isCutOff = state.peers.isCutOff
+        facts.isRemoved = state.membership.isOutsider
+        facts.isClaiming = ownPending(of: article) != nil
+        let isLooking = [.listening, .syncing].contains(state.peers.connectivity.cutOffReason)
+        return .holderAlert(
+            lock, HolderState(lock, facts), isLooking: isLooking, in: wording(about: lock.article))
     }
 
     func terminalWording(about article: ArticleID) -> Wording {
@@ -72,16 +88,16 @@ extension Views {
 
     private func prospect(of lock: Claim, after seconds: Int, in words: Wording) -> String {
         if lock.isUnsaved {
-            return words.t("Only a take-over gets {article}, because it may have unsaved changes.")
+            return words.t("Only a take-over gets it, because it may have unsaved changes.")
         }
         let next = state.locking.line(of: lock.article).first.map { holder($0.member) }
         let values = ["name": words.name(next), "time": words.length(seconds: seconds)]
         return switch (next, seconds) {
-        case (nil, 0): words.t("Anyone may claim {article}.")
-        case (nil, _): words.t("Anyone may claim {article} in {time}.", values)
+        case (nil, 0): words.t("Anyone may claim it.")
+        case (nil, _): words.t("Anyone may claim it in {time}.", values)
         case (let next?, 0) where next.isSelf: words.t("It passes to you in a moment.")
         case (let next?, _) where next.isSelf: words.t("It passes to you in {time}.", values)
-        case (_, 0): words.t("{article} is reserved for {name}.", values)
+        case (_, 0): words.t("It is reserved for {name}.", values)
         default: words.t("It passes to {name}, who is next in line, in {time}.", values)
         }
     }

@@ -19,6 +19,9 @@ extension Views {
             if !similar.isEmpty { answer.similarLocks = similar }
         }
         answer.editorText = words.text(of: answer, warnings: warnings)
+        if case .pending(let claim) = reply, let rival = rivalBeyondSplit(of: claim) {
+            answer.editorText = words.text(of: .takeOverPending, name: words.subject(rival))
+        }
         return command.requirements.article.map { mentioningAbsence(in: answer, about: $0) }
             ?? answer
     }
@@ -70,10 +73,11 @@ extension Views {
             return refused(command, article, reply)
         case .noSession: throw .noSession(command.requirements.session?.description ?? "")
         case .forbidden:
-            throw .forbidden(
+            throw forbidden(
+                .excluded,
                 "this machine was removed from the newsroom, or is not a member; ask an "
                     + "admin for an invite code, and join again")
-        case .cloned: throw .forbidden(Warnings.duplicate(of: state.member, in: state))
+        case .cloned: throw forbidden(.copiedKey, Warnings.duplicate(of: state.member, in: state))
         case .full(let limit): throw .limit(message(forLimit: limit, of: command))
         case .tokenTooHigh(let limit):
             throw .limit(
@@ -86,6 +90,12 @@ extension Views {
             throw .internal(
                 "the daemon produced a reply that does not match the request; check the log")
         }
+    }
+
+    private func forbidden(_ cause: WarningCode, _ message: String) -> APIError {
+        var error = APIError.forbidden(message)
+        error.editorText = wording(about: nil).text(of: cause, about: nil)
+        return error
     }
 
     /// Describes the limit that a command has reached. The core reports only its value.
@@ -131,13 +141,23 @@ extension Views {
 
     private func pending(_ claim: Claim, having revision: Text?) -> LockAnswer {
         let lock = ownPending(of: claim.article)
+        let risk = rivalBeyondSplit(of: claim).map {
+            "; \($0.editor) may still be editing, and then gets no time to save"
+        }
         return LockAnswer(
             .pending,
             """
             your claim of \(claim.article) is waiting for \(Warnings.acks(lock?.missing)); it \
-            stays pending until then, or until you release it
+            stays pending until then, or until you release it\(risk ?? "")
             """,
             lock: lock, warning: warning(claim, having: revision))
+    }
+
+    /// Returns the colleague who loses her lock to a pending claim when a split ends.
+    private func rivalBeyondSplit(of claim: Claim) -> Holder? {
+        guard let lock = lock(of: claim.article), lock.state == .unverified, !lock.holder.isSelf
+        else { return nil }
+        return lock.holder
     }
 
     private func warning(_ claim: Claim, having copy: Text?) -> String? {

@@ -17,9 +17,9 @@ extension Views {
     /// A note that the editor is alone, with the time since the last contact. Nil if the editor is
     /// not alone, or the newsroom has no other members.
     var aloneNote: String? {
-        guard state.peers.connectivity == .alone, state.roster.hasPeers(of: state.member) else {
-            return nil
-        }
+        guard state.peers.connectivity == .alone, state.roster.hasPeers(of: state.member),
+            !state.membership.isOutsider
+        else { return nil }
         let age = state.peers.lastContact.map { " (last contact with a colleague: \(ago($0)))" }
         let who = state.peers.peersHere > 0 ? "you and your guests are" : "you are"
         return "\(who) alone in the office\(age ?? "")"
@@ -69,6 +69,7 @@ extension Views {
         case .unheardClaim:
             let token = token.map { " \($0.value)" } ?? ""
             return "this machine has not seen token\(token) yet; try again in a moment"
+        case .removed: return "this machine is no longer a member of the newsroom"
         case .cloned(let holder): return Warnings.duplicate(of: holder, in: state)
         case .cutOff(let reason):
             return "\(cause(reason)), so it cannot tell who holds \(article) now; "

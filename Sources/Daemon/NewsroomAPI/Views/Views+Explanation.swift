@@ -34,7 +34,7 @@ extension Views {
         var explanation = Explanation(
             article: "\(article)", sentences: sentences, lock: lock(of: article),
             rule: decision.map { .init($0.rule) }, lost: lost, check: outcome)
-        if let unsaved = claim.map(unsavedChanges),
+        if let unsaved = claim.map({ unsavedChanges(in: $0) }),
             let index = sentences.firstIndex(of: unsaved.text)
         {
             explanation.textTime = unsaved.time

@@ -39,12 +39,13 @@ extension Views {
 
     /// Returns a message such as "Ada has unsaved changes in budget on host-1 since 14:03 (3 min
     /// ago)".
-    func unsavedChanges(in lock: Claim) -> TimedText {
+    func unsavedChanges(in lock: Claim, isGone: Bool = false) -> TimedText {
         let who = holder(of: lock)
         let verb = lock.mayHave(or: who.isSelf && who.agent == nil ? "have" : "has")
+        let subject = "\(who.isSelf ? "\(who)" : who.editor)\(awayRemark(lock.member))"
         let words =
-            "\(who.isSelf ? "\(who)" : who.editor)\(awayRemark(lock.member)) \(verb) unsaved "
-            + "changes in \(lock.article) on \(who.device)"
+            "\(subject)\(isGone ? " is gone, and" : "") \(verb) unsaved changes in "
+            + "\(lock.article) on \(who.device)"
         guard let changes = lock.correctedChanges else { return TimedText(words) }
         let time = state.peers.localTime(changes.since, of: lock.member)
         return TimedText(words + " since ", timestamp(time), now: timestamp(state.now.wall))
@@ -52,8 +53,8 @@ extension Views {
     }
 
     /// Explains that unsaved changes block a wait, and how to get the article.
-    func blockage(by lock: Claim) -> TimedText {
-        unsavedChanges(in: lock)
+    func blockage(by lock: Claim, isGone: Bool = false) -> TimedText {
+        unsavedChanges(in: lock, isGone: isGone)
             .then("; wait until they are saved, or take the article over without them")
     }
 

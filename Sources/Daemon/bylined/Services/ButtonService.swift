@@ -39,7 +39,10 @@ struct ButtonService: Service {
         do throws(APIError) {
             switch press.action {
             case .request(let verb, let request):
-                notifier.show(await send(verb, article, request), about: article)
+                let press = LockButtonPress(verb: verb, article: article, request: request)
+                if let text = await press.perform(through: DaemonClient(socketPath: home.socket)) {
+                    notifier.show(text, about: article)
+                }
             case .compare:
                 let window: OpenComparison = try await helper.ask(
                     .conflict(article: article, .compare))
@@ -58,22 +61,6 @@ struct ButtonService: Service {
             notifier.show(
                 error.editorText ?? error.message.asSentence, about: article,
                 with: [.comparing(article)])
-        }
-    }
-
-    private func send(_ verb: LockRequest.Verb, _ article: String, _ request: LockRequest) async
-        -> String
-    {
-        do {
-            let answer = try await DaemonClient(socketPath: home.socket).perform(
-                verb, article, request)
-            return answer.editorText ?? answer.text.asSentence
-        } catch .api(_, let error) where error.error == .noSession {
-            return words.t("This notification is out of date. Open the file again.")
-        } catch .api(_, let error) {
-            return error.editorText ?? error.message.asSentence
-        } catch {
-            return words.t("Byline could not do that. Try it on the board.")
         }
     }
 }

@@ -14,6 +14,8 @@ package final class NewsroomMirror: Sendable {
         package fileprivate(set) var language: String?
         fileprivate var connectivity: Connectivity?
         fileprivate var isOffline = false
+        fileprivate var isCutOff = false
+        fileprivate var isRemoved = false
         fileprivate var awaySince: ContinuousClock.Instant? = .now
 
         package init() {}
@@ -58,6 +60,10 @@ package final class NewsroomMirror: Sendable {
             view.isOffline = isOffline
             guard let holder = view.lock?.holder.member else { return view }
             view.isHolderHere = snapshot.member(holder)?.state == .here
+            view.holderFacts.presence = snapshot.member(holder)?.state ?? .gone
+            view.holderFacts.isCutOff = isCutOff
+            view.holderFacts.isRemoved = isRemoved
+            view.holderFacts.isClaiming = snapshot.isClaiming(article)
             view.isHolderWatching = members[holder]?.folders?.contains(folder.name) == true
             view.holdersHost = members[holder]?.host.flatMap(snapshot.member).flatMap {
                 $0.folders?.contains(folder.name) == true ? $0 : nil
@@ -107,7 +113,9 @@ package final class NewsroomMirror: Sendable {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
         if let warnings = event.daemon?.warningDetails {
             view.isOffline = warnings.contains { [.cutOff, .unknownNetwork].contains($0.code) }
+            view.isRemoved = warnings.contains { $0.code == .excluded }
         }
+        view.isCutOff = event.daemon?.cutOff ?? view.isCutOff
         view.language = event.daemon?.language ?? view.language
         for member in event.presence ?? [] { view.members[member.member] = member }
         view.snapshot.follow(event)

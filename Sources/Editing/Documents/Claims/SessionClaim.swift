@@ -66,8 +66,9 @@ package struct SessionClaim: Sendable {
     /// When attempts to claim began to fail, and the reason for the latest failure.
     var failure: (since: Duration, cause: String)?
 
-    /// The claim of a holder who could not be reached at the last attempt to take it over.
-    package fileprivate(set) var unreachableClaim: String?
+    /// The claim of a holder who could not be reached at the last attempt to take it over, until
+    /// her lock is verified.
+    var unreachableClaim: String?
 
     /// The session's lock or pending claim, from the daemon's answer to the claim.
     package var held: Lock? {
@@ -92,8 +93,8 @@ package struct SessionClaim: Sendable {
 
     fileprivate mutating func leaveLine() { if isWaiting { hold = .none } }
 
-    /// Whether to take the lock although its holder is unreachable. That is allowed at the editor's
-    /// second attempt to take over the same claim.
+    /// Whether a plain take-over may ignore that the holder is unreachable. That is allowed at the
+    /// editor's second attempt on the same claim, because the refusal of the first has warned her.
     package func mayTakeOffline(_ claim: String?) -> Bool {
         claim != nil && claim == unreachableClaim
     }
@@ -285,7 +286,10 @@ extension TrackedFile {
             handleChoice(.answer(answer))
         case .edit: requestClaim()
         case .leaveLine: claim.leaveLine()
-        case .release: claim.intent = .none
+        case .release:
+            claim.intent = .none
+            // A pending claim would be repeated.
+            if claim.isPending { claim.drop() }
         }
     }
 

@@ -48,6 +48,9 @@ struct TrackedFile: Sendable {
             if scan.articleView.lock?.lastRevision != lock?.lastRevision {
                 history.isCurrent = false
             }
+            if lock?.state == .unverified, scan.articleView.lock?.state != .unverified {
+                claim.unreachableClaim = nil
+            }
             articleView = scan.articleView
             pause = DocumentLimits.idlePause
             if scan.hasNews { history.isCurrent = false }
@@ -114,7 +117,7 @@ struct TrackedFile: Sendable {
 
     /// The holder whose lock forbids a save.
     var blockingHolder: Holder? {
-        isDaemonAway || claim.isHeld ? nil : articleView.blockingLock?.holder
+        isDaemonAway || claim.isConfirmed ? nil : articleView.blockingLock?.holder
     }
 
     func age(of moment: Duration) -> Duration { now.monotonic - moment }

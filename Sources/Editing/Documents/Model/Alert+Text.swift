@@ -21,6 +21,7 @@ extension FileAlert {
         if alert.asksToReload { endsWhenRead = true }
         if alert.recurs { recurs = true }
         if case .overwritten = alert { keptVersion = true }
+        if case .held = alert { describesHolder = true }
     }
 }
 
@@ -28,12 +29,10 @@ extension Wording {
     fileprivate func sentences(of alert: Alert, about id: String) -> [String?] {
         let reload = t("Reload the file before you edit it.")
         switch alert {
+        // The daemon adds what it knows about the holder.
         case .held(let lock):
             let values = ["name": holder(of: lock), "time": time(lock.since)]
-            return [
-                t("{name} has held {article} since {time}.", values),
-                t("Do not save it, but ask for it or wait in line."),
-            ]
+            return [t("{name} has held {article} since {time}.", values), t("Do not save it.")]
         case .openOutside(let outside): return [outside.warning(in: self)]
         case .openedElsewhere(let outside):
             let place = ["program": outside.opener]

@@ -26,12 +26,6 @@ extension Lock {
         ])
     }
 
-    /// Whether an ordinary claim by somebody else would be refused.
-    package var keepsOthersOut: Bool { state != .orphaned || isUnsaved }
-
-    /// Whether the holder has, or may have, unsaved changes.
-    var isUnsaved: Bool { if let changes { changes.state.isUnsaved } else { false } }
-
     /// Whether this machine's editor holds the lock, and not a colleague or a local agent.
     package var isEditorsOwn: Bool { holder.isThisEditor }
 

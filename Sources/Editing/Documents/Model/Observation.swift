@@ -61,6 +61,8 @@ package struct ArticleView: Sendable {
     /// Whether the daemon has given up looking for colleagues.
     package var isOffline = false
     package var isHolderHere = false
+    /// What decides a window's words and buttons about the holder.
+    package var holderFacts = HolderState.Facts()
     /// Whether the holder runs a watcher on this folder, which records saves.
     package var isHolderWatching = false
     /// The member that hosts the holder's seat, if the holder is a guest and that member is present

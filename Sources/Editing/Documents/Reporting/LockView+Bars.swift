@@ -41,7 +41,7 @@ extension LockView {
             file.articleView.blockingLock.map { words.t("{name} had it last.", values($0.holder)) },
         ])
         var bar = Message(.unverified, .warning, text)
-        bar.actions = [(.start, words.t("Start Byline"), nil)]
+        bar.actions = [Offer(.start, words.t("Start Byline"))]
         return bar
     }
 
@@ -119,28 +119,22 @@ extension LockView {
         guard let lock = file.articleView.blockingLock else { return nil }
         let holder = values(lock.holder, at: lock.since, note: lock.away?.note)
         let hasSaved = buffer.window?.savedForTenure == lock.since && !isDirty
-        let isUnreachable = file.claim.mayTakeOffline(lock.claim)
-        let changes = lock.changes?.state
+        let state = HolderState(lock, file.articleView.holderFacts)
+        let name = holder["name"] ?? ""
+        let tenure =
+            state.isVerified
+            ? words.t("{name} has had this document since {time}.", holder)
+            : words.t("{name} had it last.", holder)
         let sentences: [String?] = [
-            hasSaved
-                ? words.t("{name} took over at {time}.", holder)
-                : words.t("{name} has had this document since {time}.", holder),
+            hasSaved ? words.t("{name} took over at {time}.", holder) : tenure,
             hasSaved ? words.t("Your changes were saved.") : nil,
-            changes == .unsaved ? words.t("{name} has unsaved changes.", holder) : nil,
-            changes == .possiblyUnsaved ? words.t("{name} may have unsaved changes.", holder) : nil,
-            lock.state == .orphaned ? words.t("{name} is offline.", holder) : nil,
+            words.changes(under: lock, name: name), words.text(of: state, name: name),
             lock.away == nil ? nil : words.t("{name} is away: \"{note}\".", holder),
-            isUnreachable
-                ? words.t("{name} cannot be reached, and may still be editing.", holder) : nil,
             placeText(in: lock), lock.note.map { words.t("Note: \"{note}\"", ["note": $0]) },
         ]
         let severityIfClean: Severity = hasSaved ? .information : .warning
         var bar = Message(.held, isDirty ? .error : severityIfClean, words.join(sentences))
-        let titles: [LockAction: String] = [
-            .ask: words.t("Ask"), .wait: words.t("Wait"), .unwait: words.t("Leave the line"),
-            .take: isUnreachable ? words.t("Take over anyway") : words.t("Take over"),
-        ]
-        bar.actions = actions.map { ($0.action, titles[$0.action] ?? $0.title, $0.member) }
+        bar.actions = offers(about: lock, leaving: words.t("Leave the line"), title: words.title)
         return bar
     }
 
@@ -170,7 +164,7 @@ extension LockView {
         }
         if [.laterViewer, .marker, .missingSave].contains(reason) {
             let title = reason == .laterViewer ? words.t("Edit") : words.t("Edit anyway")
-            bar.actions = [(.edit, title, nil)]
+            bar.actions = [Offer(.edit, title)]
         }
         return bar
     }
@@ -255,8 +249,8 @@ extension LockView {
         let give = needsSave ? words.t("Give without saving") : words.t("Give")
         var bar = Message(.asked, .warning, words.join([text, advice]))
         bar.actions = [
-            (.give, give, asker.member), (.decline, words.t("Decline"), asker.member),
-            (.later, later, asker.member),
+            Offer(.give, give, asker.member), Offer(.decline, words.t("Decline"), asker.member),
+            Offer(.later, later, asker.member),
         ]
         return bar
     }

@@ -42,8 +42,21 @@ package struct LockView {
         }
     }
 
-    /// An action that the editor can choose now, with its title and the member that it concerns.
-    package typealias Offer = (action: LockAction, title: String, member: String?)
+    /// An action that the editor can choose now.
+    package struct Offer {
+        package let action: LockAction
+        package var title: String
+        /// The member that it concerns.
+        package let member: String?
+        /// Whether it takes the article although its holder cannot be reached.
+        package var isAnyway = false
+
+        init(_ action: LockAction, _ title: String, _ member: String? = nil) {
+            self.action = action
+            self.title = title
+            self.member = member
+        }
+    }
 
     let buffer: Buffer
     /// The cause of the last loss of the lock, as a phrase for the editor.
@@ -72,6 +85,11 @@ package struct LockView {
     var isDirty: Bool { buffer.isDirty }
     var now: Timestamp { Timestamp(since1970: file.now.wall) }
     private var article: String { file.article }
+
+    /// The state of the lock's holder; nil if the article is free.
+    package var holderState: HolderState? {
+        lock.map { HolderState($0, file.articleView.holderFacts) }
+    }
 
     package var askers: [Holder] {
         guard let lock, lock.isEditorsOwn else { return [] }
@@ -126,15 +144,25 @@ package struct LockView {
     }
 
     private func describe(_ lock: Lock) -> String {
+        let state = HolderState(lock, file.articleView.holderFacts)
+        let hasChanges = lock.changes?.state == .unsaved && state.isVerified
         let details = [
-            lock.changes?.state == .unsaved ? "with unsaved changes" : nil,
-            lock.changes?.state == .possiblyUnsaved ? "who may have unsaved changes" : nil,
-            lock.state == .orphaned ? "and is offline" : nil,
+            hasChanges ? "with unsaved changes" : nil,
+            lock.isUnsaved && !hasChanges ? "who may have unsaved changes" : nil,
+            state == .offline ? "and is offline" : nil,
             lock.away.map { "and is away: \"\($0.note)\"" },
         ]
-        let since = "\(article) is held by \(lock.holder) since \(lock.since.minute(now: now))"
-        return ([since] + details.compactMap(\.self)).joined(separator: ", ").withoutControls + "."
-            + (placeInLine.map { " You are number \($0) in line." } ?? "")
+        let fact =
+            state.isVerified
+            ? "\(article) is held by \(lock.holder) since \(lock.since.minute(now: now))"
+            : "\(article) was last held by \(lock.holder)"
+        let english = Wording(about: article, now: now, language: "en")
+        let sentences = [
+            ([fact] + details.compactMap(\.self)).joined(separator: ", ") + ".",
+            state == .offline ? nil : english.text(of: state, name: lock.holder.editor),
+            placeInLine.map { "You are number \($0) in line." },
+        ]
+        return english.join(sentences).withoutControls
     }
 
     private var staleDiagnostic: Message? {
@@ -172,26 +200,47 @@ package struct LockView {
     /// The actions that the editor can choose for the current lock.
     package var actions: [Offer] {
         guard let lock, !file.isDaemonAway else { return [] }
-        guard !lock.isEditorsOwn else {
-            let unsaved = isDirty ? ", without saving" : ""
-            let minutes = DocumentLimits.laterMinutes
-            return askers.flatMap { asker in
-                [
-                    (.give, "Give to \(asker)\(unsaved)", asker.member),
-                    (.later, "Give to \(asker) in \(minutes) minutes", asker.member),
-                    (.decline, "Decline the request of \(asker)", asker.member),
-                ]
-            } + [(.release, "Release \(article)\(unsaved)", nil)]
+        guard lock.isEditorsOwn else {
+            return offers(about: lock, leaving: "Leave the line") { offer in
+                switch offer {
+                case .ask: "Ask \(lock.holder) for \(article)"
+                case .wait: "Wait in line"
+                case .take: "Take over from \(lock.holder)"
+                case .takeAnyway: "Take over anyway from \(lock.holder), who may still be editing"
+                case .withdraw: "Withdraw the take-over"
+                }
+            }
         }
-        let risk = file.claim.mayTakeOffline(lock.claim) ? ", who may still be editing" : ""
-        let title = "Take over from \(lock.holder)\(risk)"
-        let take = (LockAction.take, title, lock.holder.member as String?)
+        let unsaved = isDirty ? ", without saving" : ""
+        let minutes = DocumentLimits.laterMinutes
+        let answers = askers.flatMap { asker in
+            [
+                Offer(.give, "Give to \(asker)\(unsaved)", asker.member),
+                Offer(.later, "Give to \(asker) in \(minutes) minutes", asker.member),
+                Offer(.decline, "Decline the request of \(asker)", asker.member),
+            ]
+        }
+        return answers + [Offer(.release, "Release \(article)\(unsaved)")]
+    }
+
+    /// The actions about somebody else's lock.
+    ///
+    /// - Parameter leaving: the title of the action that leaves the line.
+    func offers(about lock: Lock, leaving: String, title: (HolderState.Offer) -> String) -> [Offer]
+    {
+        let all = HolderState(lock, file.articleView.holderFacts).offers
         // An editor does not queue behind a local agent.
-        guard !lock.holder.isSelf else { return [take] }
-        return [
-            (.ask, "Ask \(lock.holder) for \(article)", nil),
-            placeInLine == nil ? (.wait, "Wait in line", nil) : (.unwait, "Leave the line", nil),
-            take,
-        ]
+        return all.filter { !lock.holder.isSelf || $0 == .take }.map { offer in
+            switch offer {
+            case .ask: return Offer(.ask, title(offer))
+            case .wait:
+                return placeInLine == nil ? Offer(.wait, title(offer)) : Offer(.unwait, leaving)
+            case .withdraw: return Offer(.release, title(offer))
+            case .take, .takeAnyway:
+                var take = Offer(.take, title(offer), lock.holder.member)
+                take.isAnyway = offer == .takeAnyway
+                return take
+            }
+        }
     }
 }

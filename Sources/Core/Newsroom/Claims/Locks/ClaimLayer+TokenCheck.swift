@@ -29,6 +29,8 @@ public enum Verdict: Hashable, Sendable {
 public enum UnverifiedReason: Hashable, Sendable {
     /// The node has not received the claim yet.
     case unheardClaim
+    /// The node is no longer a member, so it learns of no change.
+    case removed
     /// Two machines run with this holder's key.
     case cloned(MemberID)
     /// The node is neither connected nor alone.
@@ -114,6 +116,7 @@ extension ClaimLayer {
 
     /// Returns the reason why this node cannot verify a lock; nil if it can.
     public func unverifiedReason(about lock: Claim) -> UnverifiedReason? {
+        if membership.isOutsider { return .removed }
         if peers.isDuplicated(lock.member) { return .cloned(lock.member) }
         if let reason = peers.connectivity.cutOffReason { return .cutOff(reason) }
         guard lock.member == member else {

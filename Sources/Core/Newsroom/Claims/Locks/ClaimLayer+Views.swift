@@ -8,9 +8,9 @@ public struct LockView: Hashable, Sendable {
         case held
         /// The holder has been gone for the grace period, so anyone may claim the article.
         case orphaned
-        /// This node cannot confirm the lock: it was away, is cut off or hears no majority (policy
-        /// `quorum`), two machines use the holder's key, or the node failed to persist its own
-        /// claim.
+        /// This node cannot confirm the lock: it was away or removed, is cut off or hears no
+        /// majority (policy `quorum`), two machines use the holder's key, or the node failed to
+        /// persist its own claim.
         case unverified
     }
 

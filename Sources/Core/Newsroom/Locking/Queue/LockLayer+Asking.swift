@@ -9,6 +9,7 @@ extension LockLayer {
         if let rival = claims.pendingRival(of: article) {
             return out.answer(.refused(rival, .pendingOther))
         }
+        if let lock = lockBeyondSplit(of: article) { return out.answer(.refused(lock, .cutOff)) }
         let lock: Claim
         switch availability(of: article, offline: false) {
         case .free: return out.answer(.free)

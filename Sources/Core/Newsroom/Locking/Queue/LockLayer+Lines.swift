@@ -21,7 +21,7 @@ extension LockLayer {
             open(article, for: claiming, &out)
             return out.answer(.held(lock))
         }
-        let isUnknown = isHolderUnknown(of: article)
+        let isUnknown = isHolderUnknown(of: article) || lockBeyondSplit(of: article) != nil
         if case .free(let names) = availability, claims.pendingRival(of: article) == nil, !isUnknown
         {
             return createClaim(article, claiming, naming: names, &out)
@@ -240,7 +240,7 @@ extension LockLayer {
         {
             wait = nil
         }
-        guard mayTakeTurns,
+        guard mayTakeTurns, lockBeyondSplit(of: article) == nil,
             claims.ownPending(article) == nil, claims.pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false),
             wait != nil || recipient(of: article) == member

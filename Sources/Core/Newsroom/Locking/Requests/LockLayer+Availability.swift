@@ -24,6 +24,16 @@ extension LockLayer {
         if !isDirect, let recipient = rivalRecipient(of: article) { return .kept(for: recipient) }
         return .free(naming: [lock.id])
     }
+
+    /// Returns a colleague's lock if this node is in a minority under `quorum`, and does not hear
+    /// her. The lock may look orphaned here while she works among the majority, so she cannot be
+    /// asked, and no wait may end in a claim.
+    func lockBeyondSplit(of article: ArticleID) -> Claim? {
+        guard needsMajority, !peers.isConnectedOrAlone,
+            let lock = claims.lockTable.lock(of: article), lock.member != member
+        else { return nil }
+        return peers[lock.member]?.status == .here ? nil : lock
+    }
 }
 
 /// An article's state from the point of view of a new claim.

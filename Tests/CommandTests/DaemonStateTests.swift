@@ -15,4 +15,16 @@ import Testing
         let unit = DaemonState.Unit(name: "bylined.service", properties: shown)
         #expect(unit.summary == "bylined.service: active, \(outcome) at login")
     }
+
+    @Test(arguments: [
+        ("activating", "auto-restart", 0, "failed"), ("activating", "start", 3, "failed"),
+        ("activating", "start", 0, "inactive"), ("active", "running", 3, "active"),
+        ("inactive", "dead", 3, "inactive"), ("failed", "failed", 0, "failed"),
+    ])
+    func `a unit that systemd keeps restarting has failed, until a start succeeds`(
+        activity: String, step: String, restarts: Int, state: String
+    ) {
+        let shown = "NRestarts=\(restarts)\nActiveState=\(activity)\nSubState=\(step)\n"
+        #expect(DaemonState.Unit(name: "bylined.service", properties: shown).state == state)
+    }
 }

@@ -73,6 +73,8 @@ struct DaemonCommand: AsyncParsableCommand {
             let home = try managedHome()
             guard home.hasNewsroom else { throw Failure(.noDaemon, home.noNewsroomMessage) }
             try await control(action == .start ? "starting" : "restarting", home)
+            // The always-on member's unit starts its own watcher.
+            if action == .start, !home.isAlwaysOn { await Startup(home: home).startWatcher() }
             try Output.lines([
                 home.isAlwaysOn
                     ? "The always-on member is running."

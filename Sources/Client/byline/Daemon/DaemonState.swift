@@ -9,7 +9,7 @@ struct DaemonState: Encodable {
 
     struct Unit: Encodable {
         let name: String
-        /// `active`, `failed` or `inactive`.
+        /// `active`, `failed` or `inactive`. A failed unit may be one that systemd is restarting.
         let state: String
         /// Whether systemd starts it without being asked.
         let enabled: Bool
@@ -24,7 +24,14 @@ struct DaemonState: Encodable {
                 return String(line?.dropFirst(key.count + 1) ?? "")
             }
             self.name = name
-            state = ["active", "failed"].first { $0 == value("ActiveState") } ?? "inactive"
+            let activity = value("ActiveState")
+            let awaitsRestart = value("SubState").hasPrefix("auto-restart")
+            let isRestarting = activity == "activating" && value("NRestarts") != "0"
+            if awaitsRestart || isRestarting {
+                state = "failed"
+            } else {
+                state = ["active", "failed"].contains(activity) ? activity : "inactive"
+            }
             let isWanted = value("UnitFileState") == "enabled" || !value("WantedBy").isEmpty
             enabled = isWanted && value("LoadState") == "loaded"
         }
@@ -73,7 +80,7 @@ struct DaemonState: Encodable {
         defer { close(reader) }
         let command = [
             "systemctl", home.isAlwaysOn ? "--system" : "--user", "show",
-            "--property=ActiveState,LoadState,UnitFileState,WantedBy", name,
+            "--property=ActiveState,SubState,NRestarts,LoadState,UnitFileState,WantedBy", name,
         ]
         _ = await HelperProgram.run(command, output: writer)
         close(writer)

@@ -40,8 +40,6 @@ struct Startup {
         let client = DaemonClient(socketPath: home.socket)
         if await !client.isListening() {
             guard home.hasNewsroom else { throw Failure(.noDaemon, home.noNewsroomMessage) }
-            // systemd refuses to start a unit that has failed repeatedly.
-            if home.hasUnit { _ = await UserUnit.control("reset-failed") }
             guard await DaemonProgram.start(at: home) else {
                 throw Problem(.failed, detail: "Byline could not start")
             }

@@ -81,6 +81,9 @@ class Installer(Scratch):
         self.assertEqual(run(prefix / "bin/byline", "--version").returncode, 0)
         unit = (prefix / "share/systemd/user/default.target.wants/bylined.service").read_text()
         self.assertIn(f'ExecStart="{prefix}/bin/bylined"\n', unit)
+        for target in ("default", "graphical-session"):
+            wanted = files_in(prefix / f"share/systemd/user/{target}.target.wants")
+            self.assertEqual(wanted, {"bylined.service", "byline-folders.service"})
         installed = files_in(prefix)
         self.assertLessEqual({f"share/{name}" for name in files_in(self.tree / "files/share")}, installed)
 

@@ -58,7 +58,7 @@ rm -rf %{extensions}/byline/pythonpath/*/languages/__pycache__
 /usr/lib/firewalld/services/byline*
 /usr/lib/systemd/system/byline*
 /usr/lib/systemd/user/byline*
-/usr/lib/systemd/user/default.target.wants/byline*
+/usr/lib/systemd/user/*.target.wants/byline*
 /usr/share/applications/byline.desktop
 /usr/share/bash-completion/completions/byline
 /usr/share/byline

@@ -24,6 +24,28 @@ cp -r .build/packages/newer /opt/download
 useradd --create-home --shell /bin/bash ada
 loginctl enable-linger ada
 """
+# Ada's systemd starts while an empty directory stands in for her home.
+LATE_HOME = """
+systemctl stop user@$(id -u ada)
+mount -t tmpfs tmpfs ~ada
+systemctl start user@$(id -u ada)
+systemctl --user --machine ada@ start default.target
+umount --lazy ~ada
+"""
+START_DESKTOP = """
+systemd-run --user --unit desktop --property BindsTo=graphical-session.target \
+    --property After=graphical-session.target sleep infinity
+"""
+# The home moves to a small disk, which is full when Ada's systemd starts.
+FULL_DISK = """
+systemctl stop user@$(id -u ada)
+mv ~ada /home/saved
+mkdir ~ada
+mount -t tmpfs -o size=16M tmpfs ~ada
+cp -aT /home/saved ~ada
+cat /dev/zero >~ada/filler || true
+systemctl start user@$(id -u ada)
+"""
 OFFICE = pathlib.Path("/usr/lib/libreoffice")
 needs_office = unittest.skipUnless((OFFICE / "program/pythonloader.py").exists(), "needs python3-uno")
 
@@ -56,6 +78,10 @@ def eventually(what, probe):
 def processes():
     """The ids of all daemons and watchers."""
     return set(root("pgrep --exact 'bylined?' || true").split())
+
+
+def unit_states():
+    return ada("systemctl --user is-active bylined byline-folders || true").split()
 
 
 class Files(unittest.TestCase):
@@ -106,6 +132,12 @@ class Installed(unittest.TestCase):
         self.assertEqual(processes() & old, set())
         self.assertEqual([lock["token"] for lock in json.loads(ada("byline locks --json"))], [token])
 
+        if administer is root:
+            root(LATE_HOME)
+            self.assertEqual(unit_states(), ["inactive", "inactive"])
+            ada(START_DESKTOP)
+            self.assertEqual(unit_states(), ["active", "active"])
+
         administer(remove)
         self.assertEqual(processes(), set())
         places = "/usr /etc ~ada/.local/bin ~ada/.local/share"
@@ -133,6 +165,37 @@ class Installed(unittest.TestCase):
     def test_the_deb(self):
         install = "dpkg --install .build/packages/byline_*.deb"
         self.live_through(root, install, install, "dpkg --purge byline")
+
+    def install_with_a_folder(self):
+        root("/opt/download/install")
+        ada("byline init Gazette --name Ada; mkdir Articles; byline daemon start")
+        ada("byline folder add Articles --share")
+
+    def test_the_daemon_starts_by_itself_once_a_full_disk_has_room(self):
+        self.install_with_a_folder()
+        root(FULL_DISK)
+        restarts = "systemctl --user show --property NRestarts --value bylined"
+        eventually("systemd tries more than five times", lambda: int(ada(restarts)) > 5)
+        status = json.loads(ada("byline daemon status --json || true"))
+        ada("rm -f filler")
+        eventually("both run", lambda: unit_states() == ["active", "active"])
+        self.assertEqual(status["unit"]["state"], "failed")
+
+    def test_after_a_late_home_the_command_starts_the_watcher_too(self):
+        self.install_with_a_folder()
+        root(LATE_HOME)
+        ada("byline daemon start")
+        self.assertEqual(unit_states(), ["active", "active"])
+
+    def test_the_units_outlast_the_desktop_and_stay_masked_in_a_late_home(self):
+        self.install_with_a_folder()
+        ada(START_DESKTOP)
+        ada("systemctl --user stop desktop graphical-session.target")
+        self.assertEqual(unit_states(), ["active", "active"])
+        ada("systemctl --user mask bylined byline-folders")
+        root(LATE_HOME)
+        ada(START_DESKTOP)
+        self.assertEqual(unit_states(), ["inactive", "inactive"])
 
     def test_the_watcher_sees_reads_under_its_unit(self):
         root("/opt/download/install")

@@ -132,6 +132,8 @@ export interface Daemon {
   policy: "advisory" | "quorum" | string;
   /** Whether it hears no other member. */
   cutOff: boolean;
+  /** Also `cutOff` in a minority under the policy `quorum`, although it hears some members. */
+  connectivity?: "connected" | "alone" | "cutOff" | string;
   version: string;
   /** Another one after each start. */
   instance: string;
@@ -289,9 +291,14 @@ export interface EditingDetails {
   confirmed?: boolean;
   /**
    * Takes the article over, after its holder has had time to save. Ask the editor first. Afterwards, replace the text,
-   * and show `lock.handover.text`.
+   * and show `lock.handover.text`. If the holder cannot be reached, the answer has the `refusal` `cutOff`.
    */
   take?: boolean;
+  /**
+   * Like `take`, but also if the holder cannot be reached. Warn the editor first that the holder may still be editing.
+   * It applies only until this start is answered.
+   */
+  takeAnyway?: boolean;
   /** Takes back an article that was lost in the last ten minutes. */
   undo?: boolean;
 }
@@ -504,7 +511,7 @@ export interface LockElement extends HTMLElement {
 }
 /**
  * The attributes of `<byline-holder>`. It sets `state` to `free`, `mine` or `locked`, and to `offline` while the
- * daemon cannot be reached or is cut off.
+ * daemon cannot be reached, is cut off or was removed, or cannot confirm the editor's own lock.
  */
 export interface HolderAttributes { article?: string | number | null; class?: string }
 /** The attributes of `<byline-lock>`. */

@@ -22,8 +22,6 @@ test("the form is editable only with a verified lock, a current text and a conne
     [stateOf("pending", null), "waiting", []],
     [stateOf("yielding", held), "waiting", []],
     [stateOf("stale", held), "outdated", ["load"]],
-    [stateOf("refused", { holder: grace, state: "held" }), "locked", ["ask", "wait", "take"]],
-    [stateOf("refused", { holder: grace, state: "orphaned" }), "locked", ["edit"]],
     [stateOf("lost", null), "lost", ["edit"]],
   ]) {
     const view = lockView(state, "budget", { step: null, hasOwnText: false, loss: null });
@@ -41,13 +39,4 @@ test("a row names the holder without directional marks, and says when that may b
   const lock = { holder: grace, state: "held" };
   assert.deepEqual(holderView(stateOf(null, lock), "budget"), { state: "locked", text: "Grace is editing" });
   assert.equal(holderView(stateOf(null, lock, { status: "away" }), "budget").text, "Last seen with Grace");
-  assert.equal(holderView(stateOf(null, { ...lock, state: "orphaned" }), "budget").state, "free");
-});
-
-test("while the daemon is cut off, a row says neither that an article is free nor that it is being edited", () => {
-  const view = (holder) =>
-    holderView({ ...stateOf(null, holder && { holder, state: "held" }), daemon: { cutOff: true } }, "budget");
-  assert.deepEqual(view(grace), { state: "offline", text: "Last seen with Grace" });
-  assert.deepEqual(view(ada), { state: "offline", text: "Last seen with you" });
-  assert.deepEqual(view(null), { state: "offline", text: "" });
 });

@@ -69,6 +69,11 @@ export class Article {
   /** Claims in a row that found the session closed, although the stream has kept it all the time. */
   #misses = 0;
   #claim = new ClaimState();
+  /**
+   * The answer to the last start that had `takeAnyway`.
+   * @type {Promise<Answer> | null}
+   */
+  #takeAnywayStart = null;
   #loop = new StepLoop({
     nextStep: () => this.#nextStep(),
     mayRetry: () => this.#context.isStarted(),
@@ -144,7 +149,7 @@ export class Article {
    */
   start({ revision, owner, isNewForm, ...details }, load) {
     // A take-over is wanted only for as long as its start waits.
-    if (this.#starts.isEmpty || !this.isOpen) this.#claim.addDetails({ take: false, undo: false });
+    if (this.#starts.isEmpty || !this.isOpen) this.#claim.addDetails({ take: false, takeAnyway: false, undo: false });
     this.#claim.addDetails(details);
     const name = revisionName(revision);
     if (load || isNewForm) this.base.generation += 1;
@@ -157,8 +162,25 @@ export class Article {
     this.#claim.forceRequest();
     const answer = this.#starts.add(this.#patience, () =>
       notDone("failed", `${this.cause}. ${this.id} is claimed as soon as possible, until you stop editing it`));
+    if (details.takeAnyway) this.#endTakeAnywayAfter(answer);
     this.#retryNow();
     return answer;
+  }
+
+  /**
+   * A later start that still waits must not inherit `takeAnyway`.
+   * @param {Promise<Answer>} answer
+   */
+  async #endTakeAnywayAfter(answer) {
+    this.#takeAnywayStart = answer;
+    await answer;
+    if (this.#takeAnywayStart === answer) this.#claim.addDetails({ takeAnyway: false });
+  }
+
+  /** Gives up a pending claim. The article then counts as refused, because this tab has not had it. */
+  withdraw() {
+    this.#claim.end(false, true);
+    this.#giveUp(notDone("refused", `you withdrew your claim of ${this.id}`), true);
   }
 
   /**

@@ -76,7 +76,7 @@ export class ClaimState {
    */
   dropDetails(field) {
     const names = Object.entries(this.#details)
-      .filter(([name, value]) => value && !["take", "undo", "latest"].includes(name)).map(([name]) => name);
+      .filter(([name, value]) => value && !["take", "takeAnyway", "undo", "latest"].includes(name)).map(([name]) => name);
     const suspect = [field, "context"].find((name) => name && names.includes(name));
     const dropped = suspect ? [suspect] : names;
     this.#details = Object.fromEntries(Object.entries(this.#details).filter(([name]) => !dropped.includes(name)));
@@ -88,9 +88,10 @@ export class ClaimState {
    * @param {boolean} isAwaited whether a start waits for the answer
    */
   beginRequest(isAwaited) {
-    const { latest, take, undo, ...details } = this.#details;
+    const { latest, take, takeAnyway, undo, ...details } = this.#details;
     // Nobody's article is taken over after the editor has stopped waiting for that.
-    const takeover = (take || undo) && isAwaited && { confirmed: true, undo };
+    const wantsTakeover = take || takeAnyway || undo;
+    const takeover = wantsTakeover && isAwaited && { confirmed: true, undo, offline: takeAnyway || undefined };
     [this.#isForced, this.#seen.hasChanged] = [false, false];
     const body = { ...details, ...takeover, resume: this.#resume };
     return { verb: takeover ? "take" : "claim", body, latest, given: this.#details };

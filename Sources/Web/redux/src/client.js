@@ -123,8 +123,8 @@ function createMiddleware({ store, editor, emitter, replay, locking }) {
       const byline = action?.meta?.byline;
       if (locking?.isStartOrStop(action) && !byline?.by) return locking.request(action);
       if (requests.start.match(action)) {
-        const { article, title, desk, revision, latest, confirmed, take, undo, owner } = action.payload;
-        return editor.start(article, { title, desk, revision, latest, confirmed, take, undo, owner });
+        const { article, title, desk, revision, latest, confirmed, take, takeAnyway, undo, owner } = action.payload;
+        return editor.start(article, { title, desk, revision, latest, confirmed, take, takeAnyway, undo, owner });
       }
       if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload);
       if (requests.replay.match(action)) return replay.request();

@@ -69,7 +69,7 @@ function fitDetail(name, value, warn) {
     if (revision === undefined || revision === fitLine(revision, detailBytes.revision)) return revision;
     throw new TypeError(`it is not one line of at most ${detailBytes.revision} bytes`);
   }
-  if (["latest", "confirmed", "take", "undo"].includes(name)) return Boolean(value);
+  if (["latest", "confirmed", "take", "takeAnyway", "undo"].includes(name)) return Boolean(value);
   return name === "owner" ? value : asJSON(value).value;
 }
 

@@ -3,10 +3,10 @@
 import { randomID } from "./async.js";
 import { causeOf, translatedCause } from "./errors.js";
 import { t } from "./language.js";
-import { asSentence, handoverText, lockView, openRequest } from "./lock-view.js";
+import { asSentence, handoverText, lockView, named, openRequest } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
 
-/** @import { ExplainedAnswer as Answer, EditingDetails, LockElement } from "../byline-redux.js" */
+/** @import { ExplainedAnswer as Answer, EditingDetails, Holder, LockElement } from "../byline-redux.js" */
 /** @import { StartDetails } from "./article.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { Load } from "./form-base.js" */
@@ -21,6 +21,9 @@ import { findEntity } from "./reducer.js";
  * @property {HTTPClient} http
  * @property {Promise<void>} [ready] the elements claim nothing before
  */
+
+/** The bar explains these by the lock's state. The daemon's sentence could advise a button that the bar lacks. */
+const refusalsOfLock = ["heldByOther", "unsaved", "cutOff"];
 
 export class LockControl {
   /** Whether the editor could change the text that the form has now. */
@@ -174,8 +177,11 @@ export class LockControl {
     const commands = {
       edit: () => this.#acquire({}),
       take: () => this.#go("take"),
+      takeAnyway: () => this.#go("takeAnyway"),
       cancel: () => this.#go(null),
       takeNow: () => this.#acquire({ take: true }),
+      takeAnywayNow: () => this.#step === "takeAnyway" && this.#acquire({ takeAnyway: true }),
+      withdraw: () => this.#withdraw(),
       confirm: () => this.#editAnyway(),
       load: () => (this.#element.load ? this.#load(null) : this.#parts.editor.visit.requestPage(isKept)),
       keep: () => this.#keepText(),
@@ -213,8 +219,12 @@ export class LockControl {
   }
 
   /** @param {Answer} answer */
-  #explain({ isDone, editorText, text }) {
-    if (!isDone) this.#remark = editorText ?? asSentence(translatedCause(text));
+  #explain({ isDone, refusal, lock, next, editorText, text }) {
+    if (isDone) return;
+    const claimant = lock?.state === "pending" && !lock.holder.self ? lock.holder : undefined;
+    const successor = refusal === "keptForOther" ? /** @type {Holder} */ (next) : claimant;
+    if (successor) this.#remark = t("{name} is about to get this article.", named(successor));
+    else if (!refusalsOfLock.includes(String(refusal))) this.#remark = editorText ?? asSentence(translatedCause(text));
   }
 
   /** @type {(verb: string, body: object) => Promise<void>} */
@@ -253,9 +263,10 @@ export class LockControl {
     const handover = answer.isDone && answer.lock?.handover;
     this.#handoverNews = handover ? handoverText(handover) : "";
     this.#remark = "";
-    if (answer.refusal !== "heldByOther") this.#explain(answer);
+    this.#explain(answer);
     this.#isLoadDue = mayReplaceText;
     this.#step = answer.outcome === "refused" ? null : "load";
+    if (details.take && answer.refusal === "cutOff") this.#step = "takeAnyway";
     this.#follow();
   }
 
@@ -302,12 +313,25 @@ export class LockControl {
     await this.#post("unwait", {}).finally(() => this.#parts.editor.line.leave(this.article));
   }
 
+  async #withdraw() {
+    this.#step = null;
+    this.#isInLine = false;
+    this.#isLoadDue = false;
+    this.#open?.withdraw();
+    this.#parts.editor.line.leave(this.article);
+    // She may have made the claim on the board or by a command. If it has ended with its session, this is refused.
+    await this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(this.article)}/release`, {});
+  }
+
   #follow() {
     if (this.#ended.signal.aborted) return;
     const { locks, editing } = this.#parts.store.state;
     const status = findEntity(editing, this.article)?.status ?? "";
     const isGranted = ["held", "stale"].includes(status);
-    this.#isConfirmationRefused &&= findEntity(locks, this.article)?.state === "unverified";
+    const isUnverified = findEntity(locks, this.article)?.state === "unverified";
+    this.#isConfirmationRefused &&= isUnverified;
+    const isWarningOutdated = !isUnverified || this.#isHers;
+    if (this.#step === "takeAnyway" && isWarningOutdated) this.#step = null;
     if (this.#isHers) this.#answer = "";
     if (this.#isInLine && this.#isHers) this.#acquire({});
     else if (this.#isLoadDue && isGranted && this.#step === "load") this.#load(null);

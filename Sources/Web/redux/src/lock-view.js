@@ -2,7 +2,7 @@
 
 import { translatedCause } from "./errors.js";
 import { t } from "./language.js";
-import { findEntity } from "./reducer.js";
+import { findEntity, memberKey } from "./reducer.js";
 import { createSelectors, isActive } from "./selectors.js";
 
 /** @import { Handover, Holder, Lock, NewsroomEvent, NewsroomState } from "../byline-redux.js" */
@@ -10,7 +10,8 @@ import { createSelectors, isActive } from "./selectors.js";
 /**
  * What only the element knows.
  * @typedef {object} LockProgress
- * @property {"take" | "busy" | "load" | "loading" | null} step `take` asks for confirmation, and `load` for a press
+ * @property {"take" | "takeAnyway" | "busy" | "load" | "loading" | null} step the first two ask for confirmation, and
+ *   `load` for a press
  * @property {boolean} hasOwnText whether the form may have text that is saved nowhere
  * @property {NewsroomEvent | null} loss the daemon's report of it
  * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
@@ -33,7 +34,7 @@ import { createSelectors, isActive } from "./selectors.js";
 const sliceSelectors = createSelectors((state) => state);
 
 /** @param {Holder} holder */
-const named = ({ editor, agent }) => ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
+export const named = ({ editor, agent }) => ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
 
 /** @param {string} text */
 export const asSentence = (text) =>
@@ -45,6 +46,43 @@ const joinSentences = (...sentences) => sentences.filter(Boolean).join(" ");
 /** @param {Lock} lock */
 const hasUnsavedChanges = ({ changes }) => changes?.state === "unsaved";
 
+/** @param {NewsroomState} state */
+const isRemoved = ({ daemon }) => Boolean(daemon?.warningDetails?.some(({ code }) => code === "excluded"));
+
+/**
+ * In a minority under the policy `quorum`, only `connectivity` says so.
+ * @param {NewsroomState} state
+ */
+const isCutOff = ({ daemon }) => Boolean(daemon?.cutOff) || daemon?.connectivity === "cutOff";
+
+/**
+ * What is known about the colleague who has an active lock.
+ * @type {(state: NewsroomState, lock: Lock) => "editing" | "gone" | "offline" | "unreachable" | "unconfirmed"}
+ */
+function holderCondition({ members }, lock) {
+  const presence = findEntity(members, lock.holder.member)?.state;
+  if (lock.state === "unverified") return presence === "here" ? "unconfirmed" : "unreachable";
+  if (lock.state === "orphaned") return "offline";
+  return presence === "gone" ? "gone" : "editing";
+}
+
+/**
+ * Says why a colleague is not known to be editing; null if she is.
+ * @type {(state: NewsroomState, lock: Lock) => string | null}
+ */
+function absenceText(state, lock) {
+  const holder = named(lock.holder);
+  switch (holderCondition(state, lock)) {
+    case "editing": return null;
+    case "gone": return t("{name} is gone.", holder);
+    case "unreachable": return t("{name} cannot be reached, and may still be editing.", holder);
+    case "unconfirmed": return t("{name}'s lock is not confirmed.", holder);
+    case "offline": return hasUnsavedChanges(lock)
+      ? t("{name} is offline, and has unsaved changes.", holder)
+      : t("{name} is offline, and may have unsaved changes.", holder);
+  }
+}
+
 /**
  * @param {NewsroomState} state
  * @param {string} article
@@ -52,11 +90,15 @@ const hasUnsavedChanges = ({ changes }) => changes?.state === "unsaved";
  */
 export function holderView(state, article) {
   const lock = findEntity(state.locks, article);
-  const isCurrent = state.connection.status === "live" && !state.daemon?.cutOff;
+  const isLive = state.connection.status === "live";
+  const isCurrent = isLive && !isCutOff(state) && !isRemoved(state);
   if (!lock || !isActive(lock)) return { state: isCurrent ? "free" : "offline", text: "" };
   const holder = named(lock.holder);
   const isUnsaved = hasUnsavedChanges(lock);
-  if (!isCurrent) {
+  const absence = isLive && !lock.holder.self && absenceText(state, lock);
+  // A label has no period.
+  if (absence) return { state: isCurrent ? "locked" : "offline", text: absence.replace(/\.$/, "") };
+  if (!isCurrent || lock.state === "unverified") {
     return { state: "offline", text: lock.holder.self ? t("Last seen with you") : t("Last seen with {name}", holder) };
   }
   if (lock.holder.self) {
@@ -98,22 +140,39 @@ export function lockView(state, article, progress) {
     const text = cause ? asSentence(translatedCause(cause)) : t("Connecting to Byline…");
     return unconfirmedView({ state: "offline", text, isBrief: !cause }, progress);
   }
+  const lock = findEntity(state.locks, article);
+  const colleagues = lock && !lock.holder.self && isActive(lock) ? lock : null;
+  if (isRemoved(state)) return removedView(colleagues && absenceText(state, colleagues), progress);
   const editing = findEntity(state.editing, article)?.status;
   const claiming = () => unconfirmedView({ state: "waiting", text: t("Claiming the article…"), isBrief: true }, progress);
   if (progress.step === "loading") return { state: "waiting", text: t("Loading the text…") };
+  const hasPendingClaim = state.self && findEntity(state.pending, memberKey(article, state.self));
+  if (colleagues && hasPendingClaim && isCutOff(state)) return pendingTakeoverView(colleagues, progress);
   if (editing === "refused" || editing === "lost") return lockedView(state, article, progress, editing === "lost");
   if (editing === "yielding") {
     return { state: "waiting", text: t("This article is passing to a colleague…"), isUrgent: progress.hasOwnText };
   }
   if (progress.step === "busy" || editing !== "held" && editing !== "stale") return claiming();
   if (progress.step === "load" || editing === "stale") return outdatedView(progress);
-  if (findEntity(state.locks, article)?.state === "unverified") {
+  if (lock?.state === "unverified") {
     const advice = progress.isConfirmationRefused && t("It must reach your colleagues first.");
     const text = joinSentences(t("Byline cannot check whether a colleague has this article."), advice);
     return unconfirmedView({ state: "offline", text, choices: [editAnyway()] }, progress);
   }
   if (!sliceSelectors.isMine(state, article)) return claiming();
   return editingView(openRequest(state, article), progress);
+}
+
+/** @type {(absence: string | null, progress: LockProgress) => LockView} */
+function removedView(absence, { hasOwnText }) {
+  const removal = t("This machine is no longer in the newsroom. Ask for a new invitation.");
+  return { state: "offline", text: joinSentences(absence, removal, hasOwnText && copyAdvice()), isUrgent: hasOwnText };
+}
+
+/** @type {(lock: Lock, progress: LockProgress) => LockView} */
+function pendingTakeoverView({ holder }, { mayTypeOn }) {
+  const text = t("Your take-over waits for a majority of the newsroom, and then gives {name} no time to save.", named(holder));
+  return unconfirmedView({ state: "waiting", text, choices: [["withdraw", t("Withdraw")]] }, { mayTypeOn });
 }
 
 /** @type {(progress: LockProgress) => LockView} */
@@ -133,7 +192,7 @@ const editAnyway = () => ["confirm", t("Edit anyway")];
 
 /**
  * Adds what she can do while Byline neither confirms nor refuses the lock.
- * @type {(view: LockView, progress: LockProgress) => LockView}
+ * @type {(view: LockView, progress: Partial<LockProgress>) => LockView}
  */
 function unconfirmedView(view, { mayTypeOn, mayWaiveLock, savesWithoutLock }) {
   if (savesWithoutLock) {
@@ -195,18 +254,28 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
       hasUnsavedChanges(lock) && t("You have it open elsewhere."), hasOwnText && copyAdvice());
     return { ...view("", ["edit", t("Edit here")]), text };
   }
+  const absence = absenceText(state, lock);
   if (step === "take") {
     const question = t(
       "Take this article from {name}? Changes that are not saved in time stay on their screen.", named(lock.holder));
-    return view(question, ["takeNow", t("Take over")], ["cancel", t("Cancel")]);
+    return view(joinSentences(absence, question), ["takeNow", t("Take over")], ["cancel", t("Cancel")]);
   }
-  const holding = holdingText(lock, isLost);
+  if (step === "takeAnyway") {
+    const question = t("Take this article anyway? If you both edit it, there will be two texts.");
+    return view(joinSentences(absence, question), ["takeAnywayNow", t("Take over anyway")], ["cancel", t("Cancel")]);
+  }
   const waiters = sliceSelectors.waitersOf(state, article);
   const place = waiters.findIndex(({ who }) => who.self);
-  if (place < 0) return view(holding, ["ask", t("Ask")], ["wait", t("Wait")], ["take", t("Take over")]);
-  const turn = place === 0 ? t("You are next.") : t("You are number {place} in line.", { place: place + 1 });
+  const hasAsked = waiters[place]?.asks;
+  const condition = holderCondition(state, lock);
+  const isPresent = condition === "editing" || condition === "unconfirmed";
   /** @type {[string, string][]} */
-  const choices = [["unwait", t("Stop waiting")], ["take", t("Take over")]];
-  if (waiters[place].asks) return view(joinSentences(holding, t("You have asked for it."), turn), ...choices);
-  return view(`${holding} ${turn}`, ["ask", t("Ask")], ...choices);
+  const choices = [
+    place < 0 ? ["wait", t("Wait")] : ["unwait", t("Stop waiting")],
+    condition === "unreachable" ? ["takeAnyway", t("Take over anyway")] : ["take", t("Take over")],
+  ];
+  if (isPresent && !isCutOff(state) && !hasAsked) choices.unshift(["ask", t("Ask")]);
+  const turn = place === 0 ? t("You are next.") : t("You are number {place} in line.", { place: place + 1 });
+  const holding = absence ?? holdingText(lock, isLost);
+  return view(joinSentences(holding, hasAsked && t("You have asked for it."), place >= 0 && turn), ...choices);
 }

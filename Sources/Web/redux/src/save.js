@@ -99,6 +99,8 @@ const reloadedDuringSave = (id) => notDone("failed", `${id} was reloaded during 
  */
 export function notOpen(id, lock) {
   if (!lock) return notDone("notOpen", `this tab does not have ${id} open; start editing it before you save`);
-  const text = `${lock.holder.editor} is editing ${id}; keep a copy of your text, and ask for the article or wait for it`;
+  const text = lock.state === "held"
+    ? `${lock.holder.editor} is editing ${id}; keep a copy of your text, and ask for the article or wait for it`
+    : `${lock.holder.editor} last had ${id}; keep a copy of your text, and wait for the article or take it over`;
   return { ...notDone("notOpen", text), lock };
 }

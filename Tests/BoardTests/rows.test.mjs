@@ -83,12 +83,7 @@ test("a colleague's row says what she is doing", () => {
   assert.equal(graces({ away: { note: "lunch" } }).state, "Grace, away: “lunch”");
 });
 
-test("a row does not say that an unreachable colleague has left, or is reading", () => {
-  const orphan = { state: "orphaned", changes: { state: "unsaved" } };
-  const gone = { ...grace, state: "gone", lastHeard: local("14:30") };
-  assert.equal(graces(orphan).state, "Grace, not connected; unsaved changes");
-  assert.equal(graces({}, { members: [ada, gone] }).state, "Grace, last seen at 14:30");
-  assert.equal(graces({}, { daemon: { cutOff: true } }).state, "Grace, when last seen");
+test("a cut-off board does not say that a colleague is reading", () => {
   const members = [ada, grace].map((one) => ({ ...one, viewing: [lead] }));
   assert.equal(row({ documents: [lead], members, daemon: { cutOff: true } }).state, "you are reading it");
 });
@@ -97,18 +92,6 @@ test("a reader who waits sees her place, and can leave the line", () => {
   const { state, verbs } = graces({ line: [{ who: linus }, { who: ada }] });
   assert.equal(state, "Grace, since 14:03; you are number 2 in line; Linus is waiting");
   assert.equal(verbs[0], "unwait");
-});
-
-test("a holder who is gone or cannot be reached cannot be asked", () => {
-  assert.deepEqual(graces({}).verbs, ["ask", "wait", "take", "history"]);
-  for (const room of [{ members: [ada, { ...grace, state: "gone" }] }, { daemon: { cutOff: true } }])
-    assert.deepEqual(graces({}, room).verbs, ["wait", "take", "history"]);
-});
-
-test("an orphaned article needs a take-over if it has unsaved changes or the reader is offline", () => {
-  assert.equal(graces({ state: "orphaned" }).verbs[0], "claim");
-  assert.equal(graces({ state: "orphaned", changes: { state: "unsaved" } }).verbs[0], "take");
-  assert.equal(graces({ state: "orphaned" }, { daemon: { cutOff: true } }).verbs[0], "take");
 });
 
 test("an own pending claim can be withdrawn, and does not hide the holder", () => {

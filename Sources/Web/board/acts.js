@@ -31,6 +31,7 @@ export const labels = {
   wait: t("Wait in line"),
   unwait: t("Stop waiting"),
   take: t("Take over…"),
+  takeAnyway: t("Take over anyway…"),
   versions: t("Earlier versions…"),
   history: t("History…"),
 };
@@ -132,7 +133,8 @@ export class Acts {
         case "give":
           return lock && this.#give(new Sheet(t("Give {article}", { article: name })), lock);
         case "take":
-          return lock && this.#take(new Sheet(t("Take over {article}", { article: name })), lock);
+        case "takeAnyway":
+          return lock && this.#take(new Sheet(t("Take over {article}", { article: name })), lock, verb === "takeAnyway");
         case "withdraw":
           return send(article, "release");
         default:
@@ -204,8 +206,9 @@ export class Acts {
    * The dialog names the holder, so pressing its button is the confirmation that the daemon asks for.
    * @param {Sheet} sheet
    * @param {ListedLock} lock
+   * @param {boolean} isAnyway whether to warn that the holder cannot be reached, and to take it all the same
    */
-  #take(sheet, lock) {
+  #take(sheet, lock, isAnyway) {
     const values = { name: words.subject(lock.holder), time: words.time(lock.since) };
     const isHere = lock.state === "held" && !isOutOfReach(lock, this.#board());
     const atWork = hasTyped(lock)
@@ -217,21 +220,27 @@ export class Acts {
         (isHere ? t("{name} gets 5 seconds to save first.", values) : t("Unsaved changes would stay on that machine.")),
       isHere ? t("{name} is told at once.", values) : t("{name} is told on returning.", values),
     ];
-    const terms = { from: lock.holder.member, confirmed: true, offline: false };
-    sheet.fill(
-      [paragraph(about.filter(Boolean).join(" ")), field(t("Reason (optional)"), "reason")],
-      [
-        {
-          label: t("Take over"),
-          style: "danger",
-          run: ({ reason }) =>
-            send(lock.article, "take", { reason, ...terms }).catch((error) => {
-              // The refusal explains the risk, and a second press accepts it.
-              if (error.cause === "cutOff") terms.offline = true;
-              throw error;
-            }),
-        },
-      ],
+    const reasonField = field(t("Reason (optional)"), "reason");
+    /** @type {(reason: string, offline: boolean) => Promise<void>} */
+    const take = (reason, offline) =>
+      send(lock.article, "take", { reason, from: lock.holder.member, confirmed: true, offline });
+    const warn = () => {
+      const warning = [
+        t("{name} cannot be reached, and may still be editing.", values),
+        t("Take this article anyway? If you both edit it, there will be two texts."),
+      ];
+      sheet.fill(
+        [paragraph(warning.join(" ")), reasonField],
+        [{ label: t("Take over anyway"), style: "danger", run: ({ reason }) => take(reason, true) }],
+      );
+      return true;
+    };
+    if (isAnyway) return warn();
+    /** @param {Error} error */
+    const warnIfCutOff = (error) => (error.cause === "cutOff" ? warn() : Promise.reject(error));
+    return sheet.fill(
+      [paragraph(about.filter(Boolean).join(" ")), reasonField],
+      [{ label: t("Take over"), style: "danger", run: ({ reason }) => take(reason, false).catch(warnIfCutOff) }],
     );
   }
 

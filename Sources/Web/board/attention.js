@@ -18,7 +18,7 @@ import { moveCards } from "./moves.js";
 import { avatar } from "./people.js";
 import { isAimingAt, settle } from "./pointer.js";
 import { hasRowForConflict } from "./rows.js";
-import { alertKey, conflictsOf } from "./state.js";
+import { alertKey, conflictsOf, hasWarning } from "./state.js";
 import { openVersions } from "./texts.js";
 import { attempt } from "./toast.js";
 import * as words from "./words.js";
@@ -152,10 +152,8 @@ export function noticeCards(board, dispatch) {
         verb: "undo",
         run: () => send(notice.article ?? "", "take", { undo: true }).then(see),
       };
-      const choices = [
-        ...(Date.parse(notice.undoUntil) > now() ? [undo] : []),
-        { label: t("OK"), verb: "seen", run: see },
-      ];
+      const mayUndo = Date.parse(notice.undoUntil) > now() && !hasWarning(board, "excluded");
+      const choices = [...(mayUndo ? [undo] : []), { label: t("OK"), verb: "seen", run: see }];
       return eventCard(notice, `notice\n${notice.notice}`, choices);
     });
   if (isSeat) return [...notices, ...board.alerts.map((alert) => guestAlertCard(alert, dispatch))];

@@ -1,7 +1,7 @@
 // What a row says about its article: a list of short facts, each of which is a message.
 
 import { t, tn } from "./language.js";
-import { hasTyped, isWorkingOn } from "./state.js";
+import { hasTyped, isCutOff, isUnreachable, isWorkingOn } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Handover, Waiter } from "../redux/byline-redux.js" */
@@ -81,6 +81,8 @@ export function lockState(lock, board) {
   return [
     lock.holder.self ? ownState(lock) : colleagueState(lock, board),
     showsChanges && lock.changes?.state === "unsaved" && t("unsaved changes"),
+    lock.state === "orphaned" && lock.changes?.state === "possiblyUnsaved" && t("possibly unsaved changes"),
+    isTakingOver(lock, board) && t("your take-over waits for a majority, and then gives no time to save"),
     lock.note && words.quoted(lock.note),
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),
@@ -89,6 +91,15 @@ export function lockState(lock, board) {
     .filter(Boolean)
     .join("; ");
 }
+
+/**
+ * Whether the reader's claim of a colleague's article stays pending, because this machine reaches no majority.
+ * @type {(lock: ListedLock, board: Board) => boolean}
+ */
+const isTakingOver = (lock, board) =>
+  lock.state === "unverified" &&
+  isCutOff(board) &&
+  board.locks.some(({ article, state, holder }) => article === lock.article && state === "pending" && holder.self);
 
 /** @param {Handover} handover */
 function handoverFacts({ from, note, state }) {
@@ -123,8 +134,12 @@ function colleagueState(lock, board) {
   const member = board.members.find((one) => one.member === lock.holder.member);
   const name = words.holder(lock.holder);
   if (lock.state === "pending") return t("{name}, claiming it", { name });
-  // Translators: This machine is offline. The colleague had the article when it was last connected.
-  if (board.daemon.cutOff) return t("{name}, when last seen", { name });
+  if (lock.state === "unverified") {
+    const doubt = isUnreachable(lock, board)
+      ? t("{name} cannot be reached, and may still be editing", { name })
+      : t("{name}, not confirmed", { name });
+    return lock.away ? `${doubt}; ${t("away: “{note}”", { note: lock.away.note })}` : doubt;
+  }
   if (lock.away) return t("{name}, away: “{note}”", { name, note: lock.away.note });
   if (lock.state === "orphaned" || member?.state === "gone") {
     const when = member?.lastHeard && words.at(member.lastHeard);

@@ -5,7 +5,7 @@ import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { articlesAt, parsePath } from "./paths.js";
 import { conflictState, freeState, lockState, saveSlack } from "./row-states.js";
-import { conflictsOf, isOutOfReach } from "./state.js";
+import { conflictsOf, hasWarning, isOutOfReach, isUnreachable } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -161,7 +161,7 @@ export function selectRows(board) {
     rows: shown.map((facts) => describe(facts, board)),
     hidden: found.length - shown.length,
     isPath: path !== null,
-    mayReserve: isUnknown && !path,
+    mayReserve: isUnknown && !path && !hasWarning(board, "excluded"),
     deleted: isUnknown ? idOfFile(board.query.trim(), folders, path !== null) : undefined,
   };
 }
@@ -246,6 +246,7 @@ function verbsOf({ article, lock, ownPending, isFile, conflict }, board) {
   // A deleted file has versions too.
   const hasVersions = isFile || folders?.some(({ name }) => article.startsWith(`${name}/`));
   const rest = [...(hasVersions ? ["versions"] : []), "history"];
+  if (hasWarning(board, "excluded")) return [...open, ...rest];
   if (ownPending) return ["withdraw", ...open, ...rest];
   if (!lock) return [...merge, ...open, "claim", "note", ...rest];
   if (lock.holder.self) {
@@ -256,8 +257,9 @@ function verbsOf({ article, lock, ownPending, isFile, conflict }, board) {
   if (lock.state === "pending") return ["take", ...open, ...rest];
   if (lock.state !== "orphaned") {
     const ask = isOutOfReach(lock, board) ? [] : ["ask"];
-    return [...(line === "wait" ? [...ask, line] : [line, ...ask]), "take", ...merge, ...open, ...rest];
+    const take = isUnreachable(lock, board) ? "takeAnyway" : "take";
+    return [...(line === "wait" ? [...ask, line] : [line, ...ask]), take, ...merge, ...open, ...rest];
   }
-  if (words.isUnsaved(lock) || daemon.cutOff) return ["take", line, ...merge, ...open, ...rest];
+  if (words.isUnsaved(lock)) return ["take", line, ...merge, ...open, ...rest];
   return [...merge, ...open, "claim", ...(line === "unwait" ? [line] : []), ...rest];
 }

@@ -49,8 +49,8 @@ import { Newsroom } from "./newsroom.js";
  */
 /**
  * @typedef {object} Room
- * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number,
- *   protection?: Protection, language?: string}} daemon
+ * @property {NonNullable<NewsroomState["daemon"]> & {foldersVersion?: number, protection?: Protection,
+ *   language?: string}} daemon
  * @property {Person} self
  * @property {ListedLock[]} locks
  * @property {Person[]} members
@@ -174,21 +174,36 @@ export function selectBoard({ byline, page }) {
 export const hasWarning = ({ daemon }, code) => (daemon.warningDetails ?? []).some((one) => one.code === code);
 
 /**
- * Whether the holder cannot get a message from this machine.
- * @type {(lock: ListedLock, board: Board) => boolean}
+ * In a minority under the policy `quorum`, only `connectivity` says so.
+ * @type {(board: Board) => boolean}
  */
-export const isOutOfReach = ({ holder }, { daemon, members }) =>
-  daemon.cutOff || members.some(({ member, state }) => member === holder.member && state === "gone");
+export const isCutOff = ({ daemon }) => daemon.cutOff || daemon.connectivity === "cutOff";
+
+/** @type {(lock: Lock, board: Board) => string | undefined} */
+const holderPresence = ({ holder }, { members }) => members.find(({ member }) => member === holder.member)?.state;
+
+/**
+ * Whether this machine cannot tell if the holder is still editing, and does not hear her.
+ * @type {(lock: Lock, board: Board) => boolean}
+ */
+export const isUnreachable = (lock, board) => lock.state === "unverified" && holderPresence(lock, board) !== "here";
+
+/**
+ * Whether the holder cannot get a request from this machine.
+ * @type {(lock: Lock, board: Board) => boolean}
+ */
+export const isOutOfReach = (lock, board) =>
+  isCutOff(board) || isUnreachable(lock, board) || holderPresence(lock, board) === "gone";
 
 /**
  * Whether the holder is known to be at work on the article. Activity alone may be only her claim.
  * @param {ListedLock} lock
  * @param {Board} board
  */
-export function isWorkingOn(lock, { daemon, members }) {
+export function isWorkingOn(lock, { members }) {
   const holder = members.find(({ member }) => member === lock.holder.member);
-  const isPresent = !daemon.cutOff && holder?.state === "here" && !holder.away && !lock.away;
-  return isPresent && lock.state !== "orphaned" && lock.activity === "active" && Boolean(lock.changes);
+  const isPresent = holder?.state === "here" && !holder.away && !lock.away;
+  return isPresent && lock.state === "held" && lock.activity === "active" && Boolean(lock.changes);
 }
 
 /**

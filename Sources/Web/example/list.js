@@ -3,7 +3,7 @@
 import { flag, unflag } from "./flags.js";
 import { move } from "./order.js";
 
-/** @import { Byline, Member } from "../redux/byline-redux.js" */
+/** @import { Byline, Daemon, Member } from "../redux/byline-redux.js" */
 /** @import { Article, Store } from "./order.js" */
 
 /** @type {(selector: string, within?: ParentNode) => any} */
@@ -15,6 +15,17 @@ const find = (selector, within = document) => within.querySelector(selector);
  */
 function show(selector, text) {
   if (find(selector).textContent !== (text ?? "")) find(selector).textContent = text;
+}
+
+/**
+ * A live connection reaches only this machine's daemon, which may be out of touch with the newsroom.
+ * @param {Daemon | null} daemon
+ */
+function outageOf(daemon) {
+  const removal = daemon?.warningDetails?.find(({ code }) => code === "excluded");
+  if (removal) return { status: "removed", cause: removal.editorText };
+  const isCutOff = daemon?.cutOff || daemon?.connectivity === "cutOff";
+  return isCutOff ? { status: "offline", cause: "Offline: a colleague may be editing too." } : null;
 }
 
 /** @param {Member} member */
@@ -57,12 +68,11 @@ export function setUpList(byline, store, open) {
   store.subscribe(() => {
     const state = store.getState();
     const { status, cause } = state.byline.connection;
-    // The connection is only to this machine's daemon, which may hear no colleague.
-    const isCutOff = status === "live" && state.byline.daemon?.cutOff;
-    show("#status", isCutOff ? "offline" : status);
-    show("#cause", isCutOff ? "Offline: a colleague may be editing too." : cause);
+    const outage = status === "live" ? outageOf(state.byline.daemon) : null;
+    show("#status", outage?.status ?? status);
+    show("#cause", outage?.cause ?? cause);
     show("#problem", state.order.problem);
-    const people = status === "live" && !isCutOff ? [...byline.selectors.whoIsHere(state)] : [];
+    const people = status === "live" && !outage ? [...byline.selectors.whoIsHere(state)] : [];
     people.sort((one, other) => one.editor.localeCompare(other.editor));
     find("#people").replaceChildren(...people.map(personItem));
     // A row that moves loses the focus.

@@ -54,7 +54,8 @@ test("a colleague is working only while she is present, active, and has the arti
     isWorkingOn(lock("lead", grace, { activity: "active", changes: { state: "unsaved" }, ...fields }), board(room));
   const away = { note: "lunch" };
   assert.equal(isWorking(), true);
-  for (const fields of [{ away }, { state: "orphaned" }, { state: "unverified" }, { activity: "idle" }, { changes: undefined }])
+  const unheld = [{ state: "orphaned" }, { state: "unverified" }];
+  for (const fields of [{ away }, ...unheld, { activity: "idle" }, { changes: undefined }])
     assert.equal(isWorking(fields), false, Object.keys(fields)[0]);
   for (const fields of [{ away }, { state: "gone" }])
     assert.equal(isWorking({}, { members: [{ ...grace, ...fields }] }), false, Object.keys(fields)[0]);

@@ -133,8 +133,10 @@ export class Acts {
         case "give":
           return lock && this.#give(new Sheet(t("Give {article}", { article: name })), lock);
         case "take":
-        case "takeAnyway":
-          return lock && this.#take(new Sheet(t("Take over {article}", { article: name })), lock, verb === "takeAnyway");
+        case "takeAnyway": {
+          const title = t("Take over {article}", { article: name });
+          return lock && this.#take(new Sheet(title), lock, verb === "takeAnyway");
+        }
         case "withdraw":
           return send(article, "release");
         default:
@@ -227,10 +229,11 @@ export class Acts {
     const warn = () => {
       const warning = [
         t("{name} cannot be reached, and may still be editing.", values),
+        words.isUnsaved(lock) && t("Unsaved changes would stay on that machine."),
         t("Take this article anyway? If you both edit it, there will be two texts."),
       ];
       sheet.fill(
-        [paragraph(warning.join(" ")), reasonField],
+        [paragraph(warning.filter(Boolean).join(" ")), reasonField],
         [{ label: t("Take over anyway"), style: "danger", run: ({ reason }) => take(reason, true) }],
       );
       return true;

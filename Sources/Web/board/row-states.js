@@ -82,7 +82,7 @@ export function lockState(lock, board) {
     lock.holder.self ? ownState(lock) : colleagueState(lock, board),
     showsChanges && lock.changes?.state === "unsaved" && t("unsaved changes"),
     lock.state === "orphaned" && lock.changes?.state === "possiblyUnsaved" && t("possibly unsaved changes"),
-    isTakingOver(lock, board) && t("your take-over waits for a majority, and then gives no time to save"),
+    awaitsMajority(lock, board) && t("your claim waits for a majority, and a take-over then gives no time to save"),
     lock.note && words.quoted(lock.note),
     ...(lock.holder.self && lock.handover ? handoverFacts(lock.handover) : []),
     placeInLine(lock.line),
@@ -96,7 +96,7 @@ export function lockState(lock, board) {
  * Whether the reader's claim of a colleague's article stays pending, because this machine reaches no majority.
  * @type {(lock: ListedLock, board: Board) => boolean}
  */
-const isTakingOver = (lock, board) =>
+const awaitsMajority = (lock, board) =>
   lock.state === "unverified" &&
   isCutOff(board) &&
   board.locks.some(({ article, state, holder }) => article === lock.article && state === "pending" && holder.self);

@@ -76,7 +76,8 @@ export class ClaimState {
    */
   dropDetails(field) {
     const names = Object.entries(this.#details)
-      .filter(([name, value]) => value && !["take", "takeAnyway", "undo", "latest"].includes(name)).map(([name]) => name);
+      .filter(([name, value]) => value && !["take", "takeAnyway", "undo", "latest"].includes(name))
+      .map(([name]) => name);
     const suspect = [field, "context"].find((name) => name && names.includes(name));
     const dropped = suspect ? [suspect] : names;
     this.#details = Object.fromEntries(Object.entries(this.#details).filter(([name]) => !dropped.includes(name)));

@@ -3,7 +3,7 @@
 import { translatedCause } from "./errors.js";
 import { t } from "./language.js";
 import { findEntity, memberKey } from "./reducer.js";
-import { createSelectors, isActive } from "./selectors.js";
+import { createSelectors, isActive, mayBeUnsaved } from "./selectors.js";
 
 /** @import { Handover, Holder, Lock, NewsroomEvent, NewsroomState } from "../byline-redux.js" */
 
@@ -34,7 +34,8 @@ import { createSelectors, isActive } from "./selectors.js";
 const sliceSelectors = createSelectors((state) => state);
 
 /** @param {Holder} holder */
-export const named = ({ editor, agent }) => ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
+export const named = ({ editor, agent }) =>
+  ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
 
 /** @param {string} text */
 export const asSentence = (text) =>
@@ -147,7 +148,7 @@ export function lockView(state, article, progress) {
   const claiming = () => unconfirmedView({ state: "waiting", text: t("Claiming the article…"), isBrief: true }, progress);
   if (progress.step === "loading") return { state: "waiting", text: t("Loading the text…") };
   const hasPendingClaim = state.self && findEntity(state.pending, memberKey(article, state.self));
-  if (colleagues && hasPendingClaim && isCutOff(state)) return pendingTakeoverView(colleagues, progress);
+  if (colleagues && hasPendingClaim && isCutOff(state)) return pendingView(state, colleagues, progress);
   if (editing === "refused" || editing === "lost") return lockedView(state, article, progress, editing === "lost");
   if (editing === "yielding") {
     return { state: "waiting", text: t("This article is passing to a colleague…"), isUrgent: progress.hasOwnText };
@@ -169,9 +170,14 @@ function removedView(absence, { hasOwnText }) {
   return { state: "offline", text: joinSentences(absence, removal, hasOwnText && copyAdvice()), isUrgent: hasOwnText };
 }
 
-/** @type {(lock: Lock, progress: LockProgress) => LockView} */
-function pendingTakeoverView({ holder }, { mayTypeOn }) {
-  const text = t("Your take-over waits for a majority of the newsroom, and then gives {name} no time to save.", named(holder));
+/**
+ * In a minority, opening a colleague's article can also leave a claim pending. The lock does not say which kind it is.
+ * @type {(state: NewsroomState, lock: Lock, progress: LockProgress) => LockView}
+ */
+function pendingView(state, lock, { mayTypeOn }) {
+  const outlook = t(
+    "Your claim waits for a majority of the newsroom. A take-over then gives {name} no time to save.", named(lock.holder));
+  const text = joinSentences(absenceText(state, lock), outlook);
   return unconfirmedView({ state: "waiting", text, choices: [["withdraw", t("Withdraw")]] }, { mayTypeOn });
 }
 
@@ -262,7 +268,9 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
   }
   if (step === "takeAnyway") {
     const question = t("Take this article anyway? If you both edit it, there will be two texts.");
-    return view(joinSentences(absence, question), ["takeAnywayNow", t("Take over anyway")], ["cancel", t("Cancel")]);
+    const risk = mayBeUnsaved(lock) && t("Unsaved changes would stay on that machine.");
+    const warning = joinSentences(absence, risk, question);
+    return view(warning, ["takeAnywayNow", t("Take over anyway")], ["cancel", t("Cancel")]);
   }
   const waiters = sliceSelectors.waitersOf(state, article);
   const place = waiters.findIndex(({ who }) => who.self);

@@ -10,12 +10,14 @@ import { findEntity, noEntities } from "./reducer.js";
  */
 export const articleID = (article) => String(article).normalize("NFC");
 
+/** @param {Lock} lock */
+export const mayBeUnsaved = ({ changes }) => changes?.state === "unsaved" || changes?.state === "possiblyUnsaved";
+
 /**
  * Whether a lock keeps others out. An orphaned one is free for anyone, unless it has unsaved changes.
  * @param {Lock} lock
  */
-export const isActive = ({ state, changes }) =>
-  state !== "orphaned" || changes?.state === "unsaved" || changes?.state === "possiblyUnsaved";
+export const isActive = (lock) => lock.state !== "orphaned" || mayBeUnsaved(lock);
 
 /**
  * @param {(root: any) => NewsroomState} sliceOf finds Byline's slice in the root state

@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { setUpList } from "../../../Sources/Web/example/list.js";
 import { followOrder, order } from "../../../Sources/Web/example/order.js";
+import { events } from "../../../Sources/Web/redux/byline-redux.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
+import { snapshots } from "../../Situations/snapshots.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";
 
 afterEach(endAll);
@@ -23,7 +25,7 @@ test("a page gets a move whose announcement was lost within a minute", async (co
   assert.deepEqual(store.getState().order, stored);
 });
 
-test("while its daemon is cut off, the page says that it is offline, and lists nobody as here", async (context) => {
+test("a page whose daemon is out of touch with the newsroom says so, and lists nobody as here", async (context) => {
   const store = await openStore(createTestNewsroom().join("Grace"), { order });
   const elements = {};
   const element = () => ({ focus() {}, replaceChildren(...all) { this.children = all; } });
@@ -33,9 +35,13 @@ test("while its daemon is cut off, the page says that it is offline, and lists n
   };
   context.after(() => delete globalThis.document);
   setUpList(store.byline, store, () => {});
-  function shown(cutOff) {
-    store.dispatch({ type: "byline/refreshed", payload: { event: "refreshed", daemon: { cutOff } } });
-    return [elements["#status"].textContent, elements["#people"].children.length];
+  function shown(situation) {
+    store.dispatch(events.synced(snapshots[situation]));
+    return [elements["#status"].textContent, elements["#cause"].textContent, elements["#people"].children.length];
   }
-  assert.deepEqual([shown(true), shown(false)], [["offline", 0], ["live", 1]]);
+  const offline = ["offline", "Offline: a colleague may be editing too.", 0];
+  assert.deepEqual([shown("cutOff"), shown("minority")], [offline, offline]);
+  const removal = "This machine is no longer in the newsroom. Ask for a new invitation.";
+  assert.deepEqual(shown("removed"), ["removed", removal, 0]);
+  assert.deepEqual(shown("firstIn"), ["live", null, 1]);
 });

@@ -1,0 +1,57 @@
+// What the board says and offers about a colleague's lock, for snapshots of real daemons.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../Situations/snapshots.mjs";
+import { board, load } from "./support.mjs";
+
+const { Newsroom, selectRows } = await load(["rows.js", "newsroom.js"]);
+
+const boardIn = (situation, ...events) => board(new Newsroom().look(sliceIn(situation, ...events)));
+
+function assertRow(shown, text, verbs) {
+  const row = selectRows(shown).rows.find((one) => one.article === article);
+  assert.match(row.state, text);
+  assert.deepEqual(row.verbs, [...verbs, "history"]);
+}
+
+const unreachable = /^Grace cannot be reached, and may still be editing$/;
+const table = {
+  allIsWell: [/^Grace, since /, ["ask", "wait", "take"]],
+  crashed: [/^Grace, last seen [^;]+$/, ["wait", "take"]],
+  shutDownUnsaved: [/^Grace, last seen .*; unsaved changes$/, ["take", "wait"]],
+  orphaned: [/^Grace, last seen [^;]+$/, ["claim"]],
+  firstIn: [unreachable, ["wait", "takeAnyway"]],
+  cutOff: [unreachable, ["wait", "takeAnyway"]],
+  minority: [unreachable, ["wait", "takeAnyway"]],
+  justStarted: [/^Grace, not confirmed$/, ["wait", "take"]],
+  removed: [/^Grace, not confirmed$/, []],
+};
+
+for (const situation of Object.keys(snapshots)) {
+  test(`a row follows the table: ${situation}`, () => assertRow(boardIn(situation), ...table[situation]));
+}
+
+test("a row says if an absent holder may have unsaved changes", () => {
+  const change = lockChange("shutDownUnsaved", { changes: { state: "possiblyUnsaved" } });
+  assertRow(boardIn("shutDownUnsaved", change), /; possibly unsaved changes$/, ["take", "wait"]);
+});
+
+test("the row of an unreachable holder keeps her away note", () => {
+  const change = lockChange("firstIn", { away: { note: "lunch" } });
+  assertRow(boardIn("firstIn", change), /may still be editing; away: “lunch”$/, ["wait", "takeAnyway"]);
+});
+
+test("a holder in the same minority cannot be asked", () => {
+  assertRow(boardIn("minority", arrival("minority")), /^Grace, not confirmed$/, ["wait", "take"]);
+});
+
+test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {
+  const text = /; your claim waits for a majority, and a take-over then gives no time to save$/;
+  assertRow(boardIn("minority", pendingClaim("minority")), text, ["withdraw"]);
+});
+
+test("a removed machine offers neither to claim a free article nor to reserve a story", () => {
+  const { rows, mayReserve } = selectRows({ ...boardIn("removed"), documents: ["Articles/ferry.md"], query: "fer" });
+  assert.deepEqual([rows[0].verbs, mayReserve], [["open", "versions", "history"], false]);
+});

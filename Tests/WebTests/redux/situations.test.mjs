@@ -1,0 +1,80 @@
+// What the elements say and offer about a colleague's lock, for snapshots of real daemons.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { events, reducer } from "../../../Sources/Web/redux/byline-redux.js";
+import { holderView, lockView } from "../../../Sources/Web/redux/src/lock-view.js";
+import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../../Situations/snapshots.mjs";
+
+/** Returns the bar's text and its buttons' labels, in a tab whose claim has that status. */
+function barOf(slice, status = "refused", progress = {}) {
+  const state = reducer(slice, events.editingChanged({ article, status }));
+  const { text, choices = [] } = lockView(state, article, { step: null, ...progress });
+  return [text, ...choices.map(([, label]) => label)];
+}
+
+const unreachable = "Grace cannot be reached, and may still be editing";
+const unconfirmed = "Grace's lock is not confirmed";
+const unsaved = "Grace is offline, and has unsaved changes";
+const removal = "This machine is no longer in the newsroom. Ask for a new invitation.";
+
+/** The state and text of <byline-holder>, and then the bar of <byline-lock>. */
+const table = {
+  allIsWell: ["locked", "Grace is editing", ["Grace is editing this article.", "Ask", "Wait", "Take over"]],
+  crashed: ["locked", "Grace is gone", ["Grace is gone.", "Wait", "Take over"]],
+  shutDownUnsaved: ["locked", unsaved, [`${unsaved}.`, "Wait", "Take over"]],
+  orphaned: ["free", "", ["Nobody is editing it now.", "Edit"]],
+  firstIn: ["locked", unreachable, [`${unreachable}.`, "Wait", "Take over anyway"]],
+  cutOff: ["offline", unreachable, [`${unreachable}.`, "Wait", "Take over anyway"]],
+  minority: ["offline", unreachable, [`${unreachable}.`, "Wait", "Take over anyway"]],
+  justStarted: ["offline", unconfirmed, [`${unconfirmed}.`, "Wait", "Take over"]],
+  removed: ["offline", unconfirmed, [`${unconfirmed}. ${removal}`]],
+};
+
+for (const situation of Object.keys(snapshots)) {
+  test(`the elements follow the table: ${situation}`, () => {
+    const { state, text } = holderView(sliceIn(situation), article);
+    assert.deepEqual([state, text, barOf(sliceIn(situation))], table[situation]);
+  });
+}
+
+test("the bar says if an absent holder may have unsaved changes", () => {
+  const slice = sliceIn("shutDownUnsaved", lockChange("shutDownUnsaved", { changes: { state: "possiblyUnsaved" } }));
+  assert.deepEqual(barOf(slice), ["Grace is offline, and may have unsaved changes.", "Wait", "Take over"]);
+});
+
+test("the warning before Take over anyway mentions unsaved changes", () => {
+  const slice = sliceIn("firstIn", lockChange("firstIn", { changes: { state: "possiblyUnsaved" } }));
+  const [text] = barOf(slice, "refused", { step: "takeAnyway" });
+  assert.match(text, /^Grace cannot be reached.* Unsaved changes would stay on that machine\. Take this article anyway/);
+});
+
+test("a holder whose lock is not confirmed can be asked only if the daemon is not cut off", () => {
+  assert.deepEqual(barOf(sliceIn("minority", arrival("minority"))), [`${unconfirmed}.`, "Wait", "Take over"]);
+  const connected = sliceIn("allIsWell", lockChange("allIsWell", { state: "unverified" }));
+  assert.deepEqual(barOf(connected), [`${unconfirmed}.`, "Ask", "Wait", "Take over"]);
+});
+
+test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {
+  const text = `${unreachable}. Your claim waits for a majority of the newsroom. `
+    + "A take-over then gives Grace no time to save.";
+  for (const status of ["pending", "refused"]) {
+    const slice = sliceIn("minority", pendingClaim("minority"));
+    assert.deepEqual(barOf(slice, status, { mayWaiveLock: true }), [text, "Withdraw"]);
+  }
+  assert.deepEqual(barOf(sliceIn("allIsWell", pendingClaim("allIsWell")), "pending"), ["Claiming the article…"]);
+});
+
+test("a daemon that is out of touch with the newsroom vouches for neither a free article nor the editor's own", () => {
+  for (const situation of ["cutOff", "minority", "removed"]) {
+    const slice = sliceIn(situation, lockChange(situation, { holder: ada }));
+    assert.deepEqual(holderView(slice, article), { state: "offline", text: "Last seen with you" }, situation);
+    assert.deepEqual(holderView(slice, "ferry"), { state: "offline", text: "" }, situation);
+  }
+});
+
+test("a removed machine offers no button for the editor's own article", () => {
+  const slice = sliceIn("removed", lockChange("removed", { holder: ada }));
+  assert.deepEqual(barOf(slice, "held", { hasOwnText: true, mayWaiveLock: true }),
+    [`${removal} Your text is still below: copy what you want to keep.`]);
+});

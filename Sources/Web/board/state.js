@@ -193,7 +193,7 @@ export const isUnreachable = (lock, board) => lock.state === "unverified" && hol
  * @type {(lock: Lock, board: Board) => boolean}
  */
 export const isOutOfReach = (lock, board) =>
-  isCutOff(board) || isUnreachable(lock, board) || holderPresence(lock, board) === "gone";
+  board.daemon.cutOff || isUnreachable(lock, board) || holderPresence(lock, board) === "gone";
 
 /**
  * Whether the holder is known to be at work on the article. Activity alone may be only her claim.

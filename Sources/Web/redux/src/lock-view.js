@@ -282,7 +282,7 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
     place < 0 ? ["wait", t("Wait")] : ["unwait", t("Stop waiting")],
     condition === "unreachable" ? ["takeAnyway", t("Take over anyway")] : ["take", t("Take over")],
   ];
-  if (isPresent && !isCutOff(state) && !hasAsked) choices.unshift(["ask", t("Ask")]);
+  if (isPresent && !state.daemon?.cutOff && !hasAsked) choices.unshift(["ask", t("Ask")]);
   const turn = place === 0 ? t("You are next.") : t("You are number {place} in line.", { place: place + 1 });
   const holding = absence ?? holdingText(lock, isLost);
   return view(joinSentences(holding, hasAsked && t("You have asked for it."), place >= 0 && turn), ...choices);

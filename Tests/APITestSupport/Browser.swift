@@ -25,14 +25,14 @@ package struct Browser {
         type: String? = "application/json", _ headers: [String] = [], body: String = ""
     ) -> String {
         let isRead = line.hasPrefix("GET ") || line.hasPrefix("HEAD ")
-        let fields =
-            (host.map { ["Host: \($0)"] } ?? []) + headers
-            + (token.map { ["Authorization: Bearer \($0)"] } ?? [])
-            + (isRead ? [] : type.map { ["Content-Type: \($0)"] } ?? [])
-            + (body.isEmpty ? [] : ["Content-Length: \(body.utf8.count)"])
-        let text = ["\(line) HTTP/1.1", "Connection: close"] + fields
-        return (text.joined(separator: "\r\n") + "\r\n\r\n")
-            .replacingOccurrences(of: "PORT", with: "\(port)") + body
+        var lines = ["\(line) HTTP/1.1", "Connection: close"]
+        if let host { lines.append("Host: \(host)") }
+        lines += headers
+        if let token { lines.append("Authorization: Bearer \(token)") }
+        if let type, !isRead { lines.append("Content-Type: \(type)") }
+        if !body.isEmpty { lines.append("Content-Length: \(body.utf8.count)") }
+        let head = lines.joined(separator: "\r\n").replacingOccurrences(of: "PORT", with: "\(port)")
+        return "\(head)\r\n\r\n\(body)"
     }
 
     /// Sends one request on a new connection, and returns the whole response.

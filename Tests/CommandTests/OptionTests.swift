@@ -56,17 +56,16 @@ import Testing
         for (path, arguments) in try commands() {
             let operands = arguments.filter { $0.kind == "positional" && !$0.isOptional }.map(
                 \.sample)
-            let others =
-                operands + (arguments.contains { $0.longName == "--json" } ? ["--json"] : [])
+            let flags = arguments.contains { $0.longName == "--json" } ? ["--json"] : []
+            let others = operands + flags
             for option in arguments where option.kind == "option" {
                 guard let name = option.longName else { continue }
                 let apart = [name, option.sample]
                 let joined = [name + "=" + option.sample]
                 let expected = try parsed(path + others + apart)
-                for form in [
-                    apart + others, joined + others, others + joined,
-                    operands + joined + others.dropFirst(operands.count),
-                ] {
+                let between: [String] = operands + joined + flags
+                let forms: [[String]] = [apart + others, joined + others, others + joined, between]
+                for form in forms {
                     #expect(try parsed(path + form) == expected, "\(path + form)")
                 }
                 if expected.contains("47") { checked += 1 }

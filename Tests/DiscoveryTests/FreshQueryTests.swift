@@ -10,7 +10,8 @@ import Testing
         let record: [UInt8] = [
             0xc0, 12, 0, 12, 0, 1, 0, 0, 0, lifetime, 0, 6, 3, 65, 98, 99, 0xc0, 12,
         ]
-        return header + DNSMessage.query.dropFirst(12) + record
+        let question = [UInt8](DNSMessage.query.dropFirst(header.count))
+        return header + question + record
     }
 
     @Test func `a response yields its instances, and a goodbye or a query yields none`() {

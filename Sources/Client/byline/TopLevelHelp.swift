@@ -47,12 +47,14 @@ enum TopLevelHelp {
                 .compactMap(\.commandName).filter { !shown.contains($0) }
             return rows(group.name, names.joined(separator: ", "), width: 16)
         }
-        let sections = [
+        let startRows = start.flatMap { rows("byline \($0)", $1) }
+        let overviewRows = rows("byline", "See what needs your attention.")
+        let dailyRows = daily.flatMap { rows("byline \($0)", $1) }
+        let sections: [[String]] = [
             [Byline.configuration.abstract],
             ["USAGE: byline [<command>] [<options>]"],
-            ["TO START"] + start.flatMap { rows("byline " + $0, $1) },
-            ["EVERY DAY"] + rows("byline", "See what needs your attention.")
-                + daily.flatMap { rows("byline " + $0, $1) },
+            ["TO START"] + startRows,
+            ["EVERY DAY"] + overviewRows + dailyRows,
             ["MORE COMMANDS"] + others,
             [
                 "An ARTICLE is the path of a file in a folder, or any id, such as budget-2025.",

@@ -42,7 +42,10 @@ struct Batches {
     private mutating func takeIfComplete(_ index: Int) -> Data? {
         guard open[index].unanswered.isEmpty else { return nil }
         let responses = open.remove(at: index).responses
-        return responses.isEmpty
-            ? nil : Data("[".utf8) + responses.joined(separator: ",".utf8) + "]".utf8
+        guard !responses.isEmpty else { return nil }
+        var array = Data("[".utf8)
+        array.append(contentsOf: responses.joined(separator: ",".utf8))
+        array.append(contentsOf: "]".utf8)
+        return array
     }
 }

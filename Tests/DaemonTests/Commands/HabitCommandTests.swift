@@ -120,6 +120,8 @@ import Testing
         let history = try await ada.json("history", as: History.self)
         #expect(history.tenures.map(\.article) == articles && !history.isCut)
         let csv = try await ada.byline("history --csv").components(separatedBy: "\r\n")
-        #expect(csv.map { String($0.prefix { $0 != "," }) } == ["article"] + articles + [""])
+        let firstColumn: [String] = csv.map { String($0.prefix { $0 != "," }) }
+        let expected: [String] = ["article"] + articles + [""]
+        #expect(firstColumn == expected)
     }
 }

@@ -57,12 +57,15 @@ struct PeerListEditor {
         let key = /^[ \t]*(?:peer|"peer"|'peer')[ \t]*=[ \t]*/.anchorsMatchLineEndings()
         guard let start = text.firstMatch(of: key)?.range.upperBound else {
             let separator = text.last?.isNewline == false ? newline : ""
-            return text + separator + "peer = " + Self.array(change([]), newline: nil) + newline
+            let array = Self.array(change([]), newline: nil)
+            return "\(text)\(separator)peer = \(array)\(newline)"
         }
         let (rows, end) = value(at: start)
         let isMultiline = text[start..<end].contains(where: \.isNewline)
         let array = Self.array(change(rows), newline: isMultiline ? newline : nil)
-        return text[..<start] + array + text[end...]
+        var edited = text
+        edited.replaceSubrange(start..<end, with: array)
+        return edited
     }
 
     /// Returns the rows of the string or array that begins at `start`, and the index after it.

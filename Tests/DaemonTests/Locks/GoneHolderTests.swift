@@ -73,7 +73,7 @@ import Testing
         try await ada.byline("why ferry", saying: "is alone, so that is only what it last knew")
     }
 
-    @Test func `a watch that outlives a restart names the holder of a colleague's lock`()
+    @Test func `the events unverified and verified name the holder of a colleague's lock`()
         async throws
     {
         let lock = try await ada.lock(of: "ferry")

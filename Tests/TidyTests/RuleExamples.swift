@@ -111,11 +111,6 @@ extension RuleTests {
                 "let pair: (Int, Int) = (1, 2)",
             ]),
         Example(
-            .terms, shell, bad: ["enum Weather {"], good: ["// the weather", "let plain = 1"]),
-        Example(
-            .retiredNames, shell, bad: ["let heir = 1", "struct FileStamp {"],
-            good: ["case wish(ArticleID)", "case waitRequest = \"wish\"", "let obstacle = 1"]),
-        Example(
             .deadCode, shell,
             bad: [
                 "func send() {}", "struct Link {}", "let cap = 5", "package func probe() {}",

@@ -297,7 +297,7 @@ let testTargets: [Target] = [
     tests(
         "ReleaseTests",
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
-    tests("TidyTests"),
+    tests("TidyTests", on: ["TestSupport"]),
     tests(
         "DaemonTests",
         on: nio + [

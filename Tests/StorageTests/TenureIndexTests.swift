@@ -281,7 +281,8 @@ import Wire
         #expect(journal.problem == nil)
         try? await index(of: journal).update()
         let text = "\(try #require(journal.problem))"
-        #expect(text.contains("is damaged") && text.contains("aside") && !text.contains("space"))
+        #expect(text.contains("is damaged") && text.contains("aside"))
+        #expect(!text.replacing(home.path, with: "").contains("space"))
     }
 }
 

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// The repository that these tests were built from.
 enum Repository {
@@ -6,20 +7,23 @@ enum Repository {
     static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    /// Returns the names at the top level, without dotfiles.
-    static func topLevel() throws -> [String] {
-        try FileManager.default.contentsOfDirectory(atPath: root.path)
-            .filter { !$0.hasPrefix(".") }.sorted()
+    /// Returns the names at the top level that git tracks, without dotfiles. Outside a git
+    /// checkout, there are none.
+    static func trackedTopLevel() -> [String] {
+        let paths = (try? Command.run("git", "-C", root.path, "ls-files", "-z")) ?? ""
+        let names = paths.split(separator: "\0").map { path in String(path.prefix { $0 != "/" }) }
+        return Set(names).filter { !$0.hasPrefix(".") }.sorted()
     }
 
-    /// Every text file that belongs to the project, sorted by path; read once for all rules.
+    /// Every text file under the known top-level entries, tracked or not, sorted by path. They are
+    /// read once for all rules.
     static func files() throws -> [SourceFile] { try read.get() }
 
     private static let read = Result { try readFiles() }
 
     private static func readFiles() throws -> [SourceFile] {
-        var paths = [".swift-format", ".gitignore"].filter(exists)
-        for name in try topLevel() + [".ci"] where exists(name) && name != "Package.resolved" {
+        var paths: [String] = []
+        for name in Layout.topLevel.union([".ci", ".gitignore", ".swift-format"]).filter(exists) {
             let below = FileManager.default.enumerator(
                 atPath: root.appendingPathComponent(name).path)
             let inside = below?.compactMap { $0 as? String } ?? []

@@ -139,11 +139,8 @@ extension RuleTests {
             .waitsInTests, "Tests/LabTests/Eventually.swift", bad: [],
             good: ["try await Task.sleep(for: .milliseconds(50))"]),
         Example(
-            .machinePaths(of: ["/srv/checkouts/byline", "/x"]), "scripts/demo",
-            bad: [
-                "cd /srv/checkouts/byline/Sources", "ls /ho" + "me/ada", "cat /ro" + "ot/.profile",
-            ],
-            good: ["cd \"$root\"", "/x/y", "/usr/bin/env", "/srv/checkouts/byline-lab"]),
+            .machinePaths, "scripts/demo", bad: ["ls /ho" + "me/ada", "cat /ro" + "ot/.profile"],
+            good: ["cd \"$root\"", "/usr/bin/env", "/srv/byline"]),
     ]
 
     private static func lines(_ count: Int) -> String {

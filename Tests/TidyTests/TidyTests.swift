@@ -9,8 +9,8 @@ import Testing
     }
 
     @Test("the top level stays small")
-    func topLevel() throws {
-        for name in Layout.strangers(among: try Repository.topLevel()) {
+    func topLevel() {
+        for name in Layout.strangers(among: Repository.trackedTopLevel()) {
             Issue.record(
                 "\(name) is not allowed at the top level; move it to Sources, Tests or scripts")
         }

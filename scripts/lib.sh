@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Shared by the scripts of this directory; sourced, never run.
 
+# With CDPATH, cd may choose another directory, and prints its choice.
+unset CDPATH
 root=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)
 program=${0##*/}
 

@@ -10,8 +10,8 @@ eventually() {
     done
 }
 
-# answer HOST JQ-FILTER QUESTION...
-answer() { (on "$1" byline "${@:3}" --json) | jq -er "$2"; }
+# answer HOST JQ-FILTER QUESTION...: hides byline's warnings, which a polled machine gives while it is cut off.
+answer() { (on "$1" byline "${@:3}" --json 2>/dev/null) | jq -er "$2"; }
 
 # show_agreement JQ-FILTER QUESTION...: prints the three machines' answers, or fails if they differ.
 show_agreement() {

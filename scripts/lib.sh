@@ -168,23 +168,38 @@ build_tested() {
 build_plain() { build_wrapped "$root/.build/plain" "$@"; }
 
 # show_progress PRODUCT: reads a build's output, and reports its step every ten seconds. One step can take
-# minutes, so the report has the time. From the first error on, it passes on every line.
+# minutes, so the report has the time. From twenty lines before the first error on, it passes on every line.
+# If no line names an error, it prints the last twenty on standard output.
 show_progress() {
-    local part line='' step='' status next=$SECONDS
+    local part line='' step='' recent=() status next=$SECONDS
     while true; do
         status=0
         IFS= read -r -t 10 part || status=$?
         line+=$part
         [[ $line != *error:* ]] || break
         # A status above 128 is a timeout, after which the rest of the line is still to come.
-        ((status == 0 || status > 128)) || return 0
-        if ((status == 0)); then step=$line line=''; fi
+        if ((status > 0 && status <= 128)); then
+            printf '%s\n' "${recent[@]}" "$line"
+            return
+        fi
+        if ((status == 0)); then step=$line recent=("${recent[@]:${#recent[@]} >= 20}" "$line") line=''; fi
         if ((SECONDS >= next)); then
             say "building $1: ${step:0:60} ($((SECONDS / 60)) min $((SECONDS % 60)) s)"
             next=$((SECONDS + 10))
         fi
     done
-    { printf '%s\n' "$line" && awk 1; } >&2
+    { printf '%s\n' "${recent[@]}" "$line" && awk 1; } >&2
+}
+
+# build_programs COMMAND...: builds bylined and byline with a build command. A failed build shows its last lines.
+build_programs() {
+    local product last_lines
+    for product in bylined byline; do
+        last_lines=$(set -o pipefail && "$@" --product "$product" 2>&1 | show_progress "$product") && continue
+        [[ -z $last_lines ]] || printf '%s\n' "$last_lines" >&2
+        say "the build of $product failed: correct the cause above, then try again"
+        return 1
+    done
 }
 
 # built_programs: builds the programs that ship, and prints their directory. This is an ordinary release
@@ -192,12 +207,9 @@ show_progress() {
 # A static link exports every public symbol by default. Nothing looks them up, and crash reports are resolved
 # with the symbol table.
 built_programs() {
-    local product options=("${release[@]}" --static-swift-stdlib -Xlinker --no-export-dynamic
+    local options=("${release[@]}" --static-swift-stdlib -Xlinker --no-export-dynamic
         --package-path "$root" --scratch-path "$root/.build/programs")
     say 'building the programs: the first time, that takes half an hour or more on two cores'
-    for product in bylined byline; do
-        (set -o pipefail && swiftpm build "${options[@]}" --product "$product" 2>&1 | show_progress "$product") \
-            || return
-    done
+    build_programs swiftpm build "${options[@]}" || return
     swiftpm build "${options[@]}" --show-bin-path
 }

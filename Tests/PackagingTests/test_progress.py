@@ -26,4 +26,10 @@ class Progress(unittest.TestCase):
     def test_a_failed_build_shows_its_whole_error_and_fails(self):
         status, output, errors = build(r"printf '[1/9] Fetching\nerror: no clone\n  no network'; return 1")
         self.assertEqual((status, output), (1, ""))
-        self.assertTrue(errors.endswith("error: no clone\n  no network\n"), errors)
+        self.assertRegex(errors, "error: no clone\n  no network\n.*the build of bylined failed")
+
+    def test_a_failed_build_that_names_no_error_shows_its_last_lines(self):
+        status, output, errors = build("seq 100; printf 'clang: not found'; return 1")
+        self.assertEqual((status, output), (1, ""))
+        self.assertIn("\n99\n100\nclang: not found\n", errors)
+        self.assertNotIn("\n50\n", errors)

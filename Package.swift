@@ -252,7 +252,8 @@ let testTargets: [Target] = [
     .target(name: "CSerialTests", path: "Tests/CSerialTests", publicHeadersPath: "."),
     .target(
         name: "TestSupport", dependencies: subprocess + ["CDBus", "CSerialTests"],
-        path: "Tests/TestSupport", swiftSettings: strict),
+        path: "Tests/TestSupport", exclude: ["lib_Testing_Foundation.so"], swiftSettings: strict,
+        linkerSettings: [.unsafeFlags(["-L", Context.packageDirectory + "/Tests/TestSupport"])]),
     .target(
         name: "APITestSupport",
         dependencies: nio + ["BylineClient", "LocalAPI", "TestSupport", logging, lifecycle],

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
-# Creates and enters the Debian system in the directory $system, for scripts/debian12 and scripts/debian13.
+# Creates and enters the Debian system in the directory $system, for the scripts/debian* commands.
 
+# The toolchain that the system borrows. A system with its own Swift empties it.
 swift=$(swift_directory)
 
 check_host() {
@@ -35,7 +36,7 @@ mount_system() {
     mount -t cgroup2 cgroup2 "$1/sys/fs/cgroup"
     mount --rbind /dev "$1/dev"
     mount -t tmpfs -o mode=755 tmpfs "$1/run"
-    for path in "$swift" "${@:2}"; do mount --bind --mkdir -o ro "$path" "$1$path"; done
+    for path in ${swift:+"$swift"} "${@:2}"; do mount --bind --mkdir -o ro "$path" "$1$path"; done
 }
 
 # mount_copy SOURCE TARGET [OPTION]: mounts an overlay whose changes stay in /mnt.

@@ -98,4 +98,5 @@ install_tier_tools() {
     install_tools 'oldest libraries' need_conda_packages .build/oldest sqlite=3.37.0 python=3.10
     install_tools 'newest Node' install_newest_node
     install_tools 'minimal Debian 12' scripts/debian12 --install
+    install_tools 'minimal Debian unstable' scripts/debian-unstable --install
 }

@@ -1,15 +1,14 @@
 # shellcheck shell=bash disable=SC2154 # the calling script sets the variables
 # Runs a command as an ordinary user in a minimal Debian, for scripts/debian12 and scripts/debian-unstable.
-# They set system, release and swift_packages, define mount_build, and call main.
+# They set system, suite and swift_packages, define mount_build, and call main.
 
 # shellcheck source-path=SCRIPTDIR
 source "$root/scripts/debian.d/system.sh"
 
-plain=$root/.build/plain
 as_newcomer=(setpriv --reuid=newcomer --regid=newcomer --init-groups)
 
 install_system() {
-    create_system "$release"
+    create_system "$suite"
     # pip may reach its index through a proxy whose certificate only this machine trusts.
     [[ ! -d /usr/local/share/ca-certificates ]] || cp -rL /usr/local/share/ca-certificates "$system/usr/local/share"
     unshare --mount --pid --fork "$0" --enter-to-install
@@ -39,7 +38,7 @@ enter() {
     # This hides the tools that this machine has installed in .build.
     mount_build
     chroot /mnt/all chown -R newcomer: "$root"
-    cd "$root"
+    cd "$root" || return
     umask 002
     run_in_copy "${as_newcomer[@]}" --reset-env env --default-signal PATH="$swift/bin:/usr/bin:/bin" "$@"
 }

@@ -12,8 +12,8 @@ package enum HolderState: Hashable, Sendable {
     case unreachable
     /// Her lock is only last known although she is here, as just after this machine's start.
     case unconfirmed(isCutOff: Bool)
-    /// Her lock is only last known, and this editor's take-over waits for a majority.
-    case takeOverPending
+    /// Her lock is only last known, and this editor's claim waits for a majority.
+    case claimPending
     /// This machine was removed from the newsroom, and will not learn of her again.
     case removed
 
@@ -22,7 +22,7 @@ package enum HolderState: Hashable, Sendable {
         case ask, wait, take
         /// A take-over with `offline`.
         case takeAnyway
-        /// Withdraws the pending take-over.
+        /// Withdraws the pending claim.
         case withdraw
     }
 
@@ -47,7 +47,7 @@ package enum HolderState: Hashable, Sendable {
         } else if lock.state != .unverified {
             self = facts.presence == .gone ? .gone : .editing
         } else if facts.isClaiming {
-            self = .takeOverPending
+            self = .claimPending
         } else {
             self = facts.presence == .here ? .unconfirmed(isCutOff: facts.isCutOff) : .unreachable
         }
@@ -61,7 +61,7 @@ package enum HolderState: Hashable, Sendable {
         case .editing, .unconfirmed(isCutOff: false): [.ask, .wait, .take]
         case .gone, .offline, .unconfirmed(isCutOff: true): [.wait, .take]
         case .unreachable: [.wait, .takeAnyway]
-        case .takeOverPending: [.withdraw]
+        case .claimPending: [.withdraw]
         case .removed: []
         }
     }

@@ -11,10 +11,10 @@ extension Wording {
         case .offline: t("{name} is offline.", who)
         case .unreachable: t("{name} cannot be reached, and may still be editing.", who)
         case .unconfirmed: t("This is not confirmed.")
-        case .takeOverPending:
+        case .claimPending:
             t(
-                "Your take-over waits until most colleagues' machines confirm it. {name} then gets "
-                    + "no time to save.", who)
+                "Your claim waits for a majority of the newsroom. A take-over then gives {name} no "
+                    + "time to save.", who)
         case .removed: text(of: .excluded, about: nil)
         }
     }

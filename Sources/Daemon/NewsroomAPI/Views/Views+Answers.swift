@@ -20,7 +20,7 @@ extension Views {
         }
         answer.editorText = words.text(of: answer, warnings: warnings)
         if case .pending(let claim) = reply, let rival = rivalBeyondSplit(of: claim) {
-            answer.editorText = words.text(of: .takeOverPending, name: words.subject(rival))
+            answer.editorText = words.text(of: .claimPending, name: words.subject(rival))
         }
         return command.requirements.article.map { mentioningAbsence(in: answer, about: $0) }
             ?? answer
@@ -153,9 +153,10 @@ extension Views {
             lock: lock, warning: warning(claim, having: revision))
     }
 
-    /// Returns the colleague who loses her lock to a pending claim when a split ends.
+    /// Returns the colleague who loses her lock to a pending take-over when a split ends.
     private func rivalBeyondSplit(of claim: Claim) -> Holder? {
-        guard let lock = lock(of: claim.article), lock.state == .unverified, !lock.holder.isSelf
+        guard claim.isTakeover, let lock = lock(of: claim.article), lock.state == .unverified,
+            !lock.holder.isSelf
         else { return nil }
         return lock.holder
     }

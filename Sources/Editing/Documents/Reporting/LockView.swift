@@ -207,7 +207,7 @@ package struct LockView {
                 case .wait: "Wait in line"
                 case .take: "Take over from \(lock.holder)"
                 case .takeAnyway: "Take over anyway from \(lock.holder), who may still be editing"
-                case .withdraw: "Withdraw the take-over"
+                case .withdraw: "Withdraw your claim"
                 }
             }
         }

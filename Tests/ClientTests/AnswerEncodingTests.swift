@@ -68,7 +68,9 @@ import Testing
             $0.daemon = DaemonSummary(
                 name: "l", policy: "m", cutOff: false, version: "n", instance: "o", warnings: [])
         }
-        let sent = Mirror(reflecting: event).children.filter { $0.label != "offers" }
+        let sent = Mirror(reflecting: event).children.filter {
+            !["offers", "lostText"].contains($0.label)
+        }
         #expect(try object(event).count == sent.count)
         #expect(try APICoding.decode(Event.self, from: APICoding.encode(event)) == event)
     }

@@ -34,6 +34,21 @@ import Testing
         #expect(report.findings[0].cause.contains("firewall"))
     }
 
+    @Test(arguments: [true, false])
+    func `a home that another machine uses is no copy, and is never to be moved unwarned`(
+        isLocked: Bool
+    ) throws {
+        let report = try diagnose {
+            $0.daemon = .absent
+            $0.lastMachine = "desk-2"
+            $0.isHomeLocked = isLocked
+            $0.ownKeyHosts = ["10.0.0.2"]
+        }
+        #expect(report.codes == (isLocked ? ["no-daemon"] : ["no-daemon", "copied-key"]))
+        let fix = try #require(report.findings.last?.fix)
+        #expect(fix.contains("desk-2") && fix.lowercased().contains("keep the home"))
+    }
+
     @Test func `a read-only disk comes before the advice to start the daemon`() throws {
         let report = try diagnose {
             $0.disk = .readOnly

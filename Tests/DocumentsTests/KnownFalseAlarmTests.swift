@@ -86,16 +86,6 @@ import Testing
             .nfs, [.neovim, .nano], steps, timing: 2, saying: "called a fork")
     }
 
-    /// Grace's text arrives while Ada's nano is open. Her restarted watcher records it as her save.
-    @Test func `after a restart of her watcher, a sync conflict names the right authors`() {
-        let steps = [
-            Step(1, .home, after: 100), Step(1, .sed, after: 3_000), Step(0, .open, after: 3_000),
-            Step(1, .home, after: 400), Step(0, .restartWatcher, after: 12_000),
-        ]
-        expectFalseAlarm(
-            .syncthing, [.nano, .window], steps, timing: 15_100_054, saying: "has a sync conflict")
-    }
-
     /// Ada's `sed` passes for a save from her LibreOffice window.
     @Test func `on SMB, her script's write after a colleague's save is no stale save`() {
         let steps = [

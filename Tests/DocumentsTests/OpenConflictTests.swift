@@ -172,6 +172,37 @@ import Testing
         #expect(result.rivals[0].first?.base == 1)
     }
 
+    @Test func `a colleague's overwrite stays in the conflict after a save under a claim by hand`()
+    {
+        let result = play(
+            .nfs, [.unmarked, .unmarked], ada(.open, .take, .type, .save), grace(.open, after: 100),
+            ada(.type, .save), grace(.type, .saveAnyway), ada(.type, .saveAnyway))
+        let gracesText = 3
+        #expect(result.rivals[0].map(\.text).contains(gracesText))
+    }
+
+    @Test(arguments: [Scenario.Storage.nfs, .syncthing])
+    func `a restarted watcher does not take a colleague's overwrite for its editor's save`(
+        storage: Scenario.Storage
+    ) {
+        let overwrite = ada(.open) + grace(.open, .type, .saveAnyway, .close)
+        let before = play(storage, [.vim, .vim], overwrite)
+        let after = play(storage, [.vim, .vim], overwrite, ada(.restartWatcher))
+        #expect(after.rivals[0].map(\.label) == before.rivals[0].map(\.label))
+        #expect(after.versions[0] == before.versions[0])
+    }
+
+    /// Grace's text arrives while Ada's nano is open.
+    @Test func `after a restart of her watcher, a sync conflict names the right authors`() {
+        let steps = [
+            Step(1, .home, after: 100), Step(1, .sed, after: 3_000), Step(0, .open, after: 3_000),
+            Step(1, .home, after: 400), Step(0, .restartWatcher, after: 12_000),
+        ]
+        var scenario = Scenario(.syncthing, [.nano, .window], steps)
+        scenario.timing = 15_100_054
+        #expect(DocumentRun(scenario).violation?.text == nil)
+    }
+
     @Test func `an overwrite before the holder's first save names both texts`() {
         let result = play(.nfs, [.vim, .vim], grace(.open, .type), ada(.sed))
         #expect(result.rivals[1].first?.label.hasPrefix("the text that you had") == true)

@@ -24,6 +24,19 @@ import Testing
         try body(home)
     }
 
+    @Test(
+        arguments: [(4_711, 7_948, false), (7_948, 7_948, true), (7_948, 4_711, true)]
+            as [(UInt16, UInt16, Bool)])
+    func `only a move to the usual port revokes the tokens`(old: UInt16, new: UInt16, stays: Bool)
+        throws
+    {
+        let keys = BoardKeys()
+        keys.record(port: old)
+        let token = try #require(keys.redeem(keys.code()))
+        keys.record(port: new)
+        #expect(keys.admits(token) == stays)
+    }
+
     @Test func `a board access token survives a daemon restart, but an unused link code does not`()
         throws
     {

@@ -48,8 +48,10 @@ import Testing
         name: String, value: any Encodable & Sendable
     ) throws {
         let schema = try schema(name)
-        // An event's `offers` never leave the daemon.
-        let fields = Mirror(reflecting: value).children.filter { $0.label != "offers" }
+        // These fields of an event never leave the daemon.
+        let fields = Mirror(reflecting: value).children.filter {
+            !["offers", "lostText"].contains($0.label)
+        }
         // `message` is computed from `text`.
         let computed = value is LockAnswer || value is CheckAnswer ? 1 : 0
         #expect(

@@ -81,6 +81,25 @@ import Testing
         service.stop()
     }
 
+    @Test("only a lost text, and a lock that was lost with unsaved changes, are critical")
+    func urgency() async throws {
+        #expect(try await bus.start())
+        let service = NotificationService(at: bus.address)
+        #expect(await eventually { service.isReady })
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        for changes in [ChangeState.unsaved, .saved] {
+            var loss = lost(changes.rawValue)
+            loss.changes = changes
+            notifier.take(loss)
+        }
+        notifier.take(Event(.fileChanged, "a", of: "overwritten") { $0.lostText = true })
+        notifier.take(Event(.fileChanged, "a", of: "renamed"))
+        notifier.take(Event(.fileHeld, "a", of: "held"))
+        #expect(await eventually { notifier.counts.shown == 5 })
+        #expect(service.shown.filter(\.isCritical).map(\.summary) == ["unsaved", "overwritten"])
+        service.stop()
+    }
+
     @Test("a loss is shown with its markup escaped, and unrelated events are not shown")
     func shown() async throws {
         #expect(try await bus.start())

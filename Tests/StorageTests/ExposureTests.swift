@@ -94,10 +94,22 @@ import Wire
     }
 
     @Test(.needsOtherUser)
-    func `a home is rejected if another user owns it, its parent or one of its files`() throws {
-        for path in [home.key, home.database, home.daemonLock, home.path, home.directory] {
+    func `a home is rejected if another user owns one of its files`() throws {
+        for path in [home.key, home.database, home.daemonLock] {
             try #require(chown(path, 4_711, 0) == 0)
             try expectRefusal(of: path, saying: "belongs to user 4711")
+        }
+    }
+
+    @Test(.needsOtherUser)
+    func `in another user's home, root is told to run as her, and not to take it`() throws {
+        for path in [home.path, home.directory] {
+            try #require(chown(path, 4_711, 0) == 0)
+            let error = #expect(throws: StorageError.self) { try Home.open(at: home.path) }
+            let text = error?.description ?? ""
+            #expect(text.contains("\(path) belongs to user 4711"))
+            #expect(text.contains("run this command as that user") && !text.contains("chown"))
+            try #require(chown(path, 0, 0) == 0)
         }
     }
 

@@ -30,6 +30,30 @@ import Testing
         lock.release()
     }
 
+    @Test func `a survey tells a home that another machine uses from a copy of it`() throws {
+        let home = try TestHome()
+        let lock = try Home.lockBeforeOpening(at: home.path)
+        #expect(HomeSurvey.lastOwner(of: home.path)?.otherMachine == nil)
+        try Data("77 laptop\n".utf8).write(to: URL(fileURLWithPath: home.daemonLock))
+        let owner = try #require(HomeSurvey.lastOwner(of: home.path))
+        #expect(owner.otherMachine == "laptop" && owner.holdsLock)
+        lock.release()
+        #expect(HomeSurvey.lastOwner(of: home.path)?.holdsLock == false)
+    }
+
+    @Test func `locking before opening creates nothing where there is no newsroom`() throws {
+        let home = try TestHome()
+        let path = home.directory + "/other"
+        #expect(throws: StorageError.noNewsroom(home: path)) {
+            _ = try Home.lockBeforeOpening(at: path)
+        }
+        #expect(mkdir(path, 0o700) == 0)
+        #expect(throws: StorageError.noNewsroom(home: path)) {
+            _ = try Home.lockBeforeOpening(at: path)
+        }
+        #expect(try FileManager.default.contentsOfDirectory(atPath: path).isEmpty)
+    }
+
     @Test func `a home's lock is released when it goes out of scope`() throws {
         let home = try TestHome()
         let opened = try Home.open(at: home.path)

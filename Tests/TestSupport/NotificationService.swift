@@ -20,6 +20,8 @@ public final class NotificationService: Sendable {
         public var signature: String
         /// Whether it names the id of an earlier notification.
         public var isReplacement = false
+        /// Whether its hint `urgency` is critical.
+        public var isCritical = false
 
         /// Creates a record of a call.
         public init(application: String, summary: String, body: String, signature: String) {
@@ -174,6 +176,30 @@ public final class NotificationService: Sendable {
         return texts
     }
 
+    /// The value of the hint `urgency`, which must be a byte.
+    private static func urgency(in hints: inout DBusMessageIter) -> UInt8? {
+        var items = DBusMessageIter()
+        dbus_message_iter_recurse(&hints, &items)
+        while dbus_message_iter_get_arg_type(&items) == 0x65 {
+            var entry = DBusMessageIter()
+            var value = DBusMessageIter()
+            var name: UnsafePointer<CChar>?
+            var level = UInt8(0)
+            dbus_message_iter_recurse(&items, &entry)
+            dbus_message_iter_get_basic(&entry, &name)
+            dbus_message_iter_next(&entry)
+            dbus_message_iter_recurse(&entry, &value)
+            if name.map({ String(cString: $0) }) == "urgency",
+                dbus_message_iter_get_arg_type(&value) == 0x79
+            {
+                dbus_message_iter_get_basic(&value, &level)
+                return level
+            }
+            dbus_message_iter_next(&items)
+        }
+        return nil
+    }
+
     private func sendCapabilities(for call: OpaquePointer, on connection: OpaquePointer) {
         guard let reply = dbus_message_new_method_return(call) else { return }
         var results = DBusMessageIter()
@@ -203,20 +229,24 @@ public final class NotificationService: Sendable {
         var buttons = [String]()
         var id = UInt32(0)
         var expiry = Int32(-1)
+        var isCritical = false
         guard dbus_message_iter_init(message, &arguments) != 0 else { return }
         repeat {
             var text: UnsafePointer<CChar>?
             switch dbus_message_iter_get_arg_type(&arguments) {
             case 0x75: dbus_message_iter_get_basic(&arguments, &id)
             case 0x69: dbus_message_iter_get_basic(&arguments, &expiry)
-            case 0x61: buttons += Self.texts(in: &arguments)
+            case 0x61:
+                buttons += Self.texts(in: &arguments)
+                isCritical = Self.urgency(in: &arguments) == 2
             case 0x73: dbus_message_iter_get_basic(&arguments, &text)
             default: break
             }
             if let text { texts.append(String(cString: text)) }
         } while dbus_message_iter_next(&arguments) != 0
         if dbus_message_is_method_call(message, name, "CloseNotification") != 0 {
-            return state.withLock { [id] in $0.open.removeAll { $0.id == id } }
+            state.withLock { [id] in $0.open.removeAll { $0.id == id } }
+            return Self.send(dbus_message_new_method_return(message), on: connection)
         }
         guard dbus_message_is_method_call(message, name, "Notify") != 0, texts.count == 4 else {
             return
@@ -225,6 +255,7 @@ public final class NotificationService: Sendable {
             application: texts[0], summary: texts[2], body: texts[3],
             signature: String(cString: dbus_message_get_signature(message)))
         shown.isReplacement = id != 0
+        shown.isCritical = isCritical
         let sender = String(cString: dbus_message_get_sender(message))
         let accepted = accept(
             Open(id: id, sender: sender, shown: shown, buttons: buttons, expires: expiry != 0))

@@ -1,6 +1,7 @@
 package import BylineClient
 internal import FoundationEssentials
 internal import Newsroom
+internal import Storage
 internal import TimeLimits
 internal import Transport
 
@@ -73,7 +74,9 @@ package struct Examination: Sendable {
         if seen.machines.contains(where: \.needsTime) {
             try? await Task.sleep(until: min(firstProbe + DoctorLimits.neighbourCheck, lastProbe))
         }
-        await addFinalState(to: &seen, first: first, owner: stored.lastOwner)
+        await addFinalState(to: &seen, first: first, owner: stored.lastOwner?.pid)
+        seen.lastMachine = stored.lastOwner?.otherMachine?.withoutControls
+        seen.isHomeLocked = stored.lastOwner?.holdsLock ?? false
         seen.reflectors = heard.reflectors.filter { map.route(to: $0) != .own }
         seen.lans = heard.lans
         seen.router = heard.router

@@ -12,6 +12,8 @@ struct DesktopNotification: Hashable, Sendable {
     /// A notification replaces the last one with the same topic.
     var topic: String?
     var isAlarm = false
+    /// Whether it is shown despite *Do Not Disturb*, because a text may be lost.
+    var isCritical = false
     var cause: Cause?
 
     /// Whether it stays until the editor dismisses it, or its cause ends.
@@ -39,6 +41,8 @@ struct DesktopNotification: Hashable, Sendable {
         self.init(event.editorText ?? event.text.asSentence, about: event.article, names: names)
         buttons = NotificationButton.all(for: event)
         isAlarm = Self.alarms.contains(event.name)
+        let hasLostUnsaved = event.name == .lost && event.changes?.isUnsaved == true
+        isCritical = hasLostUnsaved || event.lostText == true || event.name == .revisionForked
         cause = Cause(of: event)
         let article = event.article ?? ""
         topic =

@@ -212,7 +212,8 @@ final class SessionBus: @unchecked Sendable {
         }
         let actions = buttons.flatMap { [$0.key, $0.label] }
         isWhole =
-            isWhole && append(actions, to: &arguments) && appendHints(to: &arguments)
+            isWhole && append(actions, to: &arguments)
+            && appendHints(isCritical: notification.isCritical, to: &arguments)
         // 0 is never, and -1 the desktop's default.
         isWhole = isWhole && append(Int32(notification.isLasting ? 0 : -1), "i", to: &arguments)
         guard isWhole else {
@@ -247,12 +248,21 @@ final class SessionBus: @unchecked Sendable {
     }
 
     /// Plasma keeps a notification in its history only if it names its application's menu entry.
-    private static func appendHints(to arguments: inout DBusMessageIter) -> Bool {
-        appendContainer("a", of: "{sv}", to: &arguments) { hints in
-            appendContainer("e", of: nil, to: &hints) { hint in
-                append("desktop-entry", to: &hint)
-                    && appendContainer("v", of: "s", to: &hint) { append("byline", to: &$0) }
-            }
+    private static func appendHints(isCritical: Bool, to arguments: inout DBusMessageIter) -> Bool {
+        // The specification's levels are 0 for low, 1 for normal and 2 for critical.
+        let urgency: UInt8 = isCritical ? 2 : 1
+        return appendContainer("a", of: "{sv}", to: &arguments) { hints in
+            appendHint("desktop-entry", of: "s", to: &hints) { append("byline", to: &$0) }
+                && appendHint("urgency", of: "y", to: &hints) { append(urgency, "y", to: &$0) }
+        }
+    }
+
+    private static func appendHint(
+        _ name: String, of type: String, to hints: inout DBusMessageIter,
+        _ fill: (inout DBusMessageIter) -> Bool
+    ) -> Bool {
+        appendContainer("e", of: nil, to: &hints) { hint in
+            append(name, to: &hint) && appendContainer("v", of: type, to: &hint, fill)
         }
     }
 

@@ -78,8 +78,8 @@ extension StorageError: CustomStringConvertible {
                 + "stop it first, or choose another home with --home"
         case .lockedElsewhere(let home, let machine):
             """
-            \(home) is in use on \(machine), and each machine needs its own home: choose one on a \
-            local disk with --home, and join there with a code from `byline invite`
+            \(home) is in use on \(machine), and serves one machine at a time: log out there, or \
+            choose a home on a local disk with --home, and join with a code from `byline invite`
             """
         case .file(let path, let operation, let code):
             "cannot \(operation.rawValue) \(path): \(String(cString: strerror(code))); "

@@ -36,8 +36,8 @@ struct Daemon {
         if let warning = try await NewsroomChange.resume(at: location) {
             logger.warning("\(warning)")
         }
+        let lock = try Home.lockBeforeOpening(at: location.state)
         let home = try Home.open(at: location.state)
-        let lock = try home.lock()
         Language.current = location.language
         let repository = try home.repository()
         if let backup = repository.backup {

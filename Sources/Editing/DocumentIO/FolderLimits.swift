@@ -71,4 +71,7 @@ package enum FolderLimits {
 
     /// Polling pauses for this many times its own duration, which bounds its share of a core.
     package static let pollFactor = 20
+    /// How long the daemon may be away before the editor is told. A restart, an upgrade and a login
+    /// take less.
+    package static let daemonAbsence = Duration.seconds(30)
 }

@@ -13,6 +13,8 @@ public struct ExposedFile: Error, Hashable, Sendable {
         /// Like `foreign` and `writable`, but for an ancestor directory.
         case foreignAbove(uid_t)
         case writableAbove(mode_t)
+        /// Root has named a directory that is, or lies in, another user's.
+        case anotherUsersHome(uid_t)
     }
 
     /// The path of the unsafe file or directory.
@@ -50,6 +52,10 @@ extension ExposedFile: CustomStringConvertible {
         case .foreignAbove(let user):
             return "\(path) belongs to user \(user), who can replace its contents: run "
                 + "`sudo chown root \(file)`, \(elsewhere)"
+        case .anotherUsersHome(let user):
+            let name = getpwuid(user).map { String(cString: $0.pointee.pw_name) } ?? "#\(user)"
+            return "\(path) belongs to user \(user), not to root: run this command as that user, "
+                + "as with `sudo -i -u \(name.quotedForShell)`, \(elsewhere)"
         case .writableAbove(let mode):
             return "others may write to \(path) (mode \(Self.octal(mode))), and so replace its "
                 + "contents: run `sudo chmod +t \(file)`, \(elsewhere)"

@@ -18,16 +18,20 @@ public enum PrivateFile {
             for above in directories(above: route) {
                 guard let status = status(at: above, stat) else { continue }
                 guard isTrusted(status.st_uid) || status.st_uid == rootsUser else {
-                    throw ExposedFile(above, .foreignAbove(status.st_uid))
+                    let user = status.st_uid
+                    throw ExposedFile(above, isRoot ? .anotherUsersHome(user) : .foreignAbove(user))
                 }
                 // In a sticky directory, such as /tmp, users can rename only their own files.
-                let others = isPrivate(status.st_gid) ? S_IWOTH : writing
-                guard !isOpen(status, to: others) || status.st_mode & S_ISVTX != 0 else {
+                guard status.st_mode & S_ISVTX == 0 else { continue }
+                let isOpenToGroup = isOpen(status, to: S_IWGRP) && !isPrivate(status.st_gid)
+                guard !isOpenToGroup, !isOpen(status, to: S_IWOTH) else {
                     throw ExposedFile(above, .writableAbove(status.st_mode & 0o7777))
                 }
             }
         }
         guard let status = status(at: path, stat) else { return }
+        // Advising root to take the directory over would lock its user out.
+        if isRoot, status.st_uid != 0 { throw ExposedFile(path, .anotherUsersHome(status.st_uid)) }
         try check(status, at: path, against: writing)
     }
 
@@ -42,6 +46,8 @@ public enum PrivateFile {
         try check(status, at: path, against: isSecret ? S_IRWXG | S_IRWXO : writing)
         return true
     }
+
+    private static var isRoot: Bool { geteuid() == 0 }
 
     private static let writing = S_IWGRP | S_IWOTH
 
@@ -71,8 +77,23 @@ public enum PrivateFile {
     /// Returns whether a group is this user's private group, which many systems create
     /// (`usergroups` in pam_umask(8)). On those systems `~/.local` may be group-writable.
     private static func isPrivate(_ group: gid_t) -> Bool {
-        group == getegid() && group == geteuid()
+        let hasHerNumber = group == getegid() && group == geteuid()
+        return hasHerNumber || group == namesakeGroup
     }
+
+    /// This user's primary group, if it has her name and lists nobody else.
+    private static let namesakeGroup: gid_t? = {
+        guard let user = getpwuid(geteuid())?.pointee else { return nil }
+        let name = String(cString: user.pw_name)
+        guard let group = getgrgid(user.pw_gid)?.pointee, String(cString: group.gr_name) == name
+        else { return nil }
+        var members = group.gr_mem
+        while let member = members?.pointee {
+            guard String(cString: member) == name else { return nil }
+            members = members?.successor()
+        }
+        return group.gr_gid
+    }()
 
     private static func status(
         at path: String, _ statFunction: (UnsafePointer<CChar>, UnsafeMutablePointer<stat>) -> Int32

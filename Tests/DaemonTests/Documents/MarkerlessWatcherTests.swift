@@ -113,6 +113,34 @@ import Testing
     }
 
     @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `an old window's save alarms both after a notification's Wait`() async throws {
+        try await run("cat story.md", on: grace)
+        try await office.ada.hold(story)
+        let session = try await office.grace.openSession()
+        try await office.grace.perform(.wait, story) { $0.session = session.id }
+        try await run("echo Ada. > story.md", on: ada)
+        try await deliver("story.md", from: ada, to: grace)
+        try await office.ada.release(story)
+        try await office.agree(that: "Grace", holds: story)
+        await office.watch(ada, grace)
+        try await run("echo Grace. > story.md", on: grace)
+        #expect(grace.alerts.count { $0.text.contains("lacks the changes") } == 1)
+        #expect(ada.alerts.map(\.lostText) == [true])
+    }
+
+    @Test(arguments: ["echo Grace. > story.md", "mv story.md story.md~"])
+    func `a look at a file is dropped if her save has begun since the last events`(save: String)
+        async throws
+    {
+        let folder = try #require(grace.watcher.folders[grace.root])
+        let tree = try #require(folder.tree)
+        #expect(folder.perform(.hash("story.md"), in: tree) != nil)
+        try grace.sh(save)
+        #expect(folder.perform(.hash("story.md"), in: tree) == nil)
+        #expect((folder.perform(.look("story.md"), in: tree) == nil) == save.hasPrefix("mv"))
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
     func `a search through other files does not hide the overwrite`() async throws {
         try await run("mkdir old; for n in $(seq 300); do echo $n > old/$n.md; done", on: grace)
         try await deliverAdasSave()

@@ -12,7 +12,7 @@ import TestSupport
 final class TestDesk {
     let machine: TestDaemon
     let root: String
-    private let watcher: FolderWatcher
+    let watcher: FolderWatcher
     private let mirror = NewsroomMirror()
     private let session: SessionLink
     private var eventsSeen = 0

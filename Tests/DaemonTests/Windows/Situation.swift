@@ -57,7 +57,8 @@ enum Situation: String, CaseIterable {
     }
 
     private func enter(_ office: TestOffice) async throws {
-        let (ada, grace) = (office.ada, office.grace)
+        let ada = office.ada
+        let grace = office.grace
         var pause = Duration.seconds(30)
         switch self {
         case .allIsWell: break

@@ -39,10 +39,10 @@ systemd-run --user --unit desktop --property BindsTo=graphical-session.target \
 # The home moves to a small disk, which is full when Ada's systemd starts.
 FULL_DISK = """
 systemctl stop user@$(id -u ada)
-mv ~ada /home/saved
+mv ~ada /var/tmp/saved
 mkdir ~ada
 mount -t tmpfs -o size=16M tmpfs ~ada
-cp -aT /home/saved ~ada
+cp -aT /var/tmp/saved ~ada
 cat /dev/zero >~ada/filler || true
 systemctl start user@$(id -u ada)
 """

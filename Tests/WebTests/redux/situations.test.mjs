@@ -50,9 +50,12 @@ test("the warning before Take over anyway mentions unsaved changes", () => {
 });
 
 test("a holder whose lock is not confirmed can be asked only if the daemon is not cut off", () => {
-  assert.deepEqual(barOf(sliceIn("minority", arrival("minority"))), [`${unconfirmed}.`, "Wait", "Take over"]);
+  assert.deepEqual(barOf(sliceIn("cutOff", arrival("cutOff"))), [`${unconfirmed}.`, "Wait", "Take over"]);
   const connected = sliceIn("allIsWell", lockChange("allIsWell", { state: "unverified" }));
-  assert.deepEqual(barOf(connected), [`${unconfirmed}.`, "Ask", "Wait", "Take over"]);
+  const inSameMinority = sliceIn("minority", arrival("minority"));
+  for (const slice of [connected, inSameMinority]) {
+    assert.deepEqual(barOf(slice), [`${unconfirmed}.`, "Ask", "Wait", "Take over"]);
+  }
 });
 
 test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {

@@ -95,6 +95,8 @@ public struct Event: Codable, Hashable, Sendable {
     public var keptVersion: Bool?
     /// For `fileHeld`: the buttons of its notification. They never leave the daemon.
     package var offers: [HolderState.Offer]?
+    /// For `fileChanged`: its alert's ``FileAlert/lostText``, which stays in the daemon too.
+    package var lostText: Bool?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"

@@ -216,6 +216,8 @@ public struct FileAlert: Codable, Hashable, Sendable {
     /// Whether the alert says who holds the file. The daemon then writes its text, and rewrites it
     /// whenever the holder's state changes.
     package var describesHolder: Bool?
+    /// Whether a text was overwritten, displaced or deleted. Its notification is then critical.
+    package var lostText: Bool?
     /// The event's ``Event/keptVersion``.
     package var keptVersion: Bool?
     /// For a guest, whose language only the gateway knows: ``editorText`` by language.

@@ -9,10 +9,10 @@ struct LocksCommand: AsyncParsableCommand {
         abstract: "List the held articles and their holders.",
         discussion: """
             It lists the locks that this machine knows of. `orphaned` means that the holder has \
-            been gone for 15 s: anyone may claim the article, unless it has unsaved changes. `idle` means \
-            that the holder has been inactive for two minutes. `unverified` means that your daemon \
-            cannot confirm the lock. `pending` (policy quorum) means that nobody holds the article \
-            yet: a majority must first acknowledge the claim.
+            been gone for 15 s: anyone may claim the article, unless it has unsaved changes. \
+            `idle` means that the holder has been inactive for two minutes. `unverified` means \
+            that your daemon cannot confirm the lock. `pending` (policy quorum) means that nobody \
+            holds the article yet: a majority must first acknowledge the claim.
 
             SINCE shows when the lock began. For your own articles, SEEN BY shows how many \
             machines have acknowledged your claim, including this one.

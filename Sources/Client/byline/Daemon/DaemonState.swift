@@ -1,7 +1,6 @@
 internal import BylineClient
 internal import EditorActions
 internal import FoundationEssentials
-internal import Glibc
 
 /// What `byline daemon status` reports.
 struct DaemonState: Encodable {
@@ -76,16 +75,11 @@ struct DaemonState: Encodable {
     private static func unit(of home: HomeLocation) async -> Unit? {
         guard home.isAlwaysOn || home.hasUnit else { return nil }
         let name = home.isAlwaysOn ? SystemUnit.name : UserUnit.name
-        guard let (reader, writer) = try? DaemonProgram.pipe() else { return nil }
-        defer { close(reader) }
         let command = [
             "systemctl", home.isAlwaysOn ? "--system" : "--user", "show",
             "--property=ActiveState,SubState,NRestarts,LoadState,UnitFileState,WantedBy", name,
         ]
-        _ = await HelperProgram.run(command, output: writer)
-        close(writer)
-        let output = (try? Data(contentsOf: reader)) ?? Data()
-        return Unit(name: name, properties: String(decoding: output, as: UTF8.self))
+        return Unit(name: name, properties: await DaemonProgram.output(of: command))
     }
 
     /// - Throws: ``Failure`` with status 5 unless the daemon answers.

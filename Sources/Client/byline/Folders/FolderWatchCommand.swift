@@ -52,14 +52,22 @@ struct FolderWatchCommand: AsyncParsableCommand {
                 stopper.finish()
                 try? await Task.sleep(for: FolderLimits.lastPasses * 2)
             }
-            group.addTask {
-                try await FolderWatcher(home: location, log: Self.log).run(until: stop)
-            }
+            group.addTask { try await Self.watch(location, until: stop) }
             try await group.next()
             group.cancelAll()
             try await group.waitForAll()
         }
         write(guardian, "\n", 1)
+    }
+
+    private static func watch(_ home: HomeLocation, until stop: AsyncStream<Void>) async throws {
+        let watcher = try FolderWatcher(home: home, log: log)
+        let (contacts, contact) = AsyncStream<FolderWatcher.Contact>.makeStream()
+        watcher.onContact = { contact.yield($0) }
+        async let notifying: Void = AbsenceNotification(home: home).follow(contacts)
+        await watcher.run(until: stop)
+        contact.finish()
+        await notifying
     }
 
     @Sendable private static func log(_ text: String) {

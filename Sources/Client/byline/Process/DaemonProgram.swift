@@ -79,7 +79,7 @@ enum DaemonProgram {
     }
 
     /// The `bylined` installed beside this program, or else the first in the search path.
-    private static var path: String {
+    static var path: String {
         let beside = Path.join(Path.split(Files.ownProgram).directory, "bylined")
         return FileManager.default.isExecutableFile(atPath: beside) ? beside : "bylined"
     }
@@ -94,6 +94,15 @@ enum DaemonProgram {
         else { throw Failure(.other, "cannot create a pipe: \(String(cString: strerror(errno)))") }
         close(reader)
         close(writer)
+    }
+
+    /// Runs any program, and returns its output, which must fit in a pipe's buffer.
+    static func output(of command: [String]) async -> String {
+        guard let (reader, writer) = try? pipe() else { return "" }
+        defer { close(reader) }
+        _ = await HelperProgram.run(command, output: writer)
+        close(writer)
+        return String(decoding: (try? Data(contentsOf: reader)) ?? Data(), as: UTF8.self)
     }
 
     static func pipe() throws(Failure) -> (reader: Int32, writer: Int32) {

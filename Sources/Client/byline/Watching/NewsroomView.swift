@@ -83,7 +83,7 @@ struct NewsroomView {
         return lines + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
     }
 
-    /// Returns as many of these members' names as fit into `room` lines, and the number of the rest.
+    /// Returns as many of these members' names as fit into `room` lines, and counts the rest.
     private func people(_ listed: [Presence], _ room: Int, _ columns: Int, _ now: Timestamp)
         -> [String]
     {

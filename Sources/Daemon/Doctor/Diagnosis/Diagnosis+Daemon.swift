@@ -25,10 +25,14 @@ extension Diagnosis {
     /// Whether this machine was removed from the newsroom, so that nobody answers it.
     var isExcluded: Bool { seen.warning(.excluded) != nil }
 
+    /// The other machine whose daemon is using this home, as a network home allows.
+    var homeUser: String? { seen.view == nil && seen.isHomeLocked ? seen.lastMachine : nil }
+
     var daemon: [Finding] {
         let settings = seen.settings.problem.map { [Finding(.badSettings, quoting: $0)] } ?? []
         // Whatever else is seen of the daemon may only follow from the disk.
         guard !isDiskStalled else { return settings }
+        if let homeUser { return settings + [homeInUse(on: homeUser)] }
         switch (seen.membership, seen.daemon) {
         case (.unusable(let message), _):
             return settings + [Finding(.homeUnusable, quoting: message)]
@@ -46,6 +50,21 @@ extension Diagnosis {
                 commands: [seen.isAlwaysOn ? "sudo byline daemon start" : seen.home.startCommand])
             return settings + [finding]
         }
+    }
+
+    private func homeInUse(on machine: String) -> Finding {
+        var finding = Finding(
+            .noDaemon,
+            cause: "\(seen.home.state) is in use on \(machine), and a home serves one machine at a "
+                + "time. Here you neither see your colleagues' locks nor hold any.",
+            fix:
+                "Log out on \(machine), and then start the daemon here. Keep the home where it is, "
+                + "because it has your only key:",
+            commands: [seen.home.startCommand])
+        finding.editorText = Language.current.t(
+            "Byline is running for you on {device}, and so cannot run here. Log out there first.",
+            ["device": machine])
+        return finding
     }
 
     var restart: [String] { restart(after: seen.view.map { "kill \($0.status.pid)" }) }

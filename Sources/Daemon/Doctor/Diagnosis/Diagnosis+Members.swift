@@ -16,12 +16,18 @@ extension Diagnosis {
     private var links: [MemberLinks] { seen.view?.links ?? [] }
 
     var copiedKeys: [Finding] {
+        // A file server that does not pass locks on makes one home look like two.
+        let ifShared = (seen.view == nil ? seen.lastMachine : nil).map {
+            "If this machine shares the home with \($0) over the network, there is no copy: keep "
+                + "the home, and log out there. "
+        }
         func finding(_ machines: [String], _ cause: String) -> Finding {
             Finding(
                 .copiedKey, about: machines,
                 cause: cause + ", because a home directory or a disk was copied. Neither may "
                     + "claim or save while both run.",
-                fix: "On the copy, stop the daemon, move its home aside, and run `byline join` "
+                fix: (ifShared ?? "")
+                    + "On the copy, stop the daemon, move its home aside, and run `byline join` "
                     + "with a new code from `byline invite`. If nobody knows of a copy, an admin "
                     + "revokes the key with `byline rekey`.")
         }
@@ -36,7 +42,7 @@ extension Diagnosis {
                 "Two machines use the key of \(links.name)"
                     + (places.count > 1 ? ", at \(places.listed)" : ""))
         }
-        guard isOwnKeyCopied else { return others }
+        guard isOwnKeyCopied, homeUser == nil else { return others }
         let duplicate = seen.ownKeyHosts.first.map { "the one at \($0)" } ?? "another"
         return [finding([], "This machine and \(duplicate) have the same key")] + others
     }

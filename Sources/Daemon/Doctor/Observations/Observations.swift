@@ -61,6 +61,9 @@ struct Observations {
     var settings = NetworkSettings()
     var membership = Membership.member
     var daemon = Daemon.absent
+    /// The machine on which the home's daemon last ran, unless it is this one.
+    var lastMachine: String?
+    var isHomeLocked = false
     /// The free space on the home's disk; nil if the disk does not answer.
     var freeBytes: UInt64?
     var disk = Disk.working

@@ -10,7 +10,7 @@ struct HomeProbe {
     var disk = Observations.Disk.working
     var boot: Boot?
     var freeBytes: UInt64?
-    var lastOwner: Int32?
+    var lastOwner: HomeSurvey.Owner?
 
     static func read(_ home: String) async -> HomeProbe {
         await within(DoctorLimits.listening) { await onThread { readBlocking(home) } }

@@ -14,8 +14,10 @@ struct BoardToken: Codable {
 
 /// The board: the daemon's web page and the API that the page uses, served on loopback TCP.
 public final class Board: Sendable {
-    /// The default ports: the one after the newsroom's port 7947, then any free port.
-    public static let defaultPorts: [UInt16] = [7948, 0]
+    /// The port after the newsroom's port 7947. A CMS's pages look for the daemon only there.
+    static let usualPort: UInt16 = 7948
+    /// The default ports: the usual one, then any free port.
+    public static let defaultPorts: [UInt16] = [usualPort, 0]
 
     /// Any host name with this prefix is accepted, so pages opened during an earlier run keep
     /// working.

@@ -59,7 +59,14 @@ package final class BoardKeys: Sendable {
         }
     }
 
-    func record(port: UInt16) { change { $0.port = port } }
+    /// A move to the usual port revokes the tokens, because open pages would go on sending them to
+    /// the old port, where any program may now listen.
+    func record(port: UInt16) {
+        change { content in
+            if port == Board.usualPort, content.port ?? port != port { content.tokens = [] }
+            content.port = port
+        }
+    }
 
     /// The origins that the editor has allowed on the board.
     var addedOrigins: [String] { state.withLock { $0.kept.origins ?? [] } }

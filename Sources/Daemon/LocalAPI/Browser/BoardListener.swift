@@ -28,9 +28,9 @@ struct BoardListener: Sendable {
 
     private var ports: [UInt16] {
         let usual = api.board.ports
-        // Try the previous port first, because open pages reconnect to it.
+        // Prefer the previous port to a random one, because open pages reconnect to it.
         guard usual == Board.defaultPorts, let last = api.board.keys.port else { return usual }
-        return [last] + usual
+        return [Board.usualPort, last, 0]
     }
 
     private func serve(at port: UInt16, _ onSettled: @escaping @Sendable () -> Void) async throws {
@@ -40,8 +40,8 @@ struct BoardListener: Sendable {
             owner: PeerCheck.ofLoopback)
         try await listener.run { bootstrap in
             let sockets = try await LoopbackSockets.bind(bootstrap, to: Int(port))
-            board.setState(.listening(port: sockets.port))
             board.keys.record(port: UInt16(sockets.port))
+            board.setState(.listening(port: sockets.port))
             onSettled()
             return sockets.channels
         }

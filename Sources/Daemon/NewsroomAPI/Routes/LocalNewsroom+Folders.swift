@@ -117,6 +117,7 @@ extension LocalNewsroom {
                 $0.lock = views.lock(of: article)
                 $0.conflict = alert.conflict
                 $0.keptVersion = alert.keptVersion
+                $0.lostText = alert.lostText
                 $0.editorText = editorText?.description.safeForEditor ?? $0.text.asSentence
             }
             if alert.describesHolder == true { event = views.holderAlert(about: article) ?? event }

@@ -100,6 +100,19 @@ public struct Home: Sendable {
         try HomeLock(home: path, path: Home.lockPath(in: path))
     }
 
+    /// Locks a member's home before it is opened. Even reading the database is unsafe while another
+    /// machine writes to it.
+    ///
+    /// - Throws: `StorageError.noNewsroom` if it has no database. Nothing is created then.
+    public static func lockBeforeOpening(at path: String) throws(StorageError) -> HomeLock {
+        let path = Files.absolute(path)
+        guard try Files.directoryExists(path) else { throw .noNewsroom(home: path) }
+        try Files.requireOwnDirectory(path)
+        guard try Files.exists(databasePath(in: path)) else { throw .noNewsroom(home: path) }
+        try Files.requireWritable(path)
+        return try lock(at: path)
+    }
+
     /// Opens the home's database. The caller must hold the home's lock.
     ///
     /// - Throws: `StorageError` if the database is damaged or was written by a newer version. The

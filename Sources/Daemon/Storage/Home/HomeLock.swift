@@ -34,6 +34,14 @@ public struct HomeLock: ~Copyable, Sendable {
             decoding: name.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }()
 
+    /// Reads a lock file: the process id, and the machine's name unless it is this machine's.
+    static func owner(in descriptor: Int32, path: String) -> (pid: Int32?, otherMachine: String?) {
+        let bytes = (try? Files.read(upTo: 300, from: descriptor, path: path)) ?? []
+        let words = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
+        let name = words.dropFirst().first.map(String.init)
+        return (words.first.flatMap { Int32($0) }, name == machine ? nil : name)
+    }
+
     private static func take(
         _ descriptor: Int32, home: String, path: String
     ) throws(StorageError) {
@@ -41,12 +49,9 @@ public struct HomeLock: ~Copyable, Sendable {
             guard errno == EWOULDBLOCK else {
                 throw .file(path: path, operation: .lock, errno: errno)
             }
-            let bytes = try Files.read(upTo: 300, from: descriptor, path: path)
-            let words = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
-            if let name = words.dropFirst().first, name != machine {
-                throw .lockedElsewhere(home: home, machine: String(name))
-            }
-            throw .locked(home: home, pid: words.first.flatMap { Int32($0) })
+            let (pid, machine) = owner(in: descriptor, path: path)
+            if let machine { throw .lockedElsewhere(home: home, machine: machine) }
+            throw .locked(home: home, pid: pid)
         }
         guard ftruncate(descriptor, 0) == 0 else {
             throw .file(path: path, operation: .write, errno: errno)

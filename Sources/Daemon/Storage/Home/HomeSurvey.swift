@@ -44,13 +44,43 @@ public enum HomeSurvey {
         }
     }
 
-    /// Returns the id of the process that last locked the home.
-    public static func lastOwner(of home: String) -> Int32? {
+    /// The process that last locked a home.
+    public struct Owner: Sendable {
+        /// Its id.
+        public let pid: Int32?
+        /// Its machine's name, unless that is this machine's.
+        public let otherMachine: String?
+        /// Whether it is known to hold the lock still. A copy of a home has the same lock file.
+        public let holdsLock: Bool
+    }
+
+    /// Reads the lock file, and takes no lock.
+    public static func lastOwner(of home: String) -> Owner? {
         let path = home + "/daemon.lock"
         guard let descriptor = try? Files.open(path, O_RDONLY | O_NOFOLLOW) else { return nil }
         defer { close(descriptor) }
-        let bytes = (try? Files.read(upTo: 16, from: descriptor, path: path)) ?? []
-        return Int32(String(decoding: bytes.prefix { $0 != UInt8(ascii: " ") }, as: UTF8.self))
+        let (pid, machine) = HomeLock.owner(in: descriptor, path: path)
+        return Owner(pid: pid, otherMachine: machine, holdsLock: isLocked(descriptor))
+    }
+
+    /// flock(2) has no query. A file server turns such a lock into one that fcntl(2) reports, and
+    /// this machine's kernel lists its own.
+    private static func isLocked(_ descriptor: Int32) -> Bool {
+        var region = flock()
+        region.l_type = Int16(F_WRLCK)
+        if fcntl(descriptor, F_GETLK, &region) == 0, region.l_type != F_UNLCK { return true }
+        var status = stat()
+        guard fstat(descriptor, &status) == 0, let list = try? Files.open("/proc/locks", O_RDONLY)
+        else { return false }
+        defer { close(list) }
+        var bytes: [UInt8] = []
+        while let page = try? Files.read(upTo: 4096, from: list, path: "/proc/locks"), !page.isEmpty
+        {
+            bytes += page
+        }
+        return String(decoding: bytes, as: UTF8.self).split(separator: "\n").contains {
+            $0.contains("FLOCK") && $0.contains(":\(status.st_ino) ")
+        }
     }
 
     /// Returns the URI that opens a database file on its own (sqlite.org/uri.html).

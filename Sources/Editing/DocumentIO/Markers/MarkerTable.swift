@@ -2,6 +2,8 @@ package import Documents
 
 /// A marker as it was last read.
 package struct SeenMarker {
+    /// Its path in the folder.
+    let path: String
     package let name: MarkerName
     package let metadata: FileMetadata
     package let bytes: [UInt8]
@@ -67,8 +69,8 @@ package struct MarkerTable {
         }
         let (bytes, marker) = content(of: path, name.kind, metadata)
         return SeenMarker(
-            name: name, metadata: metadata, bytes: bytes, marker: marker, document: document,
-            alternatives: Array(documents.dropFirst()),
+            path: path, name: name, metadata: metadata, bytes: bytes, marker: marker,
+            document: document, alternatives: Array(documents.dropFirst()),
             leavesFolder: leavesFolder, seen: clock())
     }
 

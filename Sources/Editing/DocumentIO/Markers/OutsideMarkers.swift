@@ -8,10 +8,11 @@ extension SeenMarker {
         .OpenOutside?
     {
         guard let marker, marker.author == .editor, documents.contains(document) else { return nil }
-        let isOwn =
+        let isOwnFile =
             marker.wasRead && metadata.owner == geteuid() && !marker.program.rules.namesUser
-            || marker.host.map(user.isOn) == true && marker.login ?? marker.user == user.login
-        guard !isOwn else { return nil }
+        let namesThisUser =
+            marker.login ?? marker.user == user.login && isFromThisMachine(in: folder, user: user)
+        guard !isOwnFile, !namesThisUser else { return nil }
         var outside = FolderReport.OpenOutside(
             article: folder.article(of: document), program: marker.program.rawValue,
             user: marker.user.map { String($0.prefix(64)).withoutControls })

@@ -185,25 +185,3 @@ public struct LocalProcess: Hashable, Sendable {
             }
     }
 }
-
-/// This user and this machine, as editor programs write them into markers.
-package struct LocalUser: Hashable, Sendable {
-    package let login: String?
-    package let host: String
-
-    package static var current: LocalUser {
-        var name = [CChar](repeating: 0, count: 256)
-        gethostname(&name, name.count - 1)
-        let host = name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
-        return LocalUser(
-            login: getpwuid(geteuid()).map { String(cString: $0.pointee.pw_name) },
-            host: String(decoding: host, as: UTF8.self))
-    }
-
-    /// Whether a marker's host is this machine. Programs add the domain, or cut a long name.
-    package func isOn(host other: String) -> Bool {
-        let own = host.lowercased().prefix { $0 != "." }
-        let other = other.lowercased().prefix { $0 != "." }
-        return own == other || other.utf8.count >= 31 && own.hasPrefix(other)
-    }
-}

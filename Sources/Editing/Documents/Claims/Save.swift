@@ -26,7 +26,7 @@ package struct Save: Codable, Hashable, Sendable {
 /// The result of ``TrackedFile/placeSave(mayShareAgentsLock:)``.
 enum SavePlacement: Equatable {
     case done, waiting
-    /// The save was made without the lock, and this message of it has gone to the holder.
+    /// The save was made without the lock, and this message about it has gone to the holder.
     case broadcast(ChangeMessage)
 }
 
@@ -151,7 +151,7 @@ extension TrackedFile {
         return .broadcast(message)
     }
 
-    /// Whether a message of this save without the lock would reach the article's current holder.
+    /// Whether a message about this save without the lock would reach the article's current holder.
     private func canTellHolder(of save: Save, age saveAge: Duration) -> Bool {
         guard let inTouchSince = claim.inTouchSince else { return false }
         // Just after the daemons reconnect, the lock shown may already have ended.

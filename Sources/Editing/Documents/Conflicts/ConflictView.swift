@@ -63,8 +63,15 @@ package struct ConflictView: Sendable {
     }
 
     /// Whether another text of the conflict was made from this one, and so replaces it as a rival.
+    ///
+    /// A save that has overwritten a text is recorded as made from it, so only its own author
+    /// continues a text that is marked as undone.
     private func hasSuccessor(_ text: ConflictText) -> Bool {
-        (others + [current]).contains { conflict.hasLed(text, to: $0) }
+        let isUndone = conflict.undoneTexts.contains(text.key)
+        return (others + [current]).contains { later in
+            let mayContinue = !isUndone || later.author == text.author
+            return mayContinue && conflict.hasLed(text, to: later)
+        }
     }
 
     /// Whether an unrecorded save has changed the file. The file is then assumed to continue the

@@ -24,6 +24,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     package var isOpen: Bool { !texts.isEmpty }
     package var endedTexts: [String] { ended ?? resolved }
+    package var othersRevisions: [String] { texts.filter { !$0.isOwn }.compactMap(\.revision) }
     package var merges: [Merge] { storedMerges ?? [] }
 
     /// The revisions of the texts whose changes an editor may have removed again.

@@ -17,6 +17,9 @@ package struct FileScan: Sendable {
     package var ownRevisions: Set<String> = []
     /// The revisions that were merged or discarded. Filled in only if there are conflict files.
     package var mergedRevisions: [String] = []
+    /// The revisions of the open conflict's texts that are not this editor's. Filled in only while
+    /// a program has the file open.
+    package var othersRevisions: [String] = []
     /// Whether this editor may have saved one of the conflict files' texts in a program that leaves
     /// no marker, so that no save was recorded.
     package var mayHaveUnseenSave = false

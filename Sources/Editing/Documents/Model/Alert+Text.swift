@@ -21,6 +21,7 @@ extension FileAlert {
         if alert.asksToReload { endsWhenRead = true }
         if alert.recurs { recurs = true }
         if case .overwritten = alert { keptVersion = true }
+        if alert.reportsLostText { lostText = true }
         if case .held = alert { describesHolder = true }
     }
 }

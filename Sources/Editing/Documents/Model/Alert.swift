@@ -71,6 +71,17 @@ package enum Alert: Hashable, Sendable {
         }
     }
 
+    /// Whether a text was overwritten, displaced or deleted.
+    var reportsLostText: Bool {
+        switch self {
+        case .changed(let message, _, _, _): message.kind != .renamed
+        case .savedWithoutLock, .conflict, .savedOverNewer, .replaced, .savedOverChanges,
+            .overwritten:
+            true
+        default: false
+        }
+    }
+
     /// Whether this is a `fileChanged` alert that a restarted watcher raises again, because it
     /// finds the same cause.
     package var recurs: Bool {

@@ -52,9 +52,10 @@ extension Document {
         return isHeldByProgram || articleView.blockingLock != nil || !programs.isEmpty
     }
 
-    /// This editor's claim by hand, unless she has the file open in a program with a marker.
+    /// This editor's claim by hand, unless she has the file open in a program with a marker. It may
+    /// belong to a session, as after a notification's *Wait*.
     package var claimByHand: Lock? {
-        guard let lock = file.lock, lock.isClaimedByHand, file.isEditorsOwn else { return nil }
+        guard let lock = file.lock, lock.context == nil, file.isEditorsOwn else { return nil }
         return programs.isEmpty ? lock : nil
     }
 

@@ -218,6 +218,8 @@ struct WatcherRole: DocumentRole {
             let opened = lock.openedRevision,
             let revision, ![opened, lock.lastRevision?.revision].contains(revision)
         else { return }
+        // The file may still have a colleague's overwrite.
+        guard file.status?.othersRevisions.contains(revision) != true else { return }
         let isKept = file.keep(file.content, because: .saved)
         let base = own.programs.compactMap(\.status.storedBase).first { $0 != revision }
         // The editor may also have reloaded the last revision while the watcher was not running,

@@ -124,6 +124,14 @@ final class FolderTree {
     /// Whether the kernel reports this machine's changes in a directory.
     func isWatched(directory: String) -> Bool { directories[directory]?.watch != nil }
 
+    /// Whether this machine has begun to write or replace a file since the last update.
+    func hasWaitingWrite(to path: String) -> Bool {
+        let writes = IN_CREATE | IN_MODIFY | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO
+        let (directory, name) = Path.split(path)
+        guard let inotify, let watch = directories[directory]?.watch else { return false }
+        return inotify.hasWaitingEvent(writes) { $0.watch == watch && $0.name == name }
+    }
+
     /// Asks the kernel to also report when the files of a directory are opened.
     func reportOpens(in directory: String) {
         guard isWatched(directory: directory) else { return }

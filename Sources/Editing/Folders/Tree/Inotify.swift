@@ -68,13 +68,13 @@ final class Inotify: Sendable {
     }
 
     /// Whether an event with one of these flags has come since the last ``take()``.
-    func hasWaitingEvent(_ flags: Int32) -> Bool {
+    func hasWaitingEvent(_ flags: Int32, where isWanted: (Event) -> Bool = { _ in true }) -> Bool {
         Self.read(descriptor, into: queue)
         let waiting = queue.events.withLock { $0 }
         // Wake the watcher explicitly, because the dispatch source does not fire for events that
         // were read here.
         if !waiting.isEmpty { wake() }
-        return waiting.contains { $0.has(flags) }
+        return waiting.contains { $0.has(flags) && isWanted($0) }
     }
 
     /// Reads the kernel's events into the queue while holding its lock, so that two readers cannot

@@ -10,6 +10,17 @@ internal import FoundationEssentials
 /// compares the disk and the newsroom with their desired state, so a missed event only causes a
 /// delay.
 public final class FolderWatcher {
+    /// A change of the watcher's contact with its daemon.
+    public enum Contact: Sendable {
+        /// The daemon answers, for the first time or again.
+        case restored
+        /// It has been away for a while, and a document is open.
+        case missed
+    }
+
+    /// Called in a pass, so it must not block. It is never called on the always-on member.
+    public var onContact: (Contact) -> Void = { _ in }
+
     private let home: HomeLocation
     private let context: WatchContext
     private let wakes: AsyncStream<Void>
@@ -21,13 +32,14 @@ public final class FolderWatcher {
     private var innerEntries: [FolderSettings.Entry] = []
     private var settingsMetadata: FileMetadata?
     /// The watched folders by path, without those that have never been available.
-    private var folders: [String: WatchedFolder] = [:]
+    private(set) var folders: [String: WatchedFolder] = [:]
     /// The reason why each unavailable folder is unavailable, by path.
     private var outages: [String: RootProbe.Outage] = [:]
     private var probes: [String: RootProbe] = [:]
 
     private let stalls = StallMonitor()
     private var guestListing = GuestListing()
+    private var absence = DaemonAbsence()
     private var conflictSync = ConflictSync()
     private var warnings: Set<String> = []
     private var sent: (request: FoldersRequest, connection: Int)?
@@ -163,11 +175,19 @@ public final class FolderWatcher {
             }
         }
         recallSaves()
+        reportAbsence(isAway: newsroom.absence != nil)
         guestListing.update(folders, in: home)
         await conflictSync.update(context, connection: session.connection)
         await context.holderAlerts.send(through: context.client)
         await report(in: session)
         prune()
+    }
+
+    private func reportAbsence(isAway: Bool) {
+        guard !context.isUnattended else { return }
+        let hasOpenDocument = files.contains { $0.document.programs.contains(where: \.isOpen) }
+        absence.update(isAway: isAway, hasOpenDocument: hasOpenDocument, at: context.now)
+            .map(onContact)
     }
 
     /// Takes over the saves that a stopped watcher or a language server could not report.

@@ -114,7 +114,7 @@ final class MarkerPlanter {
         _ path: String, revision: String, for holder: Holder, since: Timestamp,
         in table: inout MarkerTable
     ) {
-        guard let seen = table.markers[path], seen.marker?.host.map(LocalUser.current.isOn) == true,
+        guard let seen = table.markers[path], seen.isFromThisMachine(in: folder, user: .current),
             verdict(on: Path.split(path).directory).safe.contains(.libreOffice)
         else { return }
         let bytes = PlantedMarker.replacement(
@@ -157,9 +157,10 @@ final class MarkerPlanter {
     {
         let hasArrived = table.markers.values.contains { seen in
             guard seen.document == file.path, let marker = seen.marker, marker.author == .editor,
-                let host = marker.host, let since = file.document.shownLock?.since.since1970
+                marker.host != nil, let since = file.document.shownLock?.since.since1970
             else { return false }
-            return !user.isOn(host: host) && seen.metadata.changed > since - FolderLimits.newMarker
+            return seen.metadata.changed > since - FolderLimits.newMarker
+                && !seen.isFromThisMachine(in: folder, user: user)
         }
         return hasArrived ? travellingProblem : nil
     }

@@ -120,9 +120,10 @@ final class ProgramProbe {
     private static func process(
         of seen: SeenMarker, at markerPath: String, in folder: Folder, user: LocalUser
     ) -> LocalProcess? {
-        guard let marker = seen.marker, let document = seen.document,
-            marker.author != .editor || marker.host.map(user.isOn) != false
-        else { return nil }
+        guard let marker = seen.marker, let document = seen.document else { return nil }
+        if marker.author == .editor, let host = marker.host, !user.isOn(host: host) {
+            return seen.processUnderFormerName(in: folder, user: user)
+        }
         guard marker.wasRead else {
             return process(marker.program, editing: document, markerPath, in: folder)
         }

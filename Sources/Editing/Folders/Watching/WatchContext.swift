@@ -4,7 +4,7 @@ internal import Documents
 
 /// What all parts of the watcher share during a pass.
 final class WatchContext {
-    let user = LocalUser.current
+    private(set) var user = LocalUser.current
     let holderAlerts = HolderAlerts()
     /// Whether this is the always-on member, which has no editor.
     let isUnattended: Bool
@@ -94,6 +94,7 @@ final class WatchContext {
     func beginPass(_ newsroom: NewsroomMirror.View) {
         gap = exchange(&lastPass, with: now).map { now - $0 } ?? .zero
         self.newsroom = newsroom
+        user = .current
         pause = DocumentLimits.idlePause
         services.wording = newsroom.wording
     }

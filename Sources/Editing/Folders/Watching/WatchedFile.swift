@@ -93,6 +93,10 @@ final class WatchedFile {
         status.activity = exchange(&activity, with: FileActivity())
         status.tellsLocalChanges = folder.tellsLocalChanges(of: path)
         status.outside = probes.isEmpty ? nil : folder.outsideMarker(of: path)
+        if !probes.isEmpty {
+            let open = folder.context.conflicts.first { $0.conflict.article == document.article }
+            status.othersRevisions = open?.conflict.othersRevisions ?? []
+        }
         status.conflictFiles = folder.conflicts.files(of: path)
         if !status.conflictFiles.isEmpty {
             let versions = folder.context.versions.versions(of: document.article)

@@ -25,19 +25,27 @@ extension WatchedFolder {
         return events.seesAllReads ? nil : .readsUnseen
     }
 
-    private func perform(_ effect: MarkerlessSaves.Effect, in tree: FolderTree)
+    /// Performs an effect, and returns its result.
+    ///
+    /// A save may begin during this pass, as when a program reads the file just before it saves.
+    /// The file is then missing for a moment, or its new text would pass for a colleague's. Such a
+    /// result is dropped, and the next pass takes the save's events.
+    func perform(_ effect: MarkerlessSaves.Effect, in tree: FolderTree)
         -> MarkerlessSaves.Observation?
     {
         switch effect {
         case .look(let path):
             var status = MarkerlessSaves.Status(metadata(ofFollowed: path))
+            if status.metadata == nil, tree.hasWaitingWrite(to: path) { return nil }
             let documents = files.values.filter { $0.path == path }.map(\.document)
             status.isExplained = documents.contains(where: \.explainsWrites)
             status.isClaimedByHand = documents.contains { $0.claimByHand != nil }
             status.seesReads =
                 tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
             return .found(path, status)
-        case .hash(let path): return .hashed(path, read(path))
+        case .hash(let path):
+            let reading = read(path)
+            return tree.hasWaitingWrite(to: path) ? nil : .hashed(path, reading)
         case .capture(let path, let count, let needsWords):
             let reading = capture(path, needsWords: needsWords)
             let prefix = count.flatMap {

@@ -179,6 +179,7 @@ final class SimulatedWatcher {
         scan.file?.tellsLocalChanges = !machine.storage.isCopy
         scan.file?.conflictFiles = conflictFiles(of: file.name)
         scan.file?.mergedRevisions = machine.conflict.endedTexts
+        scan.file?.othersRevisions = machine.conflict.othersRevisions
         scan.file?.mayHaveUnseenSave = machine.acts.contains(.sed) || machine.hasMarkerlessProgram
         scan.file?.ownRevisions = Set(
             machine.office.record.saves(on: machine).filter(machine.versions.contains).map(

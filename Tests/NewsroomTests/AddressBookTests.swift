@@ -1,7 +1,9 @@
 import Replication
 import Testing
+import Wire
 
 @testable import Newsroom
+@testable import NewsroomMembership
 @testable import NewsroomPeers
 @testable import NewsroomValues
 
@@ -42,6 +44,57 @@ import Testing
         let records = book.met(bo, at: address(1), isDialled: isDialled, now: now)
         #expect(records.contains(.forgetPeer(old)) == isDialled)
         #expect((book.addresses[old] == nil) == isDialled)
+    }
+
+    @Test func `the source of her beacons does not wait for another dial, unless it has failed`() {
+        var book = AddressBook()
+        _ = book.met(bo, at: address(1), isDialled: true, now: now)
+        book.dialling(address(1))
+        book.learn(address(2), member: bo, at: now)
+        #expect(next(in: &book).isEmpty)
+        #expect(next(in: &book, source: address(2)) == [address(2)])
+        book.dialling(address(2))
+        book.failed(address(2), at: now)
+        #expect(next(in: &book, source: address(2)).isEmpty)
+    }
+
+    @Test func `after a link over IPv6, one IPv4 source of her beacons is kept, unconfirmed`() {
+        var book = AddressBook()
+        let ipv6 = Endpoint(host: "fe80::1%wlan0", port: 7_947)
+        _ = book.met(bo, at: address(1, port: 40_000), isDialled: true, now: now)
+        for number in 1...2 { book.learn(address(number), member: bo, at: now) }
+        #expect(book.keep(beaconSource: address(1), of: bo).isEmpty)
+        _ = book.met(bo, at: ipv6, isDialled: true, now: now)
+        #expect(book.keep(beaconSource: ipv6, of: bo).isEmpty)
+        #expect(book.keep(beaconSource: address(1), of: bo) == [.peer(bo, address(1))])
+        #expect(book.keep(beaconSource: address(2), of: bo).isEmpty)
+        #expect(book.addresses[address(1)]?.isKept == true)
+        #expect(book.latestLinks[bo] == ipv6)
+        #expect(!book.confirmedEndpoints(of: bo).contains(address(1)))
+    }
+
+    @Test func `after a start, her newest address of each IP family is retried for good`() {
+        let founding = Founding.shared
+        let facts = Dictionary(uniqueKeysWithValues: founding.facts(2).map { ($0.id, $0) })
+        let stored =
+            [address(1), address(2)] + [1, 2].map { Endpoint(host: "fd00::\($0)", port: 1) }
+        var boot = Boot(
+            member: founding.identities[0].member, newsroom: founding.newsroom, facts: [])
+        for endpoint in stored { boot.peers[endpoint] = founding.identities[1].member }
+        boot.peersOldestFirst = stored
+        var book = AddressBook()
+        _ = book.restore(boot, Roster(newsroom: founding.newsroom, facts: facts), at: now)
+        #expect(stored.map { book.addresses[$0]?.isKept } == [false, true, false, true])
+    }
+
+    @Test func `a source that is stored for another member stays hers`() {
+        var book = AddressBook()
+        let cy = Founding.shared.identities[1].member
+        _ = book.met(cy, at: address(1), isDialled: true, now: now)
+        _ = book.met(
+            bo, at: Endpoint(host: "fe80::1%wlan0", port: 7_947), isDialled: true, now: now)
+        book.learn(address(1), member: bo, at: now)
+        #expect(book.keep(beaconSource: address(1), of: bo).isEmpty)
     }
 
     @Test func `the fewest failures go first, then the beacon's source, then the newest link`() {

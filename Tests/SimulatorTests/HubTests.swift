@@ -64,6 +64,55 @@ import Testing
         cluster.settle()
     }
 
+    /// Four members under `quorum`. The last reaches a majority only through others.
+    enum FarMember: CaseIterable {
+        case behindHub, atEndOfChain
+
+        func connect(_ cluster: Cluster) {
+            switch self {
+            case .behindHub: cluster.connect(sites: [[0, 1, 2], [3]], tunnels: [(0, 3)])
+            case .atEndOfChain:
+                cluster.connect(sites: [[0], [1], [2], [3]], tunnels: [(0, 1), (1, 2), (2, 3)])
+            }
+        }
+
+        func started(seed: UInt64 = 1) -> Cluster {
+            let cluster = Cluster(4, founded: .quorum, seed: seed, isStarted: false)
+            connect(cluster)
+            for index in 0..<4 { cluster.start(index) }
+            cluster.run(.seconds(12))
+            return cluster
+        }
+    }
+
+    @Test(arguments: FarMember.allCases, 1...5 as ClosedRange<UInt64>)
+    func `I22: a claim made while reconnecting is held`(far: FarMember, seed: UInt64) throws {
+        let cluster = far.started(seed: seed)
+        let article = try ArticleID("front-page")
+        cluster.connect(sites: [[0, 1, 2], [3]], tunnels: [])
+        cluster.run(.seconds(30))
+        far.connect(cluster)
+        cluster.run(.seconds(Int64(seed) - 1))
+        cluster[3].claim(article)
+        cluster.run(.seconds(30))
+        #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[3].member })
+    }
+
+    @Test(arguments: FarMember.allCases)
+    func `I22: a claim is held although its first acks are lost`(far: FarMember) throws {
+        let cluster = far.started()
+        let article = try ArticleID("front-page")
+        cluster.simulation.withholds = { action, host in
+            if case .message(_, .acks) = action { host.index == 3 } else { false }
+        }
+        cluster[3].claim(article)
+        cluster.run(.seconds(1))
+        #expect(cluster[3].lock(article) == nil)
+        cluster.simulation.withholds = nil
+        cluster.run(.seconds(29))
+        #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[3].member })
+    }
+
     @Test func `acks that a restarting hub loses are sent again`() throws {
         let cluster = started(.star)
         let article = try ArticleID("front-page")

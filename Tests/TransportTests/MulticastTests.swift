@@ -69,6 +69,16 @@ struct MulticastTests {
         }
     }
 
+    @Test func `an alias selects its interface, and its own address while it has one`() {
+        var lan = NetworkInterface(
+            name: "eth0", index: 2, isLoopback: false, canMulticast: true, ipv4: "192.0.2.1")
+        lan.aliases = ["eth0:1": "192.0.2.7"]
+        let addresses = ["eth0", "eth0:1", "eth0:2"].flatMap {
+            NetworkInterface.usable(of: [lan], wanted: [$0]).map(\.ipv4)
+        }
+        #expect(addresses == ["192.0.2.1", "192.0.2.7", "192.0.2.1"])
+    }
+
     @Test func `by default all real interfaces are used, and the loopback only if there is none`() {
         let lo = NetworkInterface(
             name: "lo", index: 1, isLoopback: true, canMulticast: false, ipv4: "127.0.0.1",

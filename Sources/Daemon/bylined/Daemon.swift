@@ -141,7 +141,7 @@ struct Daemon {
     }
 
     private func makeSeatHost() -> SeatHost {
-        let interfaces = options.network.interfaces
+        let interfaces = options.network.interfacesOrAliases
         let arguments =
             interfaces.flatMap { ["--interface", $0] }
             + options.allowedOrigins.flatMap { ["--allow-origin", $0.description] }
@@ -202,7 +202,7 @@ struct Daemon {
     ) async throws -> (NetworkTransport, UInt16) {
         try await ports.first { port in
             let transport = try node.makeTransport(
-                port: port, identity: identity, interfaces: options.network.interfaces,
+                port: port, identity: identity, interfaces: options.network.interfacesOrAliases,
                 linksOn: linkLoops.next())
             return (transport, try await transport.start())
         }

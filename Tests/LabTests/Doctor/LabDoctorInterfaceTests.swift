@@ -41,6 +41,20 @@ extension LabSuite {
             }
         }
 
+        @Test func `a setting that names an alias selects its address`() async throws {
+            try await Lab.with(hosts: 2) { lab in
+                try await lab.found(["Ada", "Grace"])
+                try lab[1].sh("ip address add 10.77.0.101/24 dev eth0 label eth0:1")
+                try lab[2].filter("udp dport 7947 ip saddr 10.77.0.101 counter")
+                try await lab[1].start("--interface", "eth0:1")
+                try await lab[2].start()
+                try await eventually("a beacon comes from the alias") {
+                    try lab[2].run("nft", "list", "ruleset").output.contains(/packets [1-9]/)
+                }
+                try lab[1].expectFindings()
+            }
+        }
+
         @Test
         func `the warning names the limit that leaves an interface out of mDNS, and its fix works`()
             async throws

@@ -57,6 +57,7 @@ extension NewsroomState {
                 followPeerDown(peers.markDown(of: other, saysGoodbye: true), &out)
             } else {
                 heardOf(other, at: heard, &out)
+                if isRecent, let endpoint { peers.keepSource(of: beacon, endpoint, &out) }
                 if let echoed {
                     peers.recordAcknowledgement(by: other, sent: echoed, received: heard)
                 }

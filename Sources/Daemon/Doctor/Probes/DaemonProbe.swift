@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import TimeLimits
+internal import Transport
 
 extension Observations.Daemon {
     /// Asks the home's daemon, and never starts it.
@@ -34,7 +35,9 @@ extension NetworkSettings {
         for setting in settings {
             if setting.name == "discovery" { usesMDNS = setting.value != "off" }
             if setting.name == "interface" {
-                let names = setting.value.split(separator: ", ").map(String.init)
+                let names = setting.value.split(separator: ", ").map {
+                    TransportConfiguration.interface(named: String($0))
+                }
                 interfaces = setting.origin == "default" ? [] : names
             }
         }

@@ -15,6 +15,8 @@ struct NetworkInterface: Equatable, Sendable {
     var reach = Reach.linkLocal
     /// The interface's default gateway, in the notation of `/proc/net/route`.
     var gateway: String?
+    /// The IPv4 address of each alias, such as `eth0:1`.
+    var aliases: [String: String] = [:]
 }
 
 extension NetworkInterface {
@@ -43,7 +45,8 @@ extension NetworkInterface {
     ) {
         let flags = Int(entry.ifa_flags)
         guard flags & IFF_UP != 0 else { return }
-        let name = name(ofLabel: String(cString: entry.ifa_name))
+        let label = String(cString: entry.ifa_name)
+        let name = name(ofLabel: label)
         // The index is zero if the interface has disappeared since it was listed.
         let index = if_nametoindex(name)
         guard index != 0 else { return }
@@ -60,6 +63,7 @@ extension NetworkInterface {
             }
             switch CInt(address.pointee.sa_family) {
             case AF_INET:
+                if label != name { interface.aliases[label] = numericHost(of: address) }
                 let replacesLinkLocal =
                     interface.ipv4?.hasPrefix("169.254.") == true && Reach.isRoutable(address)
                 if interface.ipv4 == nil || replacesLinkLocal {
@@ -75,7 +79,7 @@ extension NetworkInterface {
 
     /// Returns the interfaces to multicast on, those most likely to reach peers first. These are
     /// the interfaces in `wanted` or, if it is empty, all that support multicast. The loopback is
-    /// selected automatically only if there is no other.
+    /// selected automatically only if there is no other. An alias selects its own address.
     static func usable(
         of scanned: [NetworkInterface], wanted: [String]
     ) -> [NetworkInterface] {
@@ -84,7 +88,11 @@ extension NetworkInterface {
             let real = scanned.filter { $0.canMulticast && !$0.isLoopback && $0.reach != .bridged }
             chosen = real.isEmpty ? scanned.filter(\.isLoopback) : real
         } else {
-            chosen = scanned.filter { wanted.contains($0.name) }
+            chosen = scanned.filter { wanted.map(name(ofLabel:)).contains($0.name) }.map { card in
+                var interface = card
+                interface.ipv4 = wanted.compactMap { card.aliases[$0] }.first ?? card.ipv4
+                return interface
+            }
         }
         return chosen.sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
     }

@@ -146,7 +146,9 @@ final class Multicast {
             leftOut = unused
             sink.emit(.interfacesLeftOut(unused))
         }
-        let absent = configuration.interfaces.filter { name in !all.contains { $0.name == name } }
+        let absent = configuration.interfaces.filter { label in
+            !all.contains { $0.name == NetworkInterface.name(ofLabel: label) }
+        }
         if absent != missing {
             missing = absent
             sink.emit(.interfacesMissing(absent))

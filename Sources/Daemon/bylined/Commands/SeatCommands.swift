@@ -23,7 +23,7 @@ struct GatewayCommand: AsyncParsableCommand {
             let gateway = try Gateway(
                 of: HomeLocation(home: daemon.home), allowing: daemon.allowedOrigins,
                 forwarding: routes.compactMap(ForwardedRoute.init),
-                interfaces: daemon.network.interfaces, logger: logger)
+                interfaces: daemon.network.interfacesOrAliases, logger: logger)
             try await ServiceGroup(
                 services: [gateway], gracefulShutdownSignals: [.sigterm, .sigint],
                 logger: logger.forServiceGroup

@@ -65,7 +65,7 @@ struct JoinAttempt {
             records: records, journal: nil, eventLoop: MultiThreadedEventLoopGroup.singleton.next(),
             logger: logger, recorder: nil, surveyor: nil)
         let transport = try node.makeTransport(
-            port: options.port ?? 0, identity: identity, interfaces: options.interfaces,
+            port: options.port ?? 0, identity: identity, interfaces: options.interfacesOrAliases,
             linksOn: linkLoops.next())
         boot.port = try await transport.start()
         await node.start(boot, over: transport) { _, _ in }

@@ -158,6 +158,6 @@ struct NewsroomChange {
     private static func lastRunOptions(of home: HomeLocation) throws -> [String] {
         let options = try Bylined.parse(Settings.effective(at: home, beside: []).arguments)
         return ["--history-days=\(options.historyDays)"]
-            + options.network.interfaces.map { "--interface=\($0)" }
+            + options.network.interfacesOrAliases.map { "--interface=\($0)" }
     }
 }

@@ -12,9 +12,11 @@ struct NetworkOptions: ParsableArguments {
             A network interface to use. Can be repeated. Default: all that are up, or the \
             \(TransportLimits.interfaces) most likely to reach colleagues if there are more.
             """,
-            valueName: "name"),
-        transform: { TransportConfiguration.interface(named: $0) })
-    var interfaces: [String] = []
+            valueName: "name"))
+    var interfacesOrAliases: [String] = []
+
+    /// The interfaces by their own names, as mDNS and routes know them.
+    var interfaces: [String] { interfacesOrAliases.map(TransportConfiguration.interface(named:)) }
 
     @Option(
         help: """

@@ -3,6 +3,9 @@ internal import Replication
 
 /// Checks the wait line and hand-overs: no waiter is lost, the article goes to the member whose
 /// turn it is, and no other member claims an article offered to a member who is present.
+///
+/// I23: no turn supersedes a release that names a winner within two seconds of its arrival, while
+/// the node lacks that winner's claim.
 final class Lines: Checker {
     private struct Wait {
         /// The stamp of the wait request.
@@ -23,6 +26,8 @@ final class Lines: Checker {
     /// The releases whose offer the recipient has accepted with a claim. If that claim is dropped,
     /// for example after the horizon, the release decides again but no longer offers the article.
     private var answered = PerHost<Set<StampID>>()
+    /// When each node received the releases that name a winner, by its own clock.
+    private var losses = PerHost<[StampID: Moment]>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
@@ -30,6 +35,7 @@ final class Lines: Checker {
         case .stopped(let host), .tainted(let host): forget(host)
         case .reduced(let host, let action, let effects):
             guard !host.isTainted, let process = host.process else { return }
+            if simulation.changedHost === host { trackLosses(host, process.state) }
             if host.isHonest { check(action, effects, host, process, simulation) }
             // Track dishonest hosts too: they may be checked later against this history.
             trackWaitsAndOffers(host, process)
@@ -42,6 +48,7 @@ final class Lines: Checker {
         waits[host.index] = nil
         offered[host.index] = nil
         answered[host.index] = nil
+        losses[host.index] = nil
     }
 
     /// Initializes a new run's waits from its disk.
@@ -76,6 +83,44 @@ final class Lines: Checker {
         for article in waits.keys.sorted()
         where process.state.locking.waitQueue.waits[article] == nil {
             checkWaitEnded(article, host, process.state, simulation)
+        }
+        switch action {
+        case .command(_, .claim), .command(_, .take): return
+        default: checkTurns(in: effects, host, process.state, simulation)
+        }
+    }
+
+    private func trackLosses(_ host: Host, _ state: NewsroomState) {
+        var arrivals: [StampID: Moment] = [:]
+        // order-free: each claim on its own
+        for contest in state.locking.claims.lockTable.contests.values {
+            for claim in contest.contenders.values.lazy.map(\.claim)
+            where claim.loss?.winnerSince != nil {
+                arrivals[claim.id] = losses[host.index]?[claim.id] ?? state.now.monotonic
+            }
+        }
+        losses[host.index] = arrivals
+    }
+
+    private func checkTurns(
+        in effects: [Effect], _ host: Host, _ state: NewsroomState, _ simulation: Simulation
+    ) {
+        for case .write(_, let records) in effects {
+            for case .ownClaim(let turn, _) in records
+            where turn.since == state.now.wall && waits[host.index]?[turn.article] != nil {
+                let contest = state.locking.claims.lockTable.contests[turn.article]
+                let claims = contest?.contenders.values.map(\.claim) ?? []  // order-free
+                for release in claims where turn.supersedes.contains(release.id) {
+                    guard let arrival = losses[host.index]?[release.id],
+                        state.now.monotonic - arrival < .seconds(2),
+                        !claims.contains(where: { $0.since == release.loss?.winnerSince })
+                    else { continue }
+                    simulation.fail(
+                        .lines,
+                        "I23: node \(host.index) took its turn for \(turn.article) before it had "
+                            + "the winner's claim")
+                }
+            }
         }
     }
 

@@ -50,6 +50,8 @@ public final class Simulation {
     var verifierOfHost: ((Host, any SignatureVerifier) -> any SignatureVerifier)?
     /// Whether editors mark their notices as seen.
     var marksNoticesSeen = true
+    /// Returns whether a test keeps an action from a host's daemon.
+    var withholds: ((Action, Host) -> Bool)?
     /// The bug that was planted, if any.
     let bug: PlantedBug?
 
@@ -162,7 +164,7 @@ public final class Simulation {
     // MARK: Actions and effects
 
     func dispatch(_ action: Action, to host: Host) {
-        guard let process = host.process else { return }
+        guard let process = host.process, withholds?(action, host) != true else { return }
         process.store.dispatch(withTime(action, on: host)) { timed, effects in
             actions += 1
             process.updateCodec()

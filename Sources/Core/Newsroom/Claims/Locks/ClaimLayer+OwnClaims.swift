@@ -135,8 +135,11 @@ extension ClaimLayer {
         var lost = mine
         lost.loss = Claim.Loss(reason: reason, at: now.wall, winnerSince: winner?.since)
         let released = withdraw(lost, leavingTo: recipient, &out)
+        // A waiter who hears the winner only through this node would take the article as free.
+        let winning = winner.flatMap { log.replica.entry($0.member, .claim(mine.article)) }
         log.publish(
-            [released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
+            [winning, released.entry].compactMap(\.self),
+            recording: [.ownClaim(released.claim, written: now.wall)], &out)
         reportLoss(of: mine, to: winner, reason, &out)
     }
 

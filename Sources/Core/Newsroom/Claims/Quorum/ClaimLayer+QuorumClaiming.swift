@@ -55,7 +55,12 @@ extension ClaimLayer {
                 .answer(request, lockTable.lock(of: article).map { .held($0) } ?? .free))
         }
         out.asking.insert(claim.id)
-        guard claimant == member, rounds.attempt(for: article)?.claim != claim.id else { return }
+        guard claimant == member else {
+            // The claimant still lacks acks. A voter's repeat stops here, because it is no news.
+            let links = peers.linkTable.links(towards: claimant, or: peers.linkTable.greeted())
+            return out.send(.acks(othersAcks(of: claim)), to: links)
+        }
+        guard rounds.attempt(for: article)?.claim != claim.id else { return }
         let next =
             moment + node.random.attemptPause(round: (rounds.attempt(for: article)?.round ?? 0) + 1)
         var attempt = rounds.attempt(for: article) ?? ClaimAttempt(claim: claim.id, next: next)

@@ -44,15 +44,17 @@ extension ClaimLayer {
                 count(ack, &out)
                 if claim.member != member { acks.append(ack) }
             }
-            if link != nil {
-                let heard = rounds.tally(of: claim.id, for: claim.article)?.acks ?? [:]
-                acks += heard.values.filter { $0.member != member }.sorted { $0.member < $1.member }
-            }
+            if link != nil { acks += othersAcks(of: claim) }
         }
         guard !acks.isEmpty else { return }
         if link == nil { out.add(.multicast(.acks(acks)), barrier: .onAllWrites) }
         out.send(
             .acks(acks), to: link.map { [$0] } ?? peers.linkTable.greeted(), barrier: .onAllWrites)
+    }
+
+    func othersAcks(of claim: Claim) -> [Ack] {
+        let heard = rounds.tally(of: claim.id, for: claim.article)?.acks ?? [:]
+        return heard.values.filter { $0.member != member }.sorted { $0.member < $1.member }
     }
 
     /// Counts other members' acks and relays the new ones.

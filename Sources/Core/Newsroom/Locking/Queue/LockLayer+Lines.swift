@@ -47,10 +47,11 @@ extension LockLayer {
         out.answer(.waiting(article, place: place))
     }
 
-    /// Returns whether this member's wait predates the daemon's start, and the article's current
-    /// holder may not be known yet.
+    /// Returns whether this member waits already, and may not know the article's holder yet: the
+    /// daemon has just started, or the next turn is delayed.
     func isHolderUnknown(of article: ArticleID) -> Bool {
-        waitQueue.waits[article] != nil && !peers.detector.isVerified
+        let isTurnDelayed = waitQueue.vacancies[article].map { $0.since > moment } ?? false
+        return waitQueue.waits[article] != nil && (!peers.detector.isVerified || isTurnDelayed)
     }
 
     /// Publishes this member's wait request if it has changed, and persists the wait together with
@@ -296,10 +297,14 @@ extension LockLayer {
         let isVacant =
             claims.lockTable.vanished[article] == nil
             && deciding.map { !$0.isHeld || claims.isOrphaned($0) && !$0.isUnsaved } ?? true
-        // Ada wakes, and reports her article as saved. That can arrive before her sign of life.
+        // Ada returns with a new claim, or reports her article as saved. Either can arrive before
+        // her sign of life.
+        let before = lastAnnounced.locks[article]?.claim
         let mayBeBack =
-            deciding?.isHeld == true && lastAnnounced.locks[article]?.claim.isUnsaved == true
-        let start = mayBeBack ? moment + NewsroomLimits.goneAfter : moment
+            deciding?.isHeld == true && (before?.isUnsaved == true || before?.id != deciding?.id)
+        // Ada has lost the article to Bo. Her release can arrive before his claim.
+        let namesWinner = deciding?.loss?.winnerSince != nil
+        let start = mayBeBack || namesWinner ? moment + NewsroomLimits.goneAfter : moment
         waitQueue.trackVacancy(article, isVacant: isVacant, after: deciding, at: start)
     }
 

@@ -65,6 +65,12 @@ extension PeerLayer {
         return true
     }
 
+    /// Stores where a recent beacon came from, if the member's stored addresses need that.
+    package mutating func keepSource(of beacon: Beacon, _ sender: Endpoint, _ out: inout Outbox) {
+        let source = Endpoint(host: sender.host, port: beacon.port)
+        out.write(linkTable.addresses.keep(beaconSource: source, of: beacon.member))
+    }
+
     /// An old beacon would show its age as a skew. One that is not known to be recent may have
     /// waited in a socket during a sleep, or a colleague may have relayed it from yesterday.
     package func beaconMeasuresClock(on source: LinkID?, isRecent: Bool) -> Bool {

@@ -4,8 +4,8 @@ public import Replication
 public struct Address: Hashable, Sendable {
     /// The member that was reached at this address, or is reported to be there.
     public internal(set) var member: MemberID?
-    /// Whether the address is retried forever: it is confirmed, or was its member's newest at the
-    /// start.
+    /// Whether the address is retried forever: it is confirmed, or was stored as its member's
+    /// newest of its IP family.
     public internal(set) var isKept = false
     /// Whether the address is configured, or its member had a link there in this run.
     var isConfirmed = false
@@ -96,8 +96,9 @@ public struct AddressBook: Hashable, Sendable {
         }
     }
 
-    /// Takes the stored addresses, and returns those to delete from the disk. Each member's newest
-    /// is kept, because she may start hours later. Her older ones are dialled like discovered ones.
+    /// Takes the stored addresses, and returns those to delete from the disk. A member's newest of
+    /// each IP family is kept, because she may start hours later, and on the cable instead of
+    /// Wi-Fi. Her older ones are dialled like discovered ones.
     mutating func restore(_ boot: Boot, _ roster: Roster, at now: Moment) -> [Endpoint] {
         var evicted: [Endpoint] = []
         for endpoint in boot.peersOldestFirst {
@@ -108,7 +109,9 @@ public struct AddressBook: Hashable, Sendable {
             learn(endpoint, member: boot.peers[endpoint], at: now)
         }
         for member in roster.orderedIDs {
-            if let newest = history.newest(of: member) { addresses[newest]?.isKept = true }
+            for newest in history.newestOfEachFamily(of: member) {
+                addresses[newest]?.isKept = true
+            }
         }
         return evicted
     }
@@ -136,6 +139,21 @@ public struct AddressBook: Hashable, Sendable {
         confirm(endpoint)
         addresses[endpoint]?.failures = 0
         return outdated.map(Record.forgetPeer) + [.peer(member, endpoint)]
+    }
+
+    /// Keeps the IPv4 source of a member's recent beacon if her newest stored address is IPv6,
+    /// because a link-local one leads nowhere from another interface. Returns the changes to store.
+    ///
+    /// The source is not confirmed, since it may be a router's or a reflector's.
+    mutating func keep(beaconSource source: Endpoint, of member: MemberID) -> [Record] {
+        let isAnothers = history.member(at: source).map { $0 != member } ?? false
+        guard history.newest(of: member)?.isIPv6 == true, !source.isIPv6, !isAnothers,
+            addresses[source]?.member == member
+        else { return [] }
+        let evicted = history.add(source, of: member, besides: configured)
+        for old in evicted { forget(old) }
+        addresses[source]?.isKept = true
+        return evicted.map(Record.forgetPeer) + [.peer(member, source)]
     }
 
     /// Lets the addresses of a former member expire like discovered ones.
@@ -281,8 +299,10 @@ public struct AddressBook: Hashable, Sendable {
             nextDue = next
             return []
         }
-        candidates = Self.likeliest(of: candidates, beaconSource).filter {
-            $0.address.member.map(busy.contains) != true
+        candidates = Self.likeliest(of: candidates, beaconSource).filter { endpoint, address in
+            guard let member = address.member, busy.contains(member) else { return true }
+            // After a new lease, the dial in progress is to a dead address.
+            return address.failures == 0 && beaconSource(member) == endpoint
         }
         candidates.shuffle(using: &random)
         let ranked = candidates.enumerated().sorted { left, right in

@@ -8,6 +8,8 @@ struct LinkHistory: Hashable, Sendable {
 
     func contains(_ endpoint: Endpoint) -> Bool { members[endpoint] != nil }
 
+    func member(at endpoint: Endpoint) -> MemberID? { members[endpoint] }
+
     /// Makes an address a member's newest, and returns her addresses that no longer fit.
     ///
     /// - Parameter configured: the addresses that neither count nor are evicted.
@@ -31,4 +33,8 @@ struct LinkHistory: Hashable, Sendable {
     }
 
     func newest(of member: MemberID) -> Endpoint? { linked[member]?.last }
+
+    func newestOfEachFamily(of member: MemberID) -> [Endpoint] {
+        [false, true].compactMap { isIPv6 in linked[member]?.last { $0.isIPv6 == isIPv6 } }
+    }
 }

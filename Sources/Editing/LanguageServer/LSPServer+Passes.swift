@@ -44,7 +44,7 @@ extension LSPServer {
     }
 
     /// The code of the language for windows.
-    var language: String { mirror.view.language ?? home.language.code }
+    var language: String { mirror.language(in: home) }
 
     func view(of file: OpenFile) -> LockView {
         var view = LockView(of: file.document)
@@ -130,4 +130,9 @@ extension LSPServer {
         guard !documents.isEmpty else { return false }
         return (try? await Task.sleep(for: .milliseconds(10))) != nil
     }
+}
+
+extension NewsroomMirror {
+    /// Returns the daemon's language, or the home's until the daemon has answered.
+    func language(in home: HomeLocation) -> String { view.language ?? home.language.code }
 }

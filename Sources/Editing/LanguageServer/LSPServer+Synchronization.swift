@@ -88,10 +88,10 @@ extension LSPServer {
             var services = DocumentRunner.Services(
                 home: home, client: client, versions: VersionStore(in: home.state, limits: limits))
             services.wake = wake
-            services.wording = { [unowned self] in mirror.view.wording(about: $0, in: language) }
-            let open = OpenFile(file, home: home, services: services) { [unowned self] in
-                show($0, as: $1)
+            services.wording = { [mirror, home] in
+                mirror.view.wording(about: $0, in: mirror.language(in: home))
             }
+            let open = OpenFile(file, home: home, services: services, show: connection.show)
             open.showsState = states != nil
             open.runner.writer = "lsp " + ((editor ?? .caller(skippingScripts: true))?.key ?? "")
             return open

@@ -44,7 +44,8 @@ extension LSPServer {
         file.report(event)
         // A whole pass brings the lock and the last save.
         let passes = file.livePasses
-        await wait(LanguageServerLimits.loading) { file.livePasses > passes + 1 || isDaemonAway }
+        let end = ContinuousClock.now + LanguageServerLimits.loading
+        while file.livePasses <= passes + 1, !isDaemonAway, await awaitPass(before: end) {}
         file.report(event)
         return LoadAdvice(
             readOnly: file.document.shouldBeReadOnly, base: file.document.currentBase.token,
@@ -57,11 +58,12 @@ extension LSPServer {
         file.savePermission = nil
         file.report(.window(.willSave))
         // A pass may be waiting for a daemon that hangs.
-        await wait(DocumentLimits.savePermission + DocumentLimits.settle) {
+        let end = ContinuousClock.now + DocumentLimits.savePermission + DocumentLimits.settle
+        repeat {
             if file.savePermission == nil { file.scan(at: mirror.view) }
-            return file.savePermission != nil
-        }
-        return file.savePermission
+            if let permission = file.savePermission { return permission }
+        } while await awaitPass(before: end)
+        return nil
     }
 
     func keep(_ fields: WindowParameters) throws(RPCError) {
@@ -108,11 +110,11 @@ extension LSPServer {
         return file
     }
 
-    private func wait(_ limit: Duration, until isDone: () -> Bool) async {
-        let end = ContinuousClock.now + limit
-        while !isDone(), .now < end, !Task.isCancelled {
-            wake()
-            try? await Task.sleep(for: .milliseconds(5))
-        }
+    /// Asks for a pass, and gives it a moment. Returns false instead if the time is up.
+    private func awaitPass(before end: ContinuousClock.Instant) async -> Bool {
+        guard .now < end, !Task.isCancelled else { return false }
+        wake()
+        try? await Task.sleep(for: .milliseconds(5))
+        return true
     }
 }

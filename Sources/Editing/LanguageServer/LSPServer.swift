@@ -172,9 +172,13 @@ public actor LSPServer {
         }
     }
 
+    func show(_ text: String, as severity: Severity) { connection.show(text, as: severity) }
+}
+
+extension Connection {
     /// Shows a message in the editor.
     func show(_ text: String, as severity: Severity) {
-        connection.notify(
+        notify(
             "window/showMessage",
             UserMessage(type: severity, message: "Byline: " + text.safeForEditor))
     }

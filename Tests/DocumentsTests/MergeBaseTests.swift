@@ -174,6 +174,20 @@ import Testing
         #expect(DocumentRun(Scenario(conflictSeed: 10_500_161)).violation?.text == nil)
     }
 
+    /// All three have saved apart. Grace merges Ada's text, and then saves her old window.
+    @Test func `a third editor's conflict keeps a merge that its author has overwritten`() {
+        let apart = [Step(0, .home, after: 22_000), Step(2, .home, after: 3_000)]
+        let saves = [1, 2, 0].flatMap { steps($0, [.open, .type, .saveAnyway], 22_000) }
+        let back = [Step(0, .home, after: 3_000), Step(2, .home, after: 3_000)]
+        var scenario = Scenario(
+            .syncthing, [.vim, .vim, .emacs],
+            apart + saves + back + grace(.merge, .type, .saveAnyway))
+        scenario.timing = 816_200_049
+        let run = DocumentRun(scenario)
+        #expect(run.violation?.text == nil)
+        #expect(merges(run.result)[2].contains { $0.first == 4 })
+    }
+
     /// The text 3 was saved twice, so the rival's known ancestors end there.
     @Test func `no merge puts back a cut text from a base beyond the known ancestors`() {
         #expect(DocumentRun(Scenario(conflictSeed: 10_100_052)).violation?.text == nil)

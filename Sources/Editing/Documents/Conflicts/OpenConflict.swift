@@ -24,8 +24,16 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     package var isOpen: Bool { !texts.isEmpty }
     package var endedTexts: [String] { ended ?? resolved }
-    package var othersRevisions: [String] { texts.filter { !$0.isOwn }.compactMap(\.revision) }
     package var merges: [Merge] { storedMerges ?? [] }
+
+    /// The revisions of the texts that are known not to be this editor's. The file's text is listed
+    /// beside every conflict file, so that alone says nothing about its author.
+    package var othersRevisions: [String] {
+        texts.filter { text in
+            let mayBeOwn = text.isOnlyTheFile && text.author == nil
+            return !text.isOwn && !mayBeOwn
+        }.compactMap(\.revision)
+    }
 
     /// The revisions of the texts whose changes an editor may have removed again.
     ///
@@ -196,8 +204,10 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
         let hasUnknownOrigin = last.ancestors.isEmpty && last.author == nil
         if hasUnknownOrigin, wasOverwritten { return false }
+        // A merged text is an ancestor of the merge, although no lineage lists it.
+        let starts = first.ancestors + merges.filter { $0.result == first.key }.map(\.other)
         let hasDifferentBase = last.ancestors.contains { revision in
-            first.ancestors.contains(revision) || texts.contains { $0.key == revision }
+            starts.contains(revision) || texts.contains { $0.key == revision }
         }
         return !hasDifferentBase
     }

@@ -28,6 +28,8 @@ final class Lines: Checker {
     private var answered = PerHost<Set<StampID>>()
     /// When each node received the releases that name a winner, by its own clock.
     private var losses = PerHost<[StampID: Moment]>()
+    /// The `since` of each claim that a node has had. Its table keeps only each member's newest.
+    private var knownClaims = PerHost<[ArticleID: Set<WallTime>]>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
@@ -49,6 +51,7 @@ final class Lines: Checker {
         offered[host.index] = nil
         answered[host.index] = nil
         losses[host.index] = nil
+        knownClaims[host.index] = nil
     }
 
     /// Initializes a new run's waits from its disk.
@@ -92,14 +95,17 @@ final class Lines: Checker {
 
     private func trackLosses(_ host: Host, _ state: NewsroomState) {
         var arrivals: [StampID: Moment] = [:]
+        var known = knownClaims[host.index].take() ?? [:]
         // order-free: each claim on its own
         for contest in state.locking.claims.lockTable.contests.values {
-            for claim in contest.contenders.values.lazy.map(\.claim)
-            where claim.loss?.winnerSince != nil {
+            for claim in contest.contenders.values.lazy.map(\.claim) {
+                known[claim.article, default: []].insert(claim.since)
+                guard claim.loss?.winnerSince != nil else { continue }
                 arrivals[claim.id] = losses[host.index]?[claim.id] ?? state.now.monotonic
             }
         }
         losses[host.index] = arrivals
+        knownClaims[host.index] = known
     }
 
     private func checkTurns(
@@ -109,11 +115,12 @@ final class Lines: Checker {
             for case .ownClaim(let turn, _) in records
             where turn.since == state.now.wall && waits[host.index]?[turn.article] != nil {
                 let contest = state.locking.claims.lockTable.contests[turn.article]
-                let claims = contest?.contenders.values.map(\.claim) ?? []  // order-free
+                let known = knownClaims[host.index]?[turn.article] ?? []
+                let claims = contest?.contenders.values.map(\.claim) ?? []  // order-free: any fails
                 for release in claims where turn.supersedes.contains(release.id) {
                     guard let arrival = losses[host.index]?[release.id],
                         state.now.monotonic - arrival < .seconds(2),
-                        !claims.contains(where: { $0.since == release.loss?.winnerSince })
+                        let winner = release.loss?.winnerSince, !known.contains(winner)
                     else { continue }
                     simulation.fail(
                         .lines,

@@ -9,7 +9,7 @@ import Testing
     private let fixed: [String: any Sendable] = [
         "since": "2026-01-05T09:00:00.000Z", "lastActive": "2026-01-05T09:10:00.000Z",
         "lastHeard": "2026-01-05T09:12:00.000Z", "token": 7, "instance": "1-a", "version": "1.0.0",
-        "claim": "7-" + String(repeating: "1", count: 64),
+        "term": 7, "claim": "7-" + String(repeating: "1", count: 64),
     ]
 
     private func normalized(_ value: Any) -> Any {

@@ -35,7 +35,7 @@ extension LabSuite {
     struct OfficeVariants {
         @Test(arguments: [
             "formats", "asking", "readers", "refusals", "passwords", "outages", "no_handle",
-            "autosave", "unknown_api",
+            "autosave", "unknown_api", "first_in",
         ])
         func `a LibreOffice window is editable or read-only as its lock allows`(scenario: String)
             async throws

@@ -62,7 +62,7 @@ extension LabSuite {
                 try await grace.seesFree("story.md")
                 try await eventually("the markers go", within: .seconds(30)) { ada.markers.isEmpty }
                 let home = try Terminal.vim(ada, "story.md")
-                try await ada.isTold("fileHeld", "Grace on host-2 has held")
+                try await ada.isTold("fileHeld", "Grace on host-2 had Articles/story.md last")
                 try home.type("A By Ada.", "Escape", ":wq", "Enter")
                 try await ada.isTold("fileChanged", "you saved Articles/story.md without its lock")
                 #expect(

@@ -58,13 +58,19 @@ class Editor(Peer):
     def messages(self, text):
         return [one for one in self.sent("window/showMessage") if text in one["message"]]
 
-    def act(self, title):
+    def action(self, title):
         def offered():
             params = {"textDocument": {"uri": self.path.as_uri()}}
             actions = self.request("textDocument/codeAction", params)["result"]
             return next((one for one in actions if one["title"].startswith(title)), None)
 
-        assert self.request("workspace/executeCommand", eventually(title, offered))["result"] is None
+        return eventually(title, offered)
+
+    def execute(self, action):
+        assert self.request("workspace/executeCommand", action)["result"] is None
+
+    def act(self, title):
+        self.execute(self.action(title))
 
     def quit(self):
         assert self.request("shutdown")["result"] is None
@@ -221,14 +227,17 @@ def cut_off(ada, grace):
     grace.sees("Ada", "unsaved")
     grace.byline("take", STORY, "--yes")
     editor.shows("lost")
+    outdated = editor.action("Take over from Grace")
 
     subprocess.check_call([f"{ROOT}/scripts/lab", "pair-block", "1", "2"])
     eventually("she is cut off", lambda: ada.byline("status")["connectivity"] == "cutOff")
     eventually("she has stopped hearing Grace", lambda: ada.run("claim", STORY).stderr.count("--offline"))
-    editor.act("Take over from Grace")
+    editor.action("Take over anyway from Grace on host-2, who may still be editing")
+    # An older client has no other command, and repeats this one.
+    editor.execute(outdated)
     eventually("she is warned", lambda: editor.messages("choose it again"))
     assert ada.lock()["holder"]["editor"] == "Grace"
-    editor.act("Take over from Grace on host-2, who may still be editing")
+    editor.execute(outdated)
     editor.shows("unverified")
     assert ada.lock()["holder"]["editor"] == "Ada"
 

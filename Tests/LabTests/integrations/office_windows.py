@@ -3,7 +3,7 @@
 import os
 import signal
 
-from harness import eventually, main, steadily
+from harness import eventually, lab, main, steadily
 from office_desktop import desktops, wait
 from office_folders import share, sync
 
@@ -343,9 +343,35 @@ def unknown_api(*machines):
         ada.log.write_text("")
 
 
+def first_in(*machines):
+    """Grace still holds yesterday's article, and Ada is the first in the office."""
+    lab("router", "answering")
+    share(*machines)
+    with desktops(machines[0]) as (ada,):
+        ada.create("story.odt", DRAFT)
+        machines[1].byline("claim", "Articles/story.odt")
+        machines[0].sees("Grace", article="Articles/story.odt")
+        wait("it is her office", lambda: any(one["known"] for one in machines[0].byline("networks")["networks"]))
+        for machine in machines:
+            machine.stop_daemon()
+        machines[0].start_daemon()
+        wait("she is alone", lambda: machines[0].byline("status")["connectivity"] == "alone")
+
+        ada.open("story.odt")
+        window = ada.sees(DRAFT, editable=False, bar="cannot be reached", button="Take over anyway")
+        assert "Ask" not in window["buttons"]
+        ada.picture("first-in")
+        ada.press("Take over anyway")
+        ada.sees(DRAFT, editable=True)
+        ada.picture("first-in-taken")
+        finish_sentence(ada)
+        machines[1].start_daemon()
+        machines[1].sees("Ada", article=ada.article)
+
+
 SCENARIOS = (
     on_share, with_syncthing, kills, formats, asking, readers, refusals, passwords, no_handle, outages,
-    autosave, unknown_api, under_wayland, under_kde,
+    autosave, unknown_api, under_wayland, under_kde, first_in,
 )
 
 if __name__ == "__main__":

@@ -42,8 +42,10 @@ test("the row of an unreachable holder keeps her away note", () => {
   assertRow(boardIn("firstIn", change), /may still be editing; away: “lunch”$/, ["wait", "takeAnyway"]);
 });
 
-test("a holder in the same minority cannot be asked", () => {
-  assertRow(boardIn("minority", arrival("minority")), /^Grace, not confirmed$/, ["wait", "take"]);
+test("a holder whose lock is not confirmed can be asked only if the daemon is not cut off", () => {
+  assertRow(boardIn("cutOff", arrival("cutOff")), /^Grace, not confirmed$/, ["wait", "take"]);
+  // The request reaches a holder in the same minority.
+  assertRow(boardIn("minority", arrival("minority")), /^Grace, not confirmed$/, ["ask", "wait", "take"]);
 });
 
 test("a pending take-over in a minority says what it will do, and can be withdrawn", () => {

@@ -351,7 +351,10 @@ def first_in(*machines):
         ada.create("story.odt", DRAFT)
         machines[1].byline("claim", "Articles/story.odt")
         machines[0].sees("Grace", article="Articles/story.odt")
-        wait("it is her office", lambda: any(one["known"] for one in machines[0].byline("networks")["networks"]))
+        wait(
+            "it is her office",
+            lambda: any(one["known"] for one in machines[0].byline("networks")["networks"]),
+        )
         for machine in machines:
             machine.stop_daemon()
         machines[0].start_daemon()

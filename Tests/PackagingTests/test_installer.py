@@ -258,7 +258,7 @@ class Bootstrap(Scratch):
         path = path_without(self.scratch / "path", "dpkg", "apt", "swift")
         swift = self.scratch / "path/swift"
         swift.touch(0o755)
-        for version, is_untried in (("6.2.1", True), ("6.3", False), ("6.3.2", False), ("6.4", True)):
+        for version, is_untried in (("6.2.3", False), ("6.3", False), ("6.3.2", False), ("6.4", True)):
             swift.write_text(f"#!/bin/sh\necho 'Swift version {version} (swift-{version}-RELEASE)'\n")
             result = run(ROOT / "scripts/bootstrap", PATH=path)
             self.assertEqual((result.returncode, "not tried" in result.stderr), (0, is_untried), result)

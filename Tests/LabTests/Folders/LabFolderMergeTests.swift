@@ -81,6 +81,28 @@ extension LabSuite {
             }
         }
 
+        /// A merge claims the article in a session, as a notification's *Wait* does.
+        @Test func `a merge of a text that nobody has opened raises no alert`() async throws {
+            try await withStory { ada, grace in
+                try ada.host.lab.unplug(1)
+                try await edit(on: grace, "Three/Grace").type(":q", "Enter")
+                try await edit(on: ada, "One/Ada").type(":q", "Enter")
+                for station in [ada, grace] { try await station.seesFree("story.md") }
+                try ada.host.lab.plug(1)
+                try await ada.host.lab.meet(within: .seconds(40))
+                let running = try Syncthing.start(on: [ada, grace])
+                defer { for process in running { process.send(SIGKILL) } }
+                // Looking for Ada's text in the file would count as opening it.
+                try await eventually("Grace is notified", within: .seconds(60)) {
+                    try grace.alerts("fileChanged").contains { $0.contains("sync conflict") }
+                }
+
+                try grace.sh("byline merge story.md --yes")
+                try await Syncthing.arrives("Grace.", in: "story.md", on: ada)
+                #expect(try grace.alerts("fileStale") == [])
+            }
+        }
+
         @Test func `both editors are notified of a conflict between programs without markers`()
             async throws
         {

@@ -90,10 +90,13 @@ struct ProtocolLog {
 
     private mutating func isNews(_ claim: Claim) -> Bool {
         let author = Author(member: claim.member, article: claim.article)
-        guard let last = logged.updateValue((claim.id, claim.isHeld), forKey: author) else {
-            return true
+        // A loser repeats the winner's claim, which may be outdated when it arrives.
+        if let last = logged[author] {
+            let isItsRelease = claim.id == last.id && last.isHeld && !claim.isHeld
+            guard claim.id > last.id || isItsRelease else { return false }
         }
-        return last != (claim.id, claim.isHeld)
+        logged[author] = (claim.id, claim.isHeld)
+        return true
     }
 
     /// The loser's release says that it has lost, so every node can log the conflict.

@@ -57,8 +57,10 @@ extension ClaimLayer {
         out.asking.insert(claim.id)
         guard claimant == member else {
             // The claimant still lacks acks. A voter's repeat stops here, because it is no news.
+            let acks = othersAcks(of: claim)
+            guard !acks.isEmpty else { return }
             let links = peers.linkTable.links(towards: claimant, or: peers.linkTable.greeted())
-            return out.send(.acks(othersAcks(of: claim)), to: links)
+            return out.send(.acks(acks), to: links)
         }
         guard rounds.attempt(for: article)?.claim != claim.id else { return }
         let next =

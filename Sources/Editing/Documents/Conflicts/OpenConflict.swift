@@ -26,8 +26,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     package var endedTexts: [String] { ended ?? resolved }
     package var merges: [Merge] { storedMerges ?? [] }
 
-    /// The revisions of the texts that are known not to be this editor's. The file's text is listed
-    /// beside every conflict file, so that alone says nothing about its author.
+    /// The revisions of the texts that are not this editor's. A text without an author may be hers
+    /// if it is listed only because the file had it beside a conflict file.
     package var othersRevisions: [String] {
         texts.filter { text in
             let mayBeOwn = text.isOnlyTheFile && text.author == nil

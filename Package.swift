@@ -141,7 +141,8 @@ let daemon: [Target] = [
         ],
         exclude: ["openapi.yaml"]),
     module("Daemon/Hooks", on: subprocess + ["BylineClient", "PrivateFiles", logging]),
-    module("Daemon/Notifications", on: ["BylineClient", "CDBus", "Languages", logging]),
+    module(
+        "Daemon/Notifications", on: ["BylineClient", "CDBus", "Languages", "PrivateFiles", logging]),
     module("Daemon/Logind", on: ["CDBus", logging]),
     module(
         "Daemon/Node",
@@ -174,7 +175,8 @@ let daemon: [Target] = [
         on: nio + subprocess + [
             "BylineClient", "CMalloc", "CSpawn", "CStartup", "Discovery", "Doctor", "DurableFiles",
             "Hooks", "Languages", "LocalAPI", "Logind", "Newsroom", "NewsroomAPI", "Node",
-            "Notifications", "Pairing", "Redux", "Replication", "Seats", "StandardStreams",
+            "Notifications", "Pairing", "PrivateFiles", "Redux", "Replication", "Seats",
+            "StandardStreams",
             "Storage", "TimeLimits", "Transport", "TypedNames", "Wire", argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
         ]),
@@ -204,7 +206,7 @@ let editing: [Target] = [
     module("Editing/Documents", on: ["BylineClient", "PrivateFiles"]),
     module(
         "Editing/DocumentIO",
-        on: ["BylineClient", "Documents", "DurableFiles", "PrivateFiles", crypto]),
+        on: ["BylineClient", "CAttributes", "Documents", "DurableFiles", "PrivateFiles", crypto]),
     module("Editing/Folders", on: documentShell + ["CFanotify", "CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC", "Languages"]),
@@ -236,6 +238,7 @@ let support: [Target] = [
     module("Support/DurableFiles", on: [system]),
     module("Support/QRCodes", on: ["CQREncode"]),
     // SwiftPM warns of -D_REENTRANT in Avahi's pkg-config files, so the header names the packages.
+    .systemLibrary(name: "CAttributes", path: "Sources/Support/CAttributes"),
     .systemLibrary(name: "CAvahi", path: "Sources/Support/CAvahi"),
     systemLibrary("CDBus", "dbus-1", from: "libdbus-1-dev"),
     systemLibrary("CQREncode", "libqrencode", from: "libqrencode-dev"),
@@ -271,7 +274,7 @@ let testTargets: [Target] = [
         on: nio + ["Newsroom", "Replication", "TestSupport", "Transport", logging, crypto, tls]),
     tests("StorageTests", on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
     tests("LocalAPITests", on: nio + apiSupport + ["LocalAPI", "Web", logging]),
-    tests("ClientTests", on: apiSupport + ["Newsroom", "Replication"]),
+    tests("ClientTests", on: apiSupport + ["Newsroom", "PrivateFiles", "Replication"]),
     tests("CommandTests", on: ["BylineClient", "byline", argumentParser]),
     tests("ManualTests", on: apiSupport),
     tests("WebTests", on: ["TestSupport", "Web"], exclude: ["redux"]),

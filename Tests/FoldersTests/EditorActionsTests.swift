@@ -34,7 +34,7 @@ import Testing
     private func keep(_ texts: String...) throws {
         for text in texts {
             try VersionStore(in: home.state).keep(
-                text: Array(text.utf8), of: article, because: .opened)
+                text: Array(text.utf8), of: article, because: .opened, isPrivate: false)
         }
     }
 
@@ -189,13 +189,14 @@ import Testing
     @Test func `a directory whose name no folder may have is added under a derived name`() throws {
         let long = String(repeating: "ก", count: 24)
         var names: [String] = []
-        for directory in ["原稿\u{3000}２０２７\u{200E}", long + "1", long + "2"] {
+        for directory in ["原稿\u{3000}２０２７\u{200E}", long + "1", long + "2", "#  1 Stories"] {
             try scratch.write(directory + "/a.md")
             let folder = request(directory, mode: .share)
             try WatchedFolders(in: home).add(folder, among: [])
             names.append(try Folder.at(folder.path)?.name ?? "")
         }
-        #expect(names[0] == "原稿 ２０２７")
+        #expect(names[0] == "原稿 ２０２７" && names[3] == "#1 Stories")
+        #expect(throws: Obstacle.self) { try FolderName.validated("# 1 Stories") }
         #expect(names[1].hasPrefix("กกก") && names[1] != names[2])
     }
 }

@@ -59,4 +59,23 @@ import Testing
         try scratch.sh("mkfifo pipe")
         #expect(git.run(["hash-object", "pipe"], within: .milliseconds(100)) == nil)
     }
+
+    @Test(
+        .timed,
+        arguments: [
+            ("echo 'notes/' > .gitignore", ["notes/c.md"]),
+            ("echo '*.md' > .gitignore", ["notes/c.md", "d.md"]),
+            ("echo '*' > .gitignore; git rm -qr --cached .", []),
+            ("echo '*.md' > .gitignore; echo damaged > .git/index", []),
+        ] as [(String, [String])])
+    func `an untracked file that git ignores is private, if git carries the folder`(
+        script: String, ignored: [String]
+    ) throws {
+        try scratch.sh("mkdir notes; touch notes/c.md d.md; " + script)
+        let folder = Folder(root: scratch.root, name: "Articles")
+        let files = ["a.md", "notes/c.md", "d.md"]
+        #expect(files.filter(folder.listFilesIgnoredByGit()) == ignored)
+        #expect(
+            files.filter { FolderFile(folder: folder, relativePath: $0).isIgnoredByGit } == ignored)
+    }
 }

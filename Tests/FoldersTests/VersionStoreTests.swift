@@ -97,7 +97,7 @@ import Testing
         let header = "PK\u{3}\u{4}" + String(repeating: "\0", count: 26)
         let archive = header + "mimetypeapplication/vnd.oasis.opendocument.spreadsheetPK"
         for text in [archive, "a,b"] {
-            try store.keep(text: Array(text.utf8), of: "a", because: .unsaved)
+            try store.keep(text: Array(text.utf8), of: "a", because: .unsaved, isPrivate: false)
         }
         let paths = try store.versions(of: "a").map {
             try store.restore($0, beside: scratch.root + "/a.csv")

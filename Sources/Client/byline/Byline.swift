@@ -160,7 +160,7 @@ struct Byline: AsyncParsableCommand {
             exit(withError: GuardCommand.isHook ? GuardCommand.blocked : code)
         }
         do {
-            try Output.write(text + "\n")
+            try Output.write(BashCompletions.quotingReplies(in: text) + "\n")
         } catch {
             end(error)
         }

@@ -44,6 +44,7 @@ struct TypedArguments {
     /// article.
     func readings() throws(Obstacle) -> [[String]] {
         try requireFewWords()
+        try refuseHiddenHelp()
         let plain = try separatingWaitLimit()
         let joined = Self.joiningDurations(plain)
         return joined == plain ? [plain + rest] : [joined + rest, plain + rest]
@@ -70,6 +71,20 @@ struct TypedArguments {
             takesArticles
                 ? "too many articles were given; specify 1 to 16, as with `xargs -n 16`"
                 : "the command has too many arguments; `byline help` shows its usage")
+    }
+
+    /// The parser finds `-h` in a word such as `-photo.md`. It would print the help and exit with
+    /// 0, which a script takes for a permission.
+    private func refuseHiddenHelp() throws(Obstacle) {
+        for word in words where !["-h", "-help"].contains(word) {
+            let name = word.unicodeScalars.prefix { $0 != "=" }
+            guard name.first == "-", name.dropFirst().first != "-", name.contains("h") else {
+                continue
+            }
+            throw Obstacle(
+                "\"\(word.prefix(64))\" is not an option; if it is an article or a file, put it "
+                    + "last, after `--`; if it is an option's value, join the two with `=`")
+        }
     }
 
     /// Writes `claim --wait=2s` as `--wait 2s`. The limit is optional there, and the parser loses

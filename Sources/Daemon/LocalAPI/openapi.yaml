@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.20.0
+  version: 0.21.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -21,7 +21,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.20.0`.
+      version, as in `bylined/0.21.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.
@@ -646,11 +646,11 @@ paths:
     post:
       tags: [Saves]
       summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see integrator/Fencing.md.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither. An empty `revision` is `staleCopy` once the article has a recorded save; null compares nothing. The fields `session`, `agent`, `form`, `sequence` and `signal` are ignored, and any other is refused unless it is null', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/CheckAnswer', description: '`current`' }
-        '400': { $ref: '#/components/responses/Error', description: 'The token does not belong to `claim`, or it was sent alone and the daemon knows two claims with that token (`badRequest`).' }
+        '400': { $ref: '#/components/responses/Error', description: 'The request has a query or an unknown field, the token does not belong to `claim`, or it was sent alone and the daemon knows two claims with that token (`badRequest`).' }
         '409': { $ref: '#/components/responses/CheckAnswer', description: '`stale`, `staleCopy`, `orphaned`, `free` or `pending`' }
         '503': { $ref: '#/components/responses/CheckAnswer', description: '`unverified`: this machine cannot verify the lock at the moment' }
   /v1/history:

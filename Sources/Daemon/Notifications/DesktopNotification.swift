@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import Foundation
 internal import Languages
+internal import PrivateFiles
 
 /// The content of a desktop notification.
 struct DesktopNotification: Hashable, Sendable {
@@ -69,10 +70,5 @@ struct DesktopNotification: Hashable, Sendable {
     }
 
     /// The body for a server that interprets markup (Desktop Notifications Specification 1.2).
-    var escapedBody: String {
-        // Compare code points, because a combining accent may follow the character.
-        [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")].reduce(body) {
-            $0.replacingOccurrences(of: $1.0, with: $1.1, options: .literal)
-        }
-    }
+    var escapedBody: String { body.escaping(["&": "&amp;", "<": "&lt;", ">": "&gt;"]) }
 }

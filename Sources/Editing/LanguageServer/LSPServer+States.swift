@@ -52,7 +52,7 @@ extension LSPServer {
             locks.compactMap { lock -> FileLock? in
                 // The path is not resolved, because its server may be away.
                 guard let relative = folder.remainder(of: lock.article),
-                    !relative.split(separator: "/").contains("..")
+                    !Path.components(of: relative).contains("..")
                 else { return nil }
                 return FileLock(
                     uri: URL(filePath: folder.absolute(relative)).absoluteString,

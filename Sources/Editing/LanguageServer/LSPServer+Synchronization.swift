@@ -84,7 +84,12 @@ extension LSPServer {
         guard let path = Self.path(of: uri) else { return nil }
         do {
             guard let file = try FolderFile.at(path), file.isDocument else { return nil }
-            let limits = (try? FolderSettings.load(from: home))?.versions
+            let settings = try? FolderSettings.load(from: home)
+            let isShare =
+                settings?.entry(of: file.folder.root).map { $0.mode == .share }
+                ?? Mount(of: file.path).isOnNetwork
+            if !isShare, file.isSafeToRead, file.isIgnoredByGit { return nil }
+            let limits = settings?.versions
             var services = DocumentRunner.Services(
                 home: home, client: client, versions: VersionStore(in: home.state, limits: limits))
             services.wake = wake

@@ -37,6 +37,9 @@ final class OpenFile {
     private var status = FileScan(nil)
     private var nextListing = ContinuousClock.now
     private var fileUsesCRLF = false
+    /// Whether its file has been private or encrypted. Both outlast the file's deletion.
+    private var wasPrivate = false
+    private var wasEncrypted: Bool
     /// What became of the unsaved text that the model has just had kept.
     private var keptText: String?
 
@@ -46,6 +49,7 @@ final class OpenFile {
     ) {
         self.home = home
         self.show = show
+        wasEncrypted = file.isEncrypted
         isCopy = (try? FolderSettings.load(from: home))?.entry(of: file.folder.root)?.mode == .copy
         let setup = Document.Setup(.buffer, access: Mount(of: file.path).access)
         runner = DocumentRunner(file, Document(file.article, setup), services: services)
@@ -98,6 +102,7 @@ final class OpenFile {
     /// Lists the directory only as often as that does not keep its server busy.
     private func refreshStatus(isUrgent: Bool = false) {
         let start = ContinuousClock.now
+        defer { if status.metadata?.isPrivate == true { wasPrivate = true } }
         if isSafeToRead { status.metadata = FileMetadata(file.path) }
         let isDue = isUrgent || nextListing <= start
         if yield != nil, isDue || isSafeToRead {
@@ -142,10 +147,7 @@ final class OpenFile {
         case .keep(.buffer, .unsaved): keptText = keepUnsavedText()
         case .keep(let kept, let reason):
             if reason == .saved { note = nil }
-            if kept == .buffer, let bytes {
-                try? runner.services.versions?.keep(
-                    text: bytes, of: document.article, because: reason)
-            }
+            if kept == .buffer, let bytes = keepableBytes() { try? keep(bytes, because: reason) }
             runner.services.versions?.pruneUnlessWatched(at: home)
         case .yield(let saves): yield?(saves)
         case .permitSave(let refusal):
@@ -177,17 +179,28 @@ final class OpenFile {
         guard bytes.count <= limit else {
             throw FolderError("it is larger than \(limit >> 20) MiB; save it under another name")
         }
-        try runner.services.versions?.keep(text: bytes, of: document.article, because: .unsaved)
+        try keep(bytes, because: .unsaved)
+    }
+
+    /// The buffer's text; nil if it is unknown, or if a copy would disclose an encrypted file.
+    private func keepableBytes() -> [UInt8]? {
+        wasEncrypted = wasEncrypted || file.isEncrypted
+        return wasEncrypted ? nil : bytes
+    }
+
+    private func keep(_ text: [UInt8], because reason: VersionReason) throws(FolderError) {
+        try runner.services.versions?.keep(
+            text: text, of: document.article, because: reason, isPrivate: wasPrivate)
     }
 
     /// Copies a buffer with unsaved changes into the version store, and says what happened.
     private func keepUnsavedText() -> String {
-        guard let bytes else {
+        guard let bytes = keepableBytes() else {
             return words.t("Your changes were not saved to the file. Save them under another name.")
         }
         let unsaved = "your changes were not saved to the file"
         do {
-            try runner.services.versions?.keep(text: bytes, of: document.article, because: .unsaved)
+            try keep(bytes, because: .unsaved)
             runner.services.versions?.pruneUnlessWatched(at: home)
             keptAt = .now
             guard !showsBars else {

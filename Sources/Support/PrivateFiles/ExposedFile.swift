@@ -64,13 +64,3 @@ extension ExposedFile: CustomStringConvertible {
 
     private static func octal(_ mode: mode_t) -> String { String(mode, radix: 8) }
 }
-
-extension String {
-    /// This string, quoted if necessary to form one shell word.
-    public var quotedForShell: String {
-        let isPlain = allSatisfy {
-            $0.isASCII && ($0.isLetter || $0.isNumber) || "/._-+:@%".contains($0)
-        }
-        return isPlain ? self : "'" + replacing("'", with: "'\\''") + "'"
-    }
-}

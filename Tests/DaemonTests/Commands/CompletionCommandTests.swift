@@ -35,6 +35,8 @@ import Testing
         """#,
     ]
 
+    private static let accented = "x'\u{301}$(touch pwned)'\u{301}"
+
     /// The shells that are installed.
     static let shells = ["bash", "fish", "zsh"].filter { shell in
         (try? Command.run("sh", "-c", "command -v \(shell)")) != nil
@@ -59,17 +61,20 @@ import Testing
         let script = URL(fileURLWithPath: ada.home.state).appendingPathComponent(shell)
         let generated = try await ada.command("--generate-completion-script", shell)
         try Data(generated.output.utf8).write(to: script)
+        let driver = try #require(Self.drivers[shell])
+        let driving = shell == "zsh" ? "zsh" : "bash"
+        return try await run([driving, "-c", driver, shell, script.path, words], ada)
+    }
+
+    private func run(_ command: [String], _ ada: TestDaemon) async throws -> String {
         let programs = Command.executable().deletingLastPathComponent().path
         let environment = ProcessInfo.processInfo.environment.merging([
             "BYLINE_HOME": ada.home.state, "PATH": "\(programs):/usr/bin:/bin", "TERM": "xterm",
+            "LC_ALL": "C.UTF-8",
         ]) { $1 }
-        let driver = try #require(Self.drivers[shell])
-        let driving = shell == "zsh" ? "zsh" : "bash"
-        let outcome = try await Command(
-            [driving, "-c", driver, shell, script.path, words],
-            in: URL(fileURLWithPath: ada.home.state), environment: environment
-        ).result()
-        return outcome.output
+        return try await Command(
+            command, in: URL(fileURLWithPath: ada.home.state), environment: environment
+        ).result().output
     }
 
     @Test(.timed, arguments: shells)
@@ -88,10 +93,29 @@ import Testing
     @Test(.timed, arguments: shells)
     func `a shell does not execute an article's name`(shell: String) async throws {
         let (ada, grace) = try await TestOffice.pair()
-        let names = ["$(touch pwned)", "`touch pwned`", "it's; touch pwned", "a:b c"]
+        let names = [
+            "$(touch pwned)", "`touch pwned`", "it's; touch pwned", "a:b c", Self.accented,
+        ]
         for name in names { try await grace.claim(name) }
         let text = try await offered(by: shell, after: "take", until: "a:b c", ada)
         #expect(text.contains("$(touch pwned)"), "\(text)")
+        #expect(!FileManager.default.fileExists(atPath: ada.home.state + "/pwned"))
+    }
+
+    @Test(.timed)
+    func `Tab in Bash inserts exactly the article's id`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        let ids = ["Budget $5m", "desk", "a `touch pwned` b", "k=v:w@z!", Self.accented]
+        for id in ids { try await grace.claim(id) }
+        let keys = ids.map { "byline why \($0.prefix(1))\t\u{1}printf '<%s>' \n" }.joined()
+        let driver = """
+            mkdir -p desk; byline --generate-completion-script bash > script
+            printf 'source ./script\\n%sexit\\n' "$1" | script --quiet --command 'bash --norc' /dev/null
+            """
+        try await eventually("Bash inserts each id", within: .seconds(30)) {
+            let output = try await run(["bash", "-c", driver, "bash", keys], ada)
+            return ids.allSatisfy { output.contains("<why><\($0)>") }
+        }
         #expect(!FileManager.default.fileExists(atPath: ada.home.state + "/pwned"))
     }
 

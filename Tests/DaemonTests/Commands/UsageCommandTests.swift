@@ -1,5 +1,6 @@
 import APITestSupport
 import BylineClient
+import Foundation
 import TestSupport
 import Testing
 
@@ -122,5 +123,25 @@ import Testing
         let result = try await Command.run(["who"], home: home)
         #expect(result.status == 64)
         #expect(result.errors.contains("107"))
+    }
+
+    @Test(arguments: ["check", "claim", "guard"])
+    func `an article with a dash and an h does not pass for a call for help`(command: String)
+        async throws
+    {
+        let said = try await Command.run([command, "-photo.md"], home: "/nowhere")
+        #expect(said.status == 64 && said.errors.contains("after `--`"), "\(said)")
+        #expect(try await Command.run([command, "-h"], home: "/nowhere").status == 0)
+    }
+
+    @Test(
+        .enabled(if: geteuid() == 0, "needs root"), arguments: [["join", "-"], ["init", "Times"]])
+    func `sudo does not make root a member`(words: [String]) async throws {
+        let home = TestServer.freshHome()
+        let said = try await Command(
+            [Command.executable().path] + words, environment: ["HOME": home, "SUDO_UID": "1000"]
+        ).result()
+        #expect(said.status == 64 && said.errors.contains("without sudo"), "\(said)")
+        #expect(access(home + "/.local", F_OK) != 0)
     }
 }

@@ -100,4 +100,31 @@ private final class FencedStore {
         try await ada.byline("check story --token \(lock.token) --claim \(lock.claim)", exits: 3)
         try await ada.byline("check story --token -1", exits: 64)
     }
+
+    @Test(arguments: [
+        ("", #"{"base": "1"}"#, 400), ("", #"{"byline_base": "1"}"#, 400),
+        ("", #"{"revison": "1"}"#, 400), ("?revision=1", "{}", 400),
+        ("", #"{"revision": "1"}"#, 409), ("", #"{"revision": ""}"#, 409),
+        ("", #"{"revision": null, "base": null}"#, 200),
+        ("", #"{"revision": "2", "form": "f", "sequence": 3, "signal": {}, "agent": "a"}"#, 200),
+    ])
+    func `a check refuses a revision that it would not compare`(
+        query: String, body: String, status: Int
+    ) async throws {
+        let (ada, _) = try await TestOffice.pair()
+        try await ada.hold("story")
+        for revision in ["1", "2"] { try await ada.saved("story") { $0.revision = revision } }
+        let answer = try await ada.http("POST /v1/locks/story/check" + query, body: body)
+        #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(answer)")
+    }
+
+    @Test func `an empty revision is current only until the first save, also while she is alone`()
+        async throws
+    {
+        let ada = try await TestOffice("Ada").ada
+        try await ada.hold("-photo.md")
+        try await ada.byline("check --revision '' -- -photo.md")
+        try await ada.saved("-photo.md") { $0.revision = "1" }
+        try await ada.byline("check --revision '' -- -photo.md", exits: 3, saying: "is empty")
+    }
 }

@@ -11,20 +11,18 @@ extension String {
 
     /// The text with control characters and directional overrides (UAX #9) replaced by U+FFFD.
     /// Names and notes are untrusted input, and these characters could control a terminal or
-    /// reorder a line.
+    /// reorder a line. Direction marks are dropped, because programs put them into right-to-left
+    /// text unasked.
     public var withoutControls: String {
         guard !isPrintableASCII else { return self }
-        return String(
-            UnicodeScalarView(unicodeScalars.map { Self.isHarmless($0) ? $0 : "\u{FFFD}" }))
+        return String(UnicodeScalarView(unmarked.map { Self.isHarmless($0) ? $0 : "\u{FFFD}" }))
     }
 
     /// Like ``withoutControls``, but keeps isolates that come in pairs, as a translated sentence
-    /// has them around a name. A pair cannot reorder the text outside it. Direction marks are
-    /// dropped: programs put them into right-to-left text unasked, and an isolate does their work.
+    /// has them around a name. A pair cannot reorder the text outside it.
     package var safeForEditor: String {
         guard !isPrintableASCII else { return self }
-        let unmarked = unicodeScalars.filter { !Self.directionMarks.contains($0.value) }
-        var scalars = Array(String(unmarked).withoutControls.unicodeScalars)
+        var scalars = Array(withoutControls.unicodeScalars)
         var starts: [Int] = []
         for (index, scalar) in unmarked.enumerated() {
             if scalar == "\u{2068}" { starts.append(index) }
@@ -38,7 +36,7 @@ extension String {
     /// Whether the text is printable ASCII, a fast check for the common case.
     var isPrintableASCII: Bool { utf8.allSatisfy { (0x20...0x7E).contains($0) } }
 
-    /// The text with the characters that ``withoutControls`` replaces written as JSON escapes (RFC
+    /// The text with the characters that ``withoutControls`` removes written as JSON escapes (RFC
     /// 8259, section 7), so that nothing is lost. Line feeds are kept.
     package var escapingControls: String {
         guard !isPrintableASCII else { return self }
@@ -54,6 +52,10 @@ extension String {
     }
 
     private static let directionMarks: Set<UInt32> = [0x200E, 0x200F, 0x061C]
+
+    private var unmarked: [Unicode.Scalar] {
+        unicodeScalars.filter { !Self.directionMarks.contains($0.value) }
+    }
 
     private static func isHarmless(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.properties.generalCategory {

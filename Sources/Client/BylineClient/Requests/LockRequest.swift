@@ -39,7 +39,7 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var agent: String?
     /// The revision of the caller's copy; the response has a warning if it is not the last saved
     /// one. For a release or a save, the revision that was saved. For a check, the base revision of
-    /// the text to save.
+    /// the text to save; an empty one is outdated once any save is recorded.
     public var revision: String?
     /// Whether to claim or take over although the daemon is cut off and cannot reach its peers.
     public var offline: Bool?
@@ -140,8 +140,8 @@ extension DaemonClient {
     /// Checks whether the article may be saved under the request's token or claim or, if it has
     /// neither, under the local member's current token (`POST /v1/locks/{article}/check`).
     ///
-    /// Only the outcome `current` permits a save. Other outcomes are returned, not
-    /// thrown.
+    /// Only the outcome `current` permits a save. Other outcomes are returned, not thrown. A
+    /// request with a field that a check does not use, such as ``LockRequest/base``, throws.
     public func check(
         _ article: String, _ request: LockRequest = LockRequest()
     ) async throws(ClientError) -> CheckAnswer {

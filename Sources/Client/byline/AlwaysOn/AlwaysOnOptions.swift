@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
+internal import PrivateFiles
 internal import TypedNames
 
 /// The options of `byline daemon install`.
@@ -65,7 +66,6 @@ struct AlwaysOnOptions: ParsableArguments {
 
     /// Returns a TOML string.
     private static func quoted(_ text: String) -> String {
-        "\"" + text.withoutControls.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
-            + "\""
+        "\"" + text.withoutControls.escaping(["\\": "\\\\", "\"": "\\\""]) + "\""
     }
 }

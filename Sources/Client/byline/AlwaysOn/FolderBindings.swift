@@ -1,5 +1,6 @@
 internal import DocumentIO
 internal import Glibc
+internal import PrivateFiles
 
 /// The bind mounts through which the always-on member's watcher sees its folders.
 ///
@@ -14,8 +15,9 @@ struct FolderBindings {
     private let points: [String]
 
     init(paths: [String]) {
-        let escapes = [("\\", "\\134"), (" ", "\\040"), ("\t", "\\011"), ("\n", "\\012")]
-        points = paths.map { path in escapes.reduce(path) { $0.replacing($1.0, with: $1.1) } }
+        points = paths.map {
+            $0.escaping(["\\": "\\134", " ": "\\040", "\t": "\\011", "\n": "\\012"])
+        }
     }
 
     /// Ends this process when the mounts may be out of date, if its unit has asked for that.

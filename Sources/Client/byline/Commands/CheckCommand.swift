@@ -21,7 +21,7 @@ struct CheckCommand: AsyncParsableCommand {
             save, so it accepts an unknown --revision with a warning.
 
             EXAMPLES
-              byline check budget-2025 --claim "$BYLINE_CLAIM" && cp budget.md /srv/cms/
+              byline check --claim "$BYLINE_CLAIM" -- "$BYLINE_ARTICLE" && publish
               token=$(byline check budget-2025 --json | jq .lock.token)
 
             EXIT STATUS
@@ -48,7 +48,8 @@ struct CheckCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The revision that your text is based on. It must be the last one saved.",
+            "The revision that your text is based on. It must be the last one saved, "
+                + "and may be empty only if none was.",
             valueName: "revision"))
     var revision: String?
 

@@ -29,8 +29,8 @@ struct EditCommand: AsyncParsableCommand {
 
             With --on-yield, colleagues see the article as possibly unsaved. Before the lock moves \
             to a colleague, byline runs CMD in a shell. CMD has 5 s to save, and must exit with 0 \
-            only if it saved. It can report the revision with `byline saved "$BYLINE_ARTICLE" \
-            --revision R`.
+            only if it saved. It can report the revision with `byline saved --revision R -- \
+            "$BYLINE_ARTICLE"`.
 
             EXAMPLES
               byline edit budget-2025 -- vim budget.md

@@ -44,7 +44,7 @@ struct InitCommand: AsyncParsableCommand {
 
     func run() async throws {
         let title = try TypedName.checked(newsroom, "the newsroom's name")
-        let home = try daemon.home.location()
+        let home = try daemon.home.locationOfNewMember()
         let former = try await leaving.agreeToLeave(
             home, noting: "the new newsroom gets the policy \(policy.rawValue)"
         ) {

@@ -73,7 +73,7 @@ struct JoinCommand: AsyncParsableCommand {
 
     func run() async throws {
         let inherited = InheritedDescriptors()
-        let home = try daemon.home.location()
+        let home = try daemon.home.locationOfNewMember()
         // A given code is checked first, and one that is typed is asked for last.
         var code = self.code == nil ? "" : try wholeCode()
         let note =

@@ -22,6 +22,18 @@ struct HomeOption: ParsableArguments {
     /// Returns the selected home, and keeps this process's privileges.
     func selection() throws(Obstacle) -> HomeLocation { try HomeLocation(home: home).orAlwaysOn() }
 
+    /// Returns the home for a new member. Under sudo, the default home is root's, and so the
+    /// editor would spend her invitation on an account that she does not use.
+    func locationOfNewMember() throws(Obstacle) -> HomeLocation {
+        let caller = getenv("SUDO_UID").flatMap { uid_t(String(cString: $0)) } ?? 0
+        if geteuid() == 0, caller != 0, try HomeLocation(home: home).named == nil {
+            throw Obstacle(
+                "with sudo, root would become the member instead of you; run this command without "
+                    + "sudo, or for an always-on member, run `sudo byline daemon install`")
+        }
+        return try location()
+    }
+
     /// Runs `question` against the daemon, starting it through systemd if necessary. Converts
     /// client errors to a message and an exit status.
     func ask<Answer: Sendable>(

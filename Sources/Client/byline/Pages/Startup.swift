@@ -3,6 +3,7 @@ internal import DocumentIO
 internal import EditorActions
 internal import FoundationEssentials
 internal import Languages
+internal import PrivateFiles
 
 /// Starts Byline's programs for an editor who has no terminal.
 struct Startup {
@@ -83,7 +84,7 @@ struct Startup {
     private var autostartEntry: String {
         let environment = ProcessInfo.processInfo.environment
         let settings = environment["XDG_CONFIG_HOME"] ?? FolderSetup.userHome + "/.config"
-        return "\(settings)/autostart/byline\(home.named?.replacing("/", with: "-") ?? "").desktop"
+        return "\(settings)/autostart/byline\(home.named?.escaping(["/": "-"]) ?? "").desktop"
     }
 
     private func writeAutostartEntry() throws {
@@ -103,7 +104,7 @@ struct Startup {
 
     /// Follows the Desktop Entry Specification, "The Exec key".
     private static func quotedForDesktop(_ argument: String) -> String {
-        let escaped = argument.map { "\"`$\\".contains($0) ? "\\\($0)" : "\($0)" }.joined()
-        return "\"" + escaped.replacing("\\", with: "\\\\").replacing("%", with: "%%") + "\""
+        let escaped = argument.escaping(["\"": "\\\"", "`": "\\`", "$": "\\$", "\\": "\\\\"])
+        return "\"" + escaped.escaping(["\\": "\\\\", "%": "%%"]) + "\""
     }
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import PrivateFiles
 
 /// Shell completions from the daemon's current state. They are empty if it does not respond.
 extension CompletionKind {
@@ -43,10 +44,37 @@ extension CompletionKind {
         switch CompletionShell.requesting {
         case .fish?: return "\(word)\t\(about)"
         case .zsh?:
-            let escaped = word.replacing("\\", with: "\\\\").replacing(":", with: "\\:")
-            return "\(escaped):\(about)"
+            return word.escaping(["\\": "\\\\", ":": "\\:"]) + ":" + about
         // Bash expands completions as it does a command line (compgen -W in bash(1)).
-        default: return "'" + word.replacing("'", with: #"'\''"#) + "'"
+        default: return word.quotedForShell
         }
+    }
+}
+
+/// Bash inserts the parser's completions as names of files. It then leaves `$` and backticks
+/// unquoted, and appends a slash if a directory has that name.
+enum BashCompletions {
+    private static let original = #"__byline_add_completions -W "$("#
+
+    private static let function = #"""
+        __byline_add_quoted() {
+            __byline_add_completions "${@}"
+            # After an opening quote, Bash quotes the reply itself.
+            [[ "${COMP_WORDS[COMP_CWORD]}" != [\'\"]* ]] || return 0
+            compopt +o filenames 2> /dev/null || return 0
+            local index reply
+            for index in "${!COMPREPLY[@]}"; do
+                printf -v reply %q "${COMPREPLY[index]}"
+                reply="${reply//:/\\:}"
+                reply="${reply//=/\\=}"
+                COMPREPLY[index]="${reply//@/\\@}"
+            done
+        }
+        """#
+
+    /// Makes the parser's script for Bash quote articles and names. Any other text is unchanged.
+    static func quotingReplies(in script: String) -> String {
+        guard script.contains(original) else { return script }
+        return script.replacing(original, with: #"__byline_add_quoted -W "$("#) + "\n\n" + function
     }
 }

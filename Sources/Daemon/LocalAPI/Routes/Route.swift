@@ -85,9 +85,9 @@ public struct Route: Sendable {
     }
 
     /// Creates a route for a request about one article.
-    public init<Answer: StatusReply>(
+    public init(
         _ verb: LockRequest.Verb,
-        _ body: @escaping @Sendable (_ article: String, LockRequest) async throws -> Answer
+        _ body: @escaping @Sendable (_ article: String, LockRequest) async throws -> LockAnswer
     ) {
         self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", openTo: .writers) { call in
             try await body(call.article, call.decode(LockRequest.self))

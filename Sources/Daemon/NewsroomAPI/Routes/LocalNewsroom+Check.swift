@@ -20,6 +20,7 @@ extension LocalNewsroom {
                     .success(state.locking.claims.check(article, claim, revision: revision))
                 }
             return verdict.map { verdict in
+                let verdict = request.revision == "" ? views.fromNoRevision(verdict) : verdict
                 var answer = answer(verdict, token, revision, views)
                 answer.connectivity = views.connectivity
                 answer.lastContact =
@@ -69,9 +70,11 @@ extension LocalNewsroom {
             return answer(.current, view) {
                 (views.aloneNote.map { $0 + "; " } ?? "") + holding($0)
             }
-        case .staleCopy(let view, _):
-            return answer(.staleCopy, view) { _ in
-                views.warning(aboutCopy: revision, of: view.claim.article) ?? ""
+        case .staleCopy(let view, let last):
+            return answer(.staleCopy, view) {
+                views.warning(aboutCopy: revision, of: view.claim.article)
+                    ?? "\(views.holder(last.member)) saved revision \(last.name) of \($0.article), "
+                    + "but your revision is empty; give the one that your text is based on"
             }
         case .stale(let view): return answer(.stale, view) { stale(shown, $0) }
         case .otherClaim(let view):
@@ -118,6 +121,14 @@ extension LocalNewsroom {
 }
 
 extension Views {
+    /// Corrects a verdict for a text that is based on no revision, and so lacks any recorded save.
+    fileprivate func fromNoRevision(_ verdict: Verdict) -> Verdict {
+        guard case .current(let view) = verdict,
+            let last = state.locking.claims.lastRevision(of: view.claim.article)
+        else { return verdict }
+        return .staleCopy(view, last: last)
+    }
+
     /// Checks a token that was given without its claim id.
     func verdict(
         on article: ArticleID, token: LamportStamp, revision: Text?

@@ -25,7 +25,9 @@ extension LocalNewsroom {
                         session: try exclusiveSession(of: request)),
                     respond)
             },
-            Route(.check, check),
+            Route(.post, "/v1/locks/{article}/check", openTo: .writers) {
+                try await check($0.article, $0.checkRequest())
+            },
             Route(.wait, wait, streaming: keepWaiting),
             Route(.unwait) { article, _ in try await perform(.unwait(try id(article))) },
             Route(.give, give), Route(.ask, ask), Route(.answer, answer),

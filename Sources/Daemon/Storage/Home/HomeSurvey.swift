@@ -1,6 +1,7 @@
 internal import GRDB
 internal import Glibc
 public import NewsroomValues
+internal import PrivateFiles
 internal import Replication
 internal import Wire
 
@@ -85,8 +86,6 @@ public enum HomeSurvey {
 
     /// Returns the URI that opens a database file on its own (sqlite.org/uri.html).
     private static func immutable(_ path: String) -> String {
-        let escaped = path.replacing("%", with: "%25").replacing("?", with: "%3f")
-            .replacing("#", with: "%23")
-        return "file:\(escaped)?immutable=1"
+        "file:" + path.escaping(["%": "%25", "?": "%3f", "#": "%23"]) + "?immutable=1"
     }
 }

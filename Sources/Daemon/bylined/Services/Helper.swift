@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import Foundation
 internal import Languages
+internal import PrivateFiles
 internal import Subprocess
 internal import SystemPackage
 
@@ -64,6 +65,6 @@ struct Helper {
             return command
         }
         let options = ["--user", "--quiet", "--collect", "--pipe", "--property=KillMode=process"]
-        return ["/usr/bin/systemd-run"] + options + command.map { $0.replacing("$", with: "$$") }
+        return ["/usr/bin/systemd-run"] + options + command.map { $0.escaping(["$": "$$"]) }
     }
 }

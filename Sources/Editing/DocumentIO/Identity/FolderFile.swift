@@ -31,7 +31,7 @@ public struct FolderFile: Hashable, Sendable {
     public var isDocument: Bool {
         let (directory, name) = Path.split(relativePath)
         return FileName.isDocument(name)
-            && !directory.split(separator: "/").contains { $0.hasPrefix(".") }
+            && !Path.components(of: directory).contains { $0.utf8.starts(with: ".".utf8) }
     }
 
     /// The file at a path, with symbolic links resolved; nil outside a folder.

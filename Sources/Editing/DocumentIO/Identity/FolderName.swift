@@ -3,9 +3,12 @@ internal import Crypto
 
 /// The rules for a folder's name, and the format of `.byline`.
 public enum FolderName {
+    private static let comment = "# "
+
     /// A name in normal form C.
     ///
-    /// - Throws: unless it has 1 to 64 bytes, no slash, and only characters that an id may have.
+    /// - Throws: unless it has 1 to 64 bytes, no slash, and only characters that an id may have,
+    ///   and does not begin like a comment.
     public static func validated(_ typed: String) throws(Obstacle) -> String {
         let name = typed.normalFormC
         guard (1...FolderLimits.nameBytes).contains(name.utf8.count) else {
@@ -18,6 +21,11 @@ public enum FolderName {
             throw Obstacle(
                 "\"\(name.withoutControls)\" cannot be a folder's name; leave out slashes, and "
                     + "control or invisible characters")
+        }
+        guard !name.hasPrefix(comment) else {
+            throw Obstacle(
+                "\"\(name)\" cannot be a folder's name, because \(Folder.nameFile) would take it "
+                    + "for a comment; leave out the blank after #")
         }
         return name
     }
@@ -35,6 +43,7 @@ public enum FolderName {
             }
         }
         var name = visible.trimmed.normalFormC
+        if name.hasPrefix(comment) { name = "#" + String(name.dropFirst()).trimmed }
         guard name.utf8.count > FolderLimits.nameBytes else { return name }
         let hash = SHA256.hash(data: Array(name.utf8)).prefix(3).hexadecimal
         while "\(name)~\(hash)".utf8.count > FolderLimits.nameBytes { name.removeLast() }
@@ -48,7 +57,7 @@ public enum FolderName {
             throw Obstacle("the file is not UTF-8 text; save it as UTF-8")
         }
         let lines = text.split(whereSeparator: \.isNewline).map { String($0).trimmed }
-        guard let name = lines.first(where: { !$0.isEmpty && !$0.hasPrefix("# ") }) else {
+        guard let name = lines.first(where: { !$0.isEmpty && !$0.hasPrefix(comment) }) else {
             throw Obstacle("the file holds no name; write the folder's name on its first line")
         }
         return try validated(name)

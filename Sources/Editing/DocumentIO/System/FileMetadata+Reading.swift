@@ -18,6 +18,8 @@ extension FileMetadata {
 
     package var isFile: Bool { mode & S_IFMT == S_IFREG }
     package var isDirectory: Bool { mode & S_IFMT == S_IFDIR }
+    /// Whether some users may not read it.
+    package var isPrivate: Bool { mode & S_IROTH == 0 }
     package var isLink: Bool { mode & S_IFMT == S_IFLNK }
 }
 

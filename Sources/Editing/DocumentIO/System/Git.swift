@@ -56,7 +56,10 @@ struct Git {
     }
 
     /// The first lines of a command's output; nil if it fails or takes too long.
-    func run(_ command: [String], within limit: Duration = FolderLimits.gitAnswer) -> [String]? {
+    func run(
+        _ command: [String], within limit: Duration = FolderLimits.gitAnswer,
+        separator: UInt8 = UInt8(ascii: "\n"), bytes: Int = Int(PATH_MAX)
+    ) -> [String]? {
         var ends: [Int32] = [-1, -1]
         guard
             socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
@@ -65,14 +68,12 @@ struct Git {
         let pid = start(command, output: ends[1])
         close(ends[1])
         guard let pid else { return nil }
-        let output = Self.read(ends[0], until: .now + limit)
+        let output = Self.read(ends[0], bytes: bytes, until: .now + limit)
         if output == nil { kill(pid, SIGKILL) }
         var status: Int32 = 0
         while waitpid(pid, &status, 0) < 0, errno == EINTR {}
         guard status == 0 else { return nil }
-        return output?.split(separator: UInt8(ascii: "\n")).map {
-            String(decoding: $0, as: UTF8.self)
-        }
+        return output?.split(separator: separator).map { String(decoding: $0, as: UTF8.self) }
     }
 
     private func start(_ command: [String], output: Int32) -> pid_t? {
@@ -88,7 +89,9 @@ struct Git {
         return posix_spawnp(&pid, "git", &actions, nil, arguments, environ) == 0 ? pid : nil
     }
 
-    private static func read(_ socket: Int32, until end: ContinuousClock.Instant) -> [UInt8]? {
+    private static func read(_ socket: Int32, bytes: Int, until end: ContinuousClock.Instant)
+        -> [UInt8]?
+    {
         var output = [UInt8]()
         var part = [UInt8](repeating: 0, count: Int(PATH_MAX))
         while case let left = (end - .now) / .milliseconds(1), left > 0 {
@@ -96,7 +99,7 @@ struct Git {
             guard poll(&wanted, 1, Int32(left) + 1) > 0 else { continue }
             let count = recv(socket, &part, part.count, 0)
             guard count > 0 else { return output }
-            if output.count < PATH_MAX { output += part[..<count] }
+            if output.count < bytes { output += part[..<count] }
         }
         return nil
     }

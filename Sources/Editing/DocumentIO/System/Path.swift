@@ -22,6 +22,10 @@ package enum Path {
         )
     }
 
+    package static func components(of path: String) -> [String] {
+        path.utf8.split(separator: slash).map { String(decoding: $0, as: UTF8.self) }
+    }
+
     /// `path` relative to `root`; nil unless it is below it.
     package static func relative(_ path: String, to root: String) -> String? {
         path.between(root.utf8.last == slash ? root : root + "/", "")
@@ -51,7 +55,7 @@ package enum Path {
         let start = path.hasPrefix("/") ? "/" : Files.target(of: "/proc/self/cwd") ?? "/"
         // The cifs client drops a directory from its cache when it loses the server.
         let directory = start.between("", " (deleted)") ?? start
-        return path.utf8.split(separator: slash).map { String(decoding: $0, as: UTF8.self) }
+        return components(of: path)
             .reduce(directory) { $1 == "." ? $0 : $1 == ".." ? split($0).directory : join($0, $1) }
     }
 

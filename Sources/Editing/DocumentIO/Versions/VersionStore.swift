@@ -7,7 +7,8 @@ internal import Glibc
 ///
 /// `objects/HASH` holds each distinct content once. A version is a hard link to its object, named
 /// `articles/ARTICLE-KEY/TIME-REASON-HASH`, so there is no index that could be damaged. The name of
-/// a save that was made without a lock or a marker ends in `-free`.
+/// a save that was made without a lock or a marker ends in `-free`. The copy of a file that
+/// some users could not read has the owner's execute bit.
 public struct VersionStore: Sendable {
     /// How much is kept.
     public struct Limits: Codable, Hashable, Sendable {
@@ -42,9 +43,13 @@ public struct VersionStore: Sendable {
         package let path: String
         /// Whether it was saved while the article was free, by a program without a marker.
         package let isFree: Bool
+        /// Whether some users could not read a file with this text.
+        let isPrivate: Bool
 
         private enum CodingKeys: CodingKey { case revision, at, reason, bytes, author, own, merged }
     }
+
+    private static let privateMode: UInt32 = 0o500
 
     private let objects: String
     private let articles: String
@@ -61,49 +66,6 @@ public struct VersionStore: Sendable {
 
     /// An article's versions, the oldest first.
     public func versions(of article: String) -> [Version] { versions(in: directory(of: article)) }
-
-    /// Writes a version beside a document, under a name that no file has.
-    ///
-    /// - Returns: the new file's path.
-    public func restore(_ version: Version, beside document: String) throws(FolderError) -> String {
-        let (parent, name) = Path.split(document)
-        // The document's directory may have been deleted with it.
-        let directory = Path.ancestors(from: parent).first { FileMetadata($0) != nil } ?? parent
-        let own =
-            name.fileExtension.isEmpty ? "" : String(name.suffix(name.fileExtension.count + 1))
-        let suffix = version.reason == .unsaved ? Self.openDocumentSuffix(of: version) ?? own : own
-        var stem = name.dropLast(own.count)
-        while stem.utf8.count + suffix.utf8.count > 220, !stem.isEmpty { stem = stem.dropLast() }
-        let paths = (1...).lazy.map { number in
-            let label = "\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
-            return Path.join(directory, "\(stem)\(FileName.restoredMark)\(label)\(suffix)")
-        }
-        let path = paths.first { FileMetadata($0) == nil } ?? document
-        let mode =
-            Listings(on: Mount(of: document)).metadata(of: document).map { $0.mode & 0o666 | 0o600 }
-            ?? 0o666
-        try Files.create(path, mode: mode) { file throws(FolderError) in
-            let (digest, isCopied) = try Self.hash(version.path, isIdle: nil, copyingTo: file)
-            guard digest == version.digest || !isCopied else {
-                throw FolderError("the copy \(version.path) is damaged; restore another version")
-            }
-            return isCopied
-        }
-        return path
-    }
-
-    /// A window's unsaved text is kept as OpenDocument, whatever format its file has. Such an
-    /// archive begins with its media type.
-    private static func openDocumentSuffix(of version: Version) -> String? {
-        let head = Files.text(of: version.path, limit: 128) ?? ""
-        let suffixes = [
-            "text": ".odt", "spreadsheet": ".ods", "presentation": ".odp", "graphics": ".odg",
-        ]
-        return suffixes.first {
-            head.hasPrefix("PK")
-                && head.contains("mimetypeapplication/vnd.oasis.opendocument.\($0.key)PK")
-        }?.value
-    }
 
     /// Reads a document without copying it; nil if that fails.
     ///
@@ -133,19 +95,23 @@ public struct VersionStore: Sendable {
     }
 
     /// Keeps text that a program has supplied.
+    ///
+    /// - Parameter isPrivate: whether some users may not read its file.
     public func keep(
-        text bytes: [UInt8], of article: String, because reason: VersionReason
+        text bytes: [UInt8], of article: String, because reason: VersionReason, isPrivate: Bool
     ) throws(FolderError) {
         let digest = SHA256.hash(data: bytes).hexadecimal
         let last = versions(of: article).last
+        if let last, last.digest == digest, isPrivate { chmod(last.path, Self.privateMode) }
         guard last?.digest != digest || reason == .saved && last?.reason != .saved else { return }
         let directory = directory(of: article)
         try Files.makeDirectory(directory)
         let order = max(Timestamp.now.milliseconds, (last?.at.milliseconds ?? 0) + 1)
         // Write the version directly. A file in `objects` could be pruned by the watcher's process
         // before it is linked.
-        try Files.create(Path.join(directory, "\(order)-\(reason)-\(digest)"), mode: 0o400) {
-            file in bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
+        let path = Path.join(directory, "\(order)-\(reason)-\(digest)")
+        try Files.create(path, mode: isPrivate ? Self.privateMode : 0o400) { file in
+            bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
         }
     }
 
@@ -169,6 +135,7 @@ public struct VersionStore: Sendable {
                     "it is larger than \(limits.fileMiB) MiB",
                     command: "raise the limit with `byline folder add --keep-file-mib`")
             }
+            let isPrivate = FileMetadata(path)?.isPrivate ?? true
             try Files.makeDirectory(objects)
             let temporary = Path.join(objects, "new-\(getpid())")
             unlink(temporary)
@@ -184,6 +151,7 @@ public struct VersionStore: Sendable {
             }
             // An object that was already there must now count as new to `prune`.
             utimes(object, nil)
+            if isPrivate { chmod(object, Self.privateMode) }
             return FileContent(digest: digest ?? "")
         } catch {
             if digest == nil { digest = try Self.hash(path, isIdle: isIdle, copyingTo: nil).digest }
@@ -304,14 +272,15 @@ public struct VersionStore: Sendable {
             return Version(
                 revision: String(parts[2].prefix(DocumentLimits.revisionDigits)),
                 at: Timestamp(milliseconds: time), reason: reason, bytes: metadata.size,
-                digest: String(parts[2]), path: path, isFree: parts.count == 4)
+                digest: String(parts[2]), path: path, isFree: parts.count == 4,
+                isPrivate: metadata.mode & S_IXUSR != 0)
         }.sorted { $0.at < $1.at }
     }
 
     /// A file's SHA-256. If the copy fails, `errno` says why.
     ///
     /// - Parameter isIdle: nil for a file of the store.
-    private static func hash(
+    static func hash(
         _ path: String, isIdle: Bool?, copyingTo file: Int32?
     ) throws(FolderError) -> (digest: String, isCopied: Bool) {
         var hasher = SHA256()

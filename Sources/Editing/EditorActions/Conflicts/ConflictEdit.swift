@@ -77,7 +77,9 @@ package struct ConflictEdit {
             }
             _ = try? await conflict.client.saved(file.article, request)
         }
-        try? versions.keep(text: text, of: file.article, because: .saved)
+        try? versions.keep(
+            text: text, of: file.article, because: .saved,
+            isPrivate: file.metadata?.isPrivate ?? true)
         let remaining = try await conflict.end(rival, resolution, isShared: true, in: words)
         let done = words.t(
             "{article} has the merged text, and both earlier texts are kept as versions.",

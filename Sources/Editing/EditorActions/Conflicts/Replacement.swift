@@ -12,9 +12,7 @@ enum Replacement {
     static func write(
         _ text: [UInt8], to path: String, notes: DocumentNotes, check: () throws -> Void
     ) throws {
-        guard access(path, W_OK) == 0, let metadata = FileMetadata(path) else {
-            throw FolderError(cannot: "write \(path)")
-        }
+        guard access(path, W_OK) == 0 else { throw FolderError(cannot: "write \(path)") }
         let directory = Path.split(path).directory
         removeOldTemporaryFiles(in: directory)
         let temporary = Path.join(
@@ -25,13 +23,9 @@ enum Replacement {
             unlink(temporary)
             notes.registerTemporaryFile(nil)
         }
-        var status = stat()
-        stat(path, &status)
         try Files.create(temporary, mode: 0o600) { descriptor in
-            // Colleagues on a share write through the file's group.
-            _ = fchown(descriptor, .max, status.st_gid)
-            fchmod(descriptor, metadata.mode & 0o777)
-            return text.withUnsafeBytes { Files.write($0, to: descriptor) }
+            Files.copyAccess(of: path, to: descriptor)
+                && text.withUnsafeBytes { Files.write($0, to: descriptor) }
                 && fsync(descriptor) == 0
         }
         try check()

@@ -37,9 +37,11 @@ package struct WatchedFolders {
         configure: (inout FolderSettings.Entry, inout VersionStore.Limits?) -> Void = { _, _ in }
     ) throws -> (steps: [String], warnings: [String]) {
         let setup = try FolderSetup(in: home, among: members)
-        if let known = setup.settings.entry(of: Path.resolved(request.path)), let name = known.name
-        {
-            try Folder.repair(at: known.path, name: name)
+        let root = Path.resolved(request.path)
+        if let known = setup.settings.entry(of: root) {
+            if let name = known.name { try Folder.repair(at: known.path, name: name) }
+        } else {
+            try setup.refuseHome(root)
         }
         let plan = try setup.plan(for: request.path, givenName: request.name)
         if request.replaces != true { try confirm(plan) }

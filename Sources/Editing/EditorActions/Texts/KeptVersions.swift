@@ -66,7 +66,7 @@ package struct KeptVersions {
     package func restore(_ prefix: String) throws -> RestoredCopy {
         let version = try version(prefix)
         let directory = ProcessInfo.processInfo.environment["HOME"] ?? home.state
-        let name = (givenPath ?? article).split(separator: "/").last ?? ""
+        let name = Path.split(givenPath ?? article).name
         let path = try store.restore(version, beside: documentPath ?? "\(directory)/\(name)")
         return RestoredCopy(path: path, revision: version.revision)
     }

@@ -35,6 +35,17 @@ package struct TextPair {
             other = try named ?? versions.text(choice, differingFrom: path)
             article = versions.article
         }
+        for text in [file, other] { try await Self.checkReading(text.path, in: home) }
+    }
+
+    /// Refuses to read a file if that could make a colleague's save fail, and delete the file.
+    private static func checkReading(_ path: String, in home: HomeLocation) async throws {
+        guard !Mount(of: Path.resolved(path)).isSafeToRead,
+            let article = try FolderFile.at(path)?.article,
+            let lock = try await DaemonClient(socketPath: home.socket).lock(of: article),
+            !lock.holder.isSelf
+        else { return }
+        throw Problem(.inUseOnShare, article)
     }
 
     /// The differences by word, as `byline diff --json` prints them.

@@ -1,6 +1,5 @@
 internal import BylineClient
 internal import DocumentIO
-internal import Documents
 internal import FoundationEssentials
 
 /// Lists all articles for the gateway, which has no access to the folders. A folder's report names
@@ -17,10 +16,9 @@ struct GuestListing {
         var articles: [String] = []
         let duration = ContinuousClock().measure {
             for watched in folders.values {
+                let isListed = watched.makeListingFilter()
                 _ = watched.tree?.findDocument { path, _ in
-                    if FileName.original(ofConflict: Path.split(path).name) == nil {
-                        articles.append(watched.folder.article(of: path))
-                    }
+                    if isListed(path) { articles.append(watched.folder.article(of: path)) }
                     return articles.count >= FolderLimits.listedForGuests
                 }
             }

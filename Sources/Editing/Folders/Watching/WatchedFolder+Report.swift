@@ -16,9 +16,8 @@ extension WatchedFolder {
             report.editorLimitation = limitation.sentence(about: folder.name, words)
         }
         if listed?.version != tree.recent.version {
-            let newest = tree.recent.newest.filter {
-                FileName.original(ofConflict: Path.split($0.path).name) == nil
-            }
+            let isListed = makeListingFilter()
+            let newest = tree.recent.newest.filter { isListed($0.path) }
             let files = newest.prefix(FolderLimits.listedFiles).map { recent -> FolderReport.File in
                 let article = folder.article(of: recent.path)
                 var file = FolderReport.File(

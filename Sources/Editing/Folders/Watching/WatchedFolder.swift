@@ -39,6 +39,8 @@ final class WatchedFolder {
     private var lastSearch: [String: ContinuousClock.Instant] = [:]
     /// The programs that report their documents themselves, by the paths of their markers.
     private var reporters: [String: LocalProcess] = [:]
+    /// The markers of documents that git ignores, which are not claimed.
+    private var ignoredMarkers: Set<String> = []
     /// When the document of a marker without a program was last opened.
     private var lastOpening: [String: ContinuousClock.Instant] = [:]
 
@@ -63,6 +65,12 @@ final class WatchedFolder {
     private var isCarriedByGit: Bool { tools.map(\.kind) == [.git] }
     private lazy var tools = mode == .copy ? SyncTool.carrying(folder.root) : []
     var probes: [ProgramProbe] { files.values.flatMap(\.probes) }
+
+    /// Returns a test for the documents that the board and guests may list.
+    func makeListingFilter() -> (String) -> Bool {
+        let isIgnored = isCarriedByGit ? folder.listFilesIgnoredByGit() : { _ in false }
+        return { FileName.original(ofConflict: Path.split($0).name) == nil && !isIgnored($0) }
+    }
 
     /// One pass.
     ///
@@ -185,9 +193,10 @@ final class WatchedFolder {
     }
 
     private func findPrograms(opened: Set<String>) {
-        let known = Set(files.values.flatMap(\.runningMarkers))
+        let known = ignoredMarkers.union(files.values.flatMap(\.runningMarkers))
         // LibreOffice and Kate name no process. A search through all is made only for a new marker.
         lastSearch = lastSearch.filter { table.markers[$0.key] != nil }
+        ignoredMarkers = ignoredMarkers.filter { table.markers[$0] != nil }
         lastOpening = lastOpening.filter { $0.value + FolderLimits.newMarker > context.now }
         for (path, process) in reporters {
             if table.markers[path] != nil, context.services.notes.isRegistered(process) { continue }
@@ -211,6 +220,10 @@ final class WatchedFolder {
             else { continue }
             guard !context.services.notes.isRegistered(probe.process) else {
                 reporters[path] = probe.process
+                continue
+            }
+            if isCarriedByGit, FolderFile(folder: folder, relativePath: document).isIgnoredByGit {
+                ignoredMarkers.insert(path)
                 continue
             }
             probe.lookBack(in: self)

@@ -1,0 +1,54 @@
+internal import Documents
+
+extension VersionStore {
+    /// Writes a version beside a document, under a name that no file has.
+    ///
+    /// - Returns: the new file's path.
+    public func restore(_ version: Version, beside document: String) throws(FolderError) -> String {
+        let (parent, name) = Path.split(document)
+        // The document's directory may have been deleted with it.
+        let directory = Path.ancestors(from: parent).first { FileMetadata($0) != nil } ?? parent
+        let own =
+            name.fileExtension.isEmpty ? "" : String(name.suffix(name.fileExtension.count + 1))
+        let suffix = version.reason == .unsaved ? Self.openDocumentSuffix(of: version) ?? own : own
+        var stem = name.dropLast(own.count)
+        while stem.utf8.count + suffix.utf8.count > 220, !stem.isEmpty { stem = stem.dropLast() }
+        let paths = (1...).lazy.map { number in
+            let label = "\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
+            return Path.join(directory, "\(stem)\(FileName.restoredMark)\(label)\(suffix)")
+        }
+        let path = paths.first { FileMetadata($0) == nil } ?? document
+        let mount = Mount(of: document)
+        let present = Listings(on: mount).metadata(of: document)
+        // A text that was private stays so, although its file has gone or has become public.
+        let isPrivate = version.isPrivate && present?.isPrivate != true
+        // On SMB, reading the document's ACL would open it.
+        let copiesAccess = present != nil && !isPrivate && mount.isSafeToRead
+        let forOwner = { (mode: UInt32) in mode & 0o666 | 0o600 }
+        let mode = isPrivate || copiesAccess ? 0o600 : forOwner(present?.mode ?? 0o666)
+        try Files.create(path, mode: mode) { file throws(FolderError) in
+            if copiesAccess, !Files.copyAccess(of: document, to: file, adjust: forOwner) {
+                return false
+            }
+            let (digest, isCopied) = try Self.hash(version.path, isIdle: nil, copyingTo: file)
+            guard digest == version.digest || !isCopied else {
+                throw FolderError("the copy \(version.path) is damaged; restore another version")
+            }
+            return isCopied
+        }
+        return path
+    }
+
+    /// A window's unsaved text is kept as OpenDocument, whatever format its file has. Such an
+    /// archive begins with its media type.
+    private static func openDocumentSuffix(of version: Version) -> String? {
+        let head = Files.text(of: version.path, limit: 128) ?? ""
+        let suffixes = [
+            "text": ".odt", "spreadsheet": ".ods", "presentation": ".odp", "graphics": ".odg",
+        ]
+        return suffixes.first {
+            head.hasPrefix("PK")
+                && head.contains("mimetypeapplication/vnd.oasis.opendocument.\($0.key)PK")
+        }?.value
+    }
+}

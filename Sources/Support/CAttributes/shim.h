@@ -1,0 +1,2 @@
+/* Swift's module of glibc lacks xattr(7). */
+#include <sys/xattr.h>

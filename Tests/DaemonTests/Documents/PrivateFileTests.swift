@@ -1,0 +1,71 @@
+import BylineClient
+import TestSupport
+import Testing
+
+@testable import DocumentIO
+@testable import Documents
+@testable import Folders
+
+/// What an editor keeps to herself stays so, with the real watcher and language server.
+@Suite(.long, .timeLimit(.minutes(2))) struct PrivateFileTests {
+    private let office: TestOffice
+    private let desk: TestDesk
+
+    init() async throws {
+        office = try await TestOffice("Ada", "Grace", hasRealDate: true)
+        desk = try await TestDesk(office.ada, .copy)
+    }
+
+    /// Changes a file in a code editor, which then dies, and returns the kept versions.
+    private func edit(_ file: String) async -> [VersionStore.Version] {
+        let editor = TestEditor(opening: file, at: desk)
+        editor.send("didChange", text: "The source is Mia.\n")
+        await editor.kill()
+        return VersionStore(in: office.ada.home.state).versions(of: "Articles/" + file)
+    }
+
+    @Test(arguments: [
+        ("a.txt.gpg", "x", false), ("a.PGP", "x", false), ("a.age", "x", false),
+        ("a.md", "VimCrypt~03!", false), ("a.asc", "-----BEGIN PGP MESSAGE-----", false),
+        ("a.txt", "-----BEGIN AGE ENCRYPTED FILE-----", false),
+        ("a.yml", "$ANSIBLE_VAULT;1.1;AES256", false), ("a.asc", "= A title", true),
+    ])
+    func `the buffer of an encrypted file is not kept`(file: String, head: String, isKept: Bool)
+        async throws
+    {
+        try desk.sh("echo '\(head)' > \(file)")
+        let texts = await edit(file).compactMap { Files.text(of: $0.path) }
+        #expect(texts.contains("The source is Mia.\n") == isKept)
+    }
+
+    @Test func `the unsaved text of a private file is restored as private`() async throws {
+        try desk.sh("chmod 600 story.md")
+        let version = try #require(await edit("story.md").last)
+        try desk.sh("rm story.md")
+        let store = VersionStore(in: office.ada.home.state)
+        let restored = try store.restore(version, beside: desk.root + "/story.md")
+        #expect(FileMetadata(restored).map { $0.mode & 0o777 } == 0o600)
+    }
+
+    @Test(.timed) func `a note that git ignores is claimed only by hand, and is not listed`()
+        async throws
+    {
+        try desk.sh(
+            "rm -r .stfolder; git init -q; echo note.md > .gitignore; touch note.md; git add .")
+        let desk = try await TestDesk(office.ada, .copy)
+        let emacs = try desk.launch("emacs")
+        for file in ["note.md", "story.md"] {
+            try desk.sh("ln -s $(id -un)@$(uname -n).\(emacs.child.pid) '.#\(file)'")
+        }
+        await office.watch(desk)
+        #expect(await edit("note.md").isEmpty)
+        #expect(try await office.grace.client.locks().map(\.article) == ["Articles/story.md"])
+        let listed = desk.watcher.folders[desk.root]?.report.files.map(\.article)
+        #expect(listed == ["Articles/story.md"])
+        try await office.ada.byline("claim \(desk.root)/note.md", saying: "Articles/note.md")
+    }
+
+    @Test func `her home directory is refused as a folder`() async throws {
+        try await office.ada.byline("folder add ~ --copy", exits: 1, saying: "your private files")
+    }
+}

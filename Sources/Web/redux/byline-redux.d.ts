@@ -212,12 +212,15 @@ export const matchers: {
 };
 
 /**
- * Has every member's store dispatch what the creator returns, with all its fields. It also takes Redux Toolkit's
- * creators and thunks. An action is copied, waits in memory for a live connection, and is sent once.
+ * Has every member's store dispatch what the creator returns. It also takes Redux Toolkit's creators and thunks.
+ * An action is copied, waits in memory for a live connection, and is sent once.
  *
  * Dispatching it gives a promise of the action, or of `byline/emitFailed`. After 30 s, or when the client stops, that
- * gives `byline/emitDelayed` instead, and the action stays queued. A field with a name such as `token` or `password`
- * is sent too, and a `Map` or a `Set` arrives as `{}`. Each gives one warning in the console.
+ * gives `byline/emitDelayed` instead, and the action stays queued.
+ *
+ * A credential, such as a string under `token` or `password`, is left out: ReduxApps.md has the rule. This store then
+ * gets the same JSON as the others, even if the action is optimistic. A `Map` or a `Set` arrives as `{}`. Each gives
+ * one warning in the console.
  */
 export function emitAction<Creator extends (...values: any[]) => any>(actionCreator: Creator): Creator;
 
@@ -368,6 +371,7 @@ export interface Locking {
   /**
    * The payload that stores get of a start; for a flat action, its fields. By default they get the whole action. If it
    * throws, or has over 1,024 bytes of JSON, over 32 levels or a cycle, they get the result of `payload`.
+   * Credentials are left out first, as for `emitAction`.
    */
   share?(action: any): unknown;
   /** The details of a start, or the revision of a stop, which counts as a save if it is new. */

@@ -41,16 +41,6 @@ test("only the result of share leaves the page", async () => {
   assert.deepEqual(warnings, []);
 });
 
-test("without share, a key that looks like a credential gets a warning without its value", async () => {
-  const hers = await originalApp(ada);
-  for (const key of ["access_token", "apiKey", "X-Api-Key", "password"]) {
-    await hers.dispatch(startEditing(data("ada", { logins: [{ [key]: "s3cret" }] })));
-    assert.match(warnings.pop(), new RegExp(`payload.user.logins.0.${key} looks like a credential(?!.*s3cret)`));
-  }
-  await hers.dispatch(startEditing(data("ada", { author: "Ada" })));
-  assert.deepEqual(warnings, []);
-});
-
 test("no detail costs the lock, and each loss of one gets a warning", async () => {
   const cyclic = data("ada");
   cyclic.user.self = cyclic;

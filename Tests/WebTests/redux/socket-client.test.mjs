@@ -219,9 +219,13 @@ test("a listener's answer is sent, but not its echo", async () => {
   assert.deepEqual(answers, [{ count: 2 }]);
 });
 
-test("a credential gets one warning in any event, and in the result of share", async () => {
-  const { socket } = await open(newsroom.join("Ada"), { ...plainRules, share: (data) => data });
-  for (const event of ["login", "login", "start"]) socket.emit(event, { article: "budget", user: { jwt: "s3cret" } });
+test("a credential is left out of any event and of the result of share, with one warning", async () => {
+  const [ada, grace] = await openTwo({ ...plainRules, share: (data) => data });
+  const [logins, starts] = [record(grace.socket, "login"), record(grace.socket, "start")];
+  const data = { article: "budget", user: { jwt: "s3cret" } };
+  for (const event of ["login", "login", "start"]) ada.socket.emit(event, data);
+  await Promise.all([has(logins, 2), has(starts, 1)]);
+  assert.deepEqual([...logins, ...starts], Array(3).fill({ article: "budget", user: {} }));
   assert.deepEqual(warnings.map((warning) => warning.split(" looks like a credential")[0]),
     ["Byline: socket/login's payload.0.user.jwt", "Byline: the start action's payload.user.jwt"]);
 });

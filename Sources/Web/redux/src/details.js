@@ -19,6 +19,10 @@ export const isObject = (value) => typeof value === "object" && value !== null;
 /** @param {string} warning */
 export const warnDeveloper = (warning) => console.warn(`Byline: ${warning}`);
 
+/** @param {unknown} value */
+export const errorAsData = (value) =>
+  (value instanceof Error ? { ...value, name: value.name, message: value.message } : value);
+
 /**
  * A value as it can be sent. Half of an emoji is removed, and an `Error` keeps its name and message.
  * @param {unknown} value
@@ -26,8 +30,7 @@ export const warnDeveloper = (warning) => console.warn(`Byline: ${warning}`);
  * @throws {TypeError} if it has a cycle or a BigInt
  */
 export function asJSON(value) {
-  const written = JSON.stringify(value ?? null, (_, one) =>
-    (one instanceof Error ? { ...one, name: one.name, message: one.message } : one)) ?? "null";
+  const written = JSON.stringify(value ?? null, (_, one) => errorAsData(one)) ?? "null";
   // JSON.stringify escapes a surrogate only if it lacks its partner.
   const text = written.replace(/(\\\\)|\\ud[89a-f][0-9a-f]{2}/g, "$1");
   return { value: JSON.parse(text), bytes: byteCount(text), isRepaired: text !== written };

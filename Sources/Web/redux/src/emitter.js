@@ -3,9 +3,10 @@
 import { events, signals } from "./actions.js";
 import { Waiters, randomID, safely } from "./async.js";
 import { Bursts } from "./bursts.js";
+import { withoutCredentials } from "./credentials.js";
 import { warnDeveloper } from "./details.js";
 import { Refused, causeOf } from "./errors.js";
-import { credentialWarning, packAction, unmarked, unpackAction } from "./sharing.js";
+import { packAction, unmarked, unpackAction } from "./sharing.js";
 
 /** @import { EmittedAction, Options } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
@@ -75,14 +76,14 @@ export class Emitter {
    */
   emit(marked) {
     const { http, link, store, optimistic } = this.#parts;
-    const action = unmarked(marked);
-    const isApplied = typeof optimistic === "function" ? optimistic(action) : Boolean(optimistic);
+    const original = unmarked(marked);
+    const isApplied = typeof optimistic === "function" ? optimistic(original) : Boolean(optimistic);
     /** @type {Waiters<unknown>} */
     const caller = new Waiters();
     if (isApplied) this.#origin ??= randomID();
     const sequence = isApplied ? ++this.#sequence : undefined;
     // Queued first, because applying it may make the app emit another action.
-    this.#enqueue({ action, sequence, caller });
+    const action = this.#enqueue({ action: original, sequence, caller });
     if (isApplied) {
       const { member = "", editor = "", device = "", kind = "person" } = store.state.self ?? {};
       const by = { member, editor, device, kind, self: true };
@@ -103,21 +104,23 @@ export class Emitter {
   /**
    * Copies the action now, because the app may change its objects before they are sent.
    * @param {Outgoing} outgoing
+   * @returns {any} the action for this store: the app's own, unless a credential was left out
    */
   #enqueue(outgoing) {
-    const { action } = outgoing;
-    let body;
+    let { action } = outgoing;
     try {
-      body = packAction(action);
+      const report = { name: action.type, advice: "leave it out", warn: this.#warnOnce.bind(this) };
+      const { copy, isFiltered } = withoutCredentials(action, report);
       this.#warnOnce(collectionWarning(action));
+      if (isFiltered) action = copy;
+      this.#outbox.push({ ...outgoing, action, body: packAction(copy) });
     } catch (error) {
       const text = `the action cannot be written as JSON: ${/** @type {Error} */ (error).message}`;
       // The caller does not wait yet.
-      return queueMicrotask(() => this.#fail(outgoing, text));
+      queueMicrotask(() => this.#fail(outgoing, text));
     }
-    this.#warnOnce(credentialWarning(action.type, body, "leave it out"));
-    this.#outbox.push({ ...outgoing, body });
     this.flush();
+    return action;
   }
 
   /** @param {string | undefined} warning */

@@ -1,11 +1,10 @@
 // How an app's actions travel. The daemon carries only the fields of a Flux Standard Action, and older
 // modules read only a start's type and payload, so all other fields travel beside them.
 
+import { withoutCredentials } from "./credentials.js";
 import { asJSON, fitContext, isObject } from "./details.js";
 
 /** @import { Locking } from "../byline-redux.js" */
-
-const credentialName = /token|secret|passw|credential|authorization|cookie|api_?key|private_?key|^jwt$/i;
 
 /**
  * An action without Byline's mark.
@@ -41,43 +40,13 @@ export function unpackAction({ meta: { bylineFields, ...meta }, error, ...action
 export const objectOrEmpty = (value) => (isObject(value) && !Array.isArray(value) ? value : {});
 
 /**
- * The path of a key that looks like a credential, such as "payload.user.access_token".
- * @param {unknown} value
- * @param {Set<unknown>} [seen]
- * @returns {string | undefined}
- */
-function findCredential(value, seen = new Set()) {
-  if (!isObject(value) || seen.has(value)) return undefined;
-  seen.add(value);
-  for (const [key, inner] of Object.entries(value)) {
-    if (inner && credentialName.test(key.replaceAll("-", "_"))) return key;
-    const path = findCredential(inner, seen);
-    if (path) return `${key}.${path}`;
-  }
-  return undefined;
-}
-
-/**
- * The warning for an action that colleagues are about to get, if it seems to carry a credential.
- * @type {(name: string, action: unknown, advice: string) => string | undefined}
- */
-export function credentialWarning(name, action, advice) {
-  const path = findCredential(action);
-  return path && `${name}'s ${path} looks like a credential, and every colleague can read and keep it; ${advice}`;
-}
-
-/**
  * What colleagues get of a start. For a flat action, `share` returns the fields instead of a payload.
  * @param {any} action
  * @param {Locking["share"]} share
- * @param {(warning: string) => void} warn
  */
-function sharedPart(action, share, warn) {
-  let shared = action;
-  if (share) shared = "payload" in action ? { payload: share(action) } : objectOrEmpty(share(action));
-  const warning = credentialWarning("the start action", shared, "choose what they get with the option share");
-  if (warning) warn(warning);
-  return shared;
+function sharedPart(action, share) {
+  if (!share) return action;
+  return "payload" in action ? { payload: share(action) } : objectOrEmpty(share(action));
 }
 
 /**
@@ -89,15 +58,17 @@ function sharedPart(action, share, warn) {
  */
 export function contextOf(action, share, warn) {
   const { type } = action;
+  const report = { name: "the start action", advice: "choose what they get with the option share", warn };
   try {
-    const { payload, ...fields } = sharedPart(unmarked(action), share, warn);
+    const { payload, ...fields } = sharedPart(unmarked(action), share);
     delete fields.type;
-    if (Object.keys(fields).length === 0) return fitContext({ type, payload }, warn);
+    const standard = withoutCredentials({ type, payload }, report).copy;
+    if (Object.keys(fields).length === 0) return fitContext(standard, warn);
     try {
-      return fitContext({ type, payload, fields }, warn);
+      return fitContext({ ...standard, fields: withoutCredentials(fields, report).copy }, warn);
     } catch (error) {
       if (payload === undefined) throw error;
-      const context = fitContext({ type, payload }, warn);
+      const context = fitContext(standard, warn);
       warn(`stores get only the payload of the start action: ${/** @type {Error} */ (error).message}`);
       return context;
     }

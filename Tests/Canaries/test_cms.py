@@ -110,6 +110,8 @@ class ExampleCMS(Canary):
         page.run("() => document.querySelector('#save').onclick()")
         page.sees("#message", "has not loaded the current text")
         page.click(f"{BAR} [data-verb=load]")
+        page.sees(f"{BAR} p", "Replace your text")
+        page.click(f"{BAR} [data-verb=loadNow]")
         page.sees("byline-lock[state=editing]")
         self.assertEqual(page.texts("textarea"), ["The council voted."])
         page.click("#close")

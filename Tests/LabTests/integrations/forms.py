@@ -188,8 +188,12 @@ class Admin(Form):
     def load_current_text(self):
         self.is_in("outdated")
         self.cannot_submit()
-        with self.leaving():
+        # The bar says how to keep her text only if she may have one.
+        has_own_text = "keep" in self.texts(f"{BAR} p")[0]
+        if has_own_text:
             self.click(f"{BAR} [data-verb=load]")
+        with self.leaving():
+            self.click(f"{BAR} [data-verb={'loadNow' if has_own_text else 'load'}]")
         self.is_in("editing")
         return self.text()
 
@@ -398,6 +402,7 @@ def editors(ada, grace):
     grace.byline("release", ARTICLE)
     page.click(f"{BAR} [data-verb=edit]")
     page.click(f"{BAR} [data-verb=load]")
+    page.click(f"{BAR} [data-verb=loadNow]")
     page.write("Editable again.")
     assert page.text() == "Editable again." and not page.errors, page.errors
 

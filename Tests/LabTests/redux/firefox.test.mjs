@@ -20,7 +20,10 @@ async function restoredEditsAreOutdated(tab) {
   await eventually("Ada's daemon knows", async () => !await ada.holderOf("form"));
   await tab.run(() => { setTimeout(() => location.reload()); });
   await shows("outdated", "Her edit");
-  await tab.run(() => document.querySelector("byline-lock").shadowRoot.querySelector("[data-verb=load]").click());
+  for (const verb of ["load", "loadNow"]) {
+    await tab.run((name) => document.querySelector("byline-lock").shadowRoot.querySelector(name).click(),
+      `[data-verb=${verb}]`);
+  }
   await shows("editing", "Stored");
 }
 

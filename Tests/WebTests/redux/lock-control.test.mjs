@@ -183,6 +183,46 @@ test("without the option, she cannot keep her text", () => withTabs({}, async ({
   assert.deepEqual(verbsOf(ada.page), ["load"]);
 }));
 
+/** Ada types, and gets the article back after Linus has saved it. Returns her page, and the texts that it loads. */
+async function outdateOwnText({ cms, ada }, hasLoad) {
+  const page = await ada.load();
+  const loaded = [];
+  const replace = () => loaded.push(cms.text) && cms.name(cms.text);
+  page.editor.visit.requestPage = replace;
+  await mount(page, page.loaded, hasLoad ? replace : undefined);
+  loaded.length = 0;
+  page.control.noteInput();
+  await loseAndRegain(page, (linus) => {
+    cms.import();
+    linus.save("budget", cms.name(cms.text));
+  });
+  return [page, loaded];
+}
+
+for (const [way, hasLoad] of [["the function load", true], ["a new page", false]]) {
+  test(`the bar asks before ${way} replaces her text, and Cancel changes nothing`, () => withTabs({}, async (tabs) => {
+    const [page, loaded] = await outdateOwnText(tabs, hasLoad);
+    const offer = page.control.view;
+    await press(page, "load");
+    assert.deepEqual(verbsOf(page), ["loadNow", "cancel"]);
+    assert.match(page.control.view.text, /^Replace your text with the current one\?/);
+    await press(page, "cancel");
+    await press(page, "loadNow");
+    assert.deepEqual([page.control.view, page.byline.permit("budget"), loaded], [offer, null, []]);
+    await press(page, "load");
+    await press(page, "loadNow");
+    assert.deepEqual(loaded, [tabs.cms.text]);
+    assert.equal(page.control.view.state, hasLoad ? "editing" : "outdated");
+  }));
+}
+
+test("the question goes if she loses the article before she answers", () => withTabs({}, async (tabs) => {
+  const [page, loaded] = await outdateOwnText(tabs, true);
+  await press(page, "load");
+  await loseAndRegain(page);
+  assert.deepEqual([verbsOf(page), loaded], [["load"], []]);
+}));
+
 test("without the option, a new element with a cached autosave does not end the wait", () =>
   withTabs({}, async ({ cms, ada }) => {
     assert.ok(await (await open(ada)).saveByPermit());

@@ -44,6 +44,8 @@ export class LockControl {
   #isInLine = false;
   /** Whether the text is to be loaded as soon as the claim is granted. */
   #isLoadDue = false;
+  /** Whether the bar asks her before it replaces her text. */
+  #isConfirmingLoad = false;
   /** Whether a submission was blocked, and none has been sent since. */
   #hasBlockedSave = false;
   /** Whether the lock has stayed unverified after Edit anyway. */
@@ -71,6 +73,7 @@ export class LockControl {
       step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission,
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
       savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
+      isConfirmingLoad: this.#isConfirmingLoad,
     });
     const text = [view.text, this.#handoverNews, this.#answer, this.#remark].filter(Boolean).join(" ");
     // The app may have saved it in another way.
@@ -172,18 +175,19 @@ export class LockControl {
   /** @param {string} verb of a button */
   async press(verb) {
     const to = openRequest(this.#parts.store.state, this.article)?.by?.member;
-    const isKept = this.#open?.base.isKept ?? false;
+    const wasConfirmingLoad = this.#isConfirmingLoad;
     /** @type {Record<string, () => unknown>} */
     const commands = {
       edit: () => this.#acquire({}),
       take: () => this.#go("take"),
       takeAnyway: () => this.#go("takeAnyway"),
-      cancel: () => this.#go(null),
+      cancel: () => wasConfirmingLoad || this.#go(null),
       takeNow: () => this.#acquire({ take: true }),
       takeAnywayNow: () => this.#step === "takeAnyway" && this.#acquire({ takeAnyway: true }),
       withdraw: () => this.#withdraw(),
       confirm: () => this.#editAnyway(),
-      load: () => (this.#element.load ? this.#load(null) : this.#parts.editor.visit.requestPage(isKept)),
+      load: () => this.#isConfirmingLoad || this.#replaceText(),
+      loadNow: () => wasConfirmingLoad && this.#replaceText(),
       keep: () => this.#keepText(),
       ask: () => this.#queue("ask"),
       wait: () => this.#queue("wait"),
@@ -193,7 +197,8 @@ export class LockControl {
     };
     this.#remark = "";
     this.#answer = "";
-    if (verb !== "load") this.#handoverNews = "";
+    this.#isConfirmingLoad = verb === "load" && this.#hasOwnText;
+    if (verb !== "load" && !wasConfirmingLoad) this.#handoverNews = "";
     try {
       await commands[verb]();
     } catch (error) {
@@ -205,6 +210,7 @@ export class LockControl {
   /** @param {LockProgress["step"]} step */
   #go(step) {
     this.#step = step;
+    this.#isConfirmingLoad &&= this.view.state === "outdated";
     if (!this.#ended.signal.aborted) this.#onChange();
   }
 
@@ -275,6 +281,11 @@ export class LockControl {
     this.#step = null;
     this.#open?.base.keepText();
     this.#parts.editor.setAwaitsText(this.article, false);
+  }
+
+  #replaceText() {
+    if (this.#element.load) return this.#load(null);
+    return this.#parts.editor.visit.requestPage(this.#open?.base.isKept ?? false);
   }
 
   /** @param {LockProgress["step"]} next */

@@ -16,6 +16,7 @@ import { createSelectors, isActive, mayBeUnsaved } from "./selectors.js";
  * @property {NewsroomEvent | null} loss the daemon's report of it
  * @property {boolean} [hasNewerSave] whether a later save is known, and not only possible
  * @property {boolean} [mayKeepText] whether she may continue with her text, and leave its check to the server
+ * @property {boolean} [isConfirmingLoad] whether she is asked before her text is replaced
  * @property {boolean} [needsSubmission] whether it has changes that no yield can save
  * @property {boolean} [mayTypeOn] whether she may type while the lock is not confirmed
  * @property {boolean} [mayWaiveLock] whether she may choose to go on without a lock
@@ -182,7 +183,13 @@ function pendingView(state, lock, { mayTypeOn }) {
 }
 
 /** @type {(progress: LockProgress) => LockView} */
-function outdatedView({ step, hasNewerSave, hasOwnText, mayKeepText }) {
+function outdatedView({ step, hasNewerSave, hasOwnText, mayKeepText, isConfirmingLoad }) {
+  if (isConfirmingLoad) {
+    return {
+      state: "outdated", isUrgent: true, choices: [["loadNow", t("Replace my text")], ["cancel", t("Cancel")]],
+      text: t("Replace your text with the current one? Your unsaved changes will be lost, unless you copy them first."),
+    };
+  }
   const cause = hasNewerSave ? t("A newer text has been saved.") : t("A newer text may have been saved.");
   const news = step === "load" ? t("The article is yours now.") : cause;
   const advice = mayKeepText

@@ -10,7 +10,7 @@ from typing import NamedTuple, TypeVar, cast
 
 from byline_comparison.failure import Failure
 from byline_comparison.languages import t
-from byline_comparison.merge.edits import Edit, Unit, run_diffutils
+from byline_comparison.merge.edits import Edit, Unit, check_sizes, run_diffutils
 
 DIFF3 = ["/usr/bin/diff3", "--merge", "--show-overlap", "--diff-program=/usr/bin/diff"]
 
@@ -107,6 +107,7 @@ def combine(
             except Overlap as overlap:
                 passages += overlap.passages
         else:
+            check_sizes(group)
             shared = base[max(edit.start for edit in group):min(edit.stop for edit in group)]
             touched = base[min(edit.start for edit in group):max(edit.stop for edit in group)]
             quotations = (" ".join(map(quote, units)) for units in (shared, touched, *versions))

@@ -10,12 +10,14 @@ from pathlib import Path
 from typing import NamedTuple, TypeVar, cast
 
 from byline_comparison.failure import Failure
-from byline_comparison.languages import t
+from byline_comparison.languages import t, tn
 
 # A unit that keeps less than this share of its words was replaced, and not revised.
 MIN_SIMILARITY = 0.5
-# A larger changed range is not searched for revised units.
+# A changed range that exceeds both limits is not searched for revised units.
 MAX_PAIRS = 40_000
+# A step is one word that an old and a new unit share.
+MAX_STEPS = 2_000_000
 # With a horizon, diff places an ambiguous edit alike whatever else has changed.
 DIFF = ["/usr/bin/diff", "--minimal", "--horizon-lines=1000", "--unchanged-group-format="]
 
@@ -29,6 +31,8 @@ class Edit(NamedTuple):
     stop: int
     units: tuple[Hashable, ...]
     is_revision: bool = False
+    # Whether the range was too large to be searched for revised units.
+    is_oversized: bool = False
 
 
 @functools.lru_cache(maxsize=32)
@@ -64,7 +68,7 @@ def shortest_edits(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Edi
 
 def applied(old: Sequence[Unit], edits: Iterable[Edit]) -> list[Unit]:
     new = list(old)
-    for start, stop, units, _ in sorted(edits, key=lambda edit: edit[:2], reverse=True):
+    for start, stop, units, *_ in sorted(edits, key=lambda edit: edit[:2], reverse=True):
         new[start:stop] = cast(tuple[Unit, ...], units)
     return new
 
@@ -92,18 +96,38 @@ def similarity(old: Counter[str], new: Counter[str]) -> float:
     return 2 * (old & new).total() / (old.total() + new.total() or 1)
 
 
-def revised_pairs(old: list[Counter[str]], new: list[Counter[str]]) -> list[tuple[int, int]]:
-    """Pairs the units that resemble each other more than any other, unless their order changed."""
-    if len(old) * len(new) > MAX_PAIRS:
-        return []
-    scores = [[similarity(before, after) for after in new] for before in old]
-    pairs = []
-    for row, candidates in enumerate(scores):
-        best = max(candidates, default=0)
-        if best >= MIN_SIMILARITY and candidates.count(best) == 1:
-            column = candidates.index(best)
-            if sum(rival[column] >= best for rival in scores) == 1:
-                pairs.append((row, column))
+def revised_pairs(old: list[Counter[str]], new: list[Counter[str]]) -> list[tuple[int, int]] | None:
+    """Pairs the units that resemble each other more than any other, unless their order changed.
+
+    Returns None if the search would exceed the limits. Distant units are compared too: among nearby
+    ones alone, a similar row could pass for one that has moved, and would get the other side's edit.
+    """
+    index: defaultdict[str, list[tuple[int, int]]] = defaultdict(list)
+    for column, unit in enumerate(new):
+        for word, count in unit.items():
+            index[word].append((column, count))
+    if len(old) * len(new) > MAX_PAIRS and sum(len(index[word]) for unit in old for word in unit) > MAX_STEPS:
+        return None
+    lengths = [unit.total() for unit in new]
+    choices = []
+    rivals: defaultdict[int, list[float]] = defaultdict(list)
+    for row, unit in enumerate(old):
+        shared: defaultdict[int, int] = defaultdict(int)
+        for word, count in unit.items():
+            for column, other_count in index[word]:
+                shared[column] += min(count, other_count)
+        length = unit.total()
+        scores = {
+            column: score for column, count in shared.items()
+            if (score := 2 * count / (length + lengths[column])) >= MIN_SIMILARITY}
+        for column, score in scores.items():
+            rivals[column].append(score)
+        best = max(scores.values(), default=0)
+        columns = [column for column, score in scores.items() if score == best]
+        if len(columns) == 1:
+            choices.append((row, columns[0], best))
+    pairs = [
+        (row, column) for row, column, best in choices if sum(rival >= best for rival in rivals[column]) == 1]
     return pairs if all(first[1] < second[1] for first, second in itertools.pairwise(pairs)) else []
 
 
@@ -111,11 +135,15 @@ def find_edits(
     old: Sequence[Unit], new: Sequence[Unit], words: Callable[[Unit], list[str]],
 ) -> Iterator[Edit]:
     """Yields the edits in order, and tells revised units from those that were removed or added."""
-    for (start, stop, units, _), indices in positioned(shortest_edits(old, new)):
+    for (start, stop, units, *_), indices in positioned(shortest_edits(old, new)):
         changed = old[start:stop], new[indices.start:indices.stop]
         before, after = ([Counter(words(unit)) for unit in side] for side in changed)
+        pairs = revised_pairs(before, after)
+        if pairs is None:
+            yield Edit(start, stop, units, is_oversized=True)
+            continue
         removed = added = 0
-        for row, column in [*revised_pairs(before, after), (len(before), len(after))]:
+        for row, column in [*pairs, (len(before), len(after))]:
             if (removed, added) != (row, column):
                 yield Edit(start + removed, start + row, units[added:column])
             if row < len(before):
@@ -123,10 +151,21 @@ def find_edits(
             removed, added = row + 1, column + 1
 
 
-def revisions(old: Sequence[Unit], new: Sequence[Unit], words: Callable[[Unit], list[str]]) -> dict[int, int]:
+def check_sizes(colliding: Iterable[Edit]) -> None:
+    """Names the size as the cause of a collision, because an oversized edit may only seem to overlap."""
+    for edit in colliding:
+        if edit.is_oversized:
+            raise Failure(tn(
+                "one text changes {count} consecutive row, paragraph or sentence, "
+                "which is too many to combine with the other's changes there",
+                "one text changes {count} consecutive rows, paragraphs or sentences, "
+                "which is too many to combine with the other's changes there",
+                max(edit.stop - edit.start, len(edit.units))))
+
+
+def revisions(edits: Iterable[Edit]) -> dict[int, int]:
     """Returns the new index of each revised unit by its old one."""
-    edits = positioned(find_edits(old, new, words))
-    return {edit.start: indices.start for edit, indices in edits if edit.is_revision}
+    return {edit.start: indices.start for edit, indices in positioned(edits) if edit.is_revision}
 
 
 def edits_in_place(old: Sequence[Hashable], new: Sequence[Hashable]) -> Iterator[Edit]:

@@ -40,7 +40,7 @@ def in_form_of(file: str, lines: list[str]) -> str:
     usual = Counter(ends or ["\n"]).most_common(1)[0][0]
     is_open = len(ends) < len(old)
     ends += [usual] * is_open
-    for start, stop, units, _ in reversed(shortest_edits(old, lines)):
+    for start, stop, units, *_ in reversed(shortest_edits(old, lines)):
         ends[start:stop] = (ends[start:stop] + [usual] * len(units))[:len(units)]
     if is_open and lines and lines[-1]:
         ends[-1] = ""

@@ -10,7 +10,7 @@ import re
 from byline_comparison.formats.delimited import SPACES, find_table
 from byline_comparison.formats.markup import ITEM, STANDS_ALONE
 from byline_comparison.formats.sentences import FINAL_STOP, words
-from byline_comparison.merge.edits import new_indices, revisions, shortest_edits
+from byline_comparison.merge.edits import find_edits, new_indices, revisions, shortest_edits
 
 # The space between two words. Two spaces at the end of a line are Markdown's hard break, and no gap.
 GAP = re.compile(r"(?<=\S)( ?\n[ >]*| +)(?=[^\s>])")
@@ -50,7 +50,7 @@ def with_shared_wrapping(*texts: str) -> list[str]:
     """Returns the base, the file and the other text with the same words as before."""
     base, *sides = map(split_passages, texts)
     for wrapper, writer in itertools.permutations(sides):
-        ours, theirs = revisions(base, wrapper, words), revisions(base, writer, words)
+        ours, theirs = (revisions(find_edits(base, side, words)) for side in (wrapper, writer))
         for index in ours.keys() & theirs.keys():
             model, written = wrapper[ours[index]], writer[theirs[index]]
             is_only_wrapped = GAP.split(model)[::2] == GAP.split(base[index])[::2]

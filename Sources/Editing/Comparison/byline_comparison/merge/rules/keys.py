@@ -3,16 +3,19 @@
 Ada adds "embargo: Friday" to the front matter, and Grace adds "embargo: none" below. Both would stay.
 """
 
+import itertools
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from typing import cast
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.outline import Outline
 from byline_comparison.formats.sentences import words
 from byline_comparison.languages import t
-from byline_comparison.merge.edits import revisions
+from byline_comparison.merge.edits import Edit, check_sizes, find_edits, revisions
 from byline_comparison.merge.quotation import quotation
+from byline_comparison.merge.rules.prose import changed_units
 from byline_comparison.merge.rules.spelling import is_respelled
 
 # As in YAML, TOML, Org and AsciiDoc. It captures the indentation, a list's dash, and the key.
@@ -65,10 +68,20 @@ def names_another_row(old: list[str], new: list[str]) -> bool:
     return len(old) <= KEY_WORDS and not set(old) <= set(new) and not is_respelled(old, new)
 
 
+def changes_keys(base: Sequence[Sequence[str]], edit: Edit) -> bool:
+    old, new = base[edit.start:edit.stop], cast(Sequence[Sequence[str]], edit.units)
+    return list(map(row_key, old)) != list(map(row_key, new))
+
+
 def check_renamed_rows(outlines: Sequence[Outline]) -> None:
     """Ada turns the row "North" into "South", and Grace corrects North's votes. South would get them."""
     base, *sides = ([tuple(row) for table in outline.tables for row in table[1:]] for outline in outlines)
-    ours, theirs = (revisions(base, side, lambda row: words(" ".join(row))) for side in sides)
+    edits = [list(find_edits(base, side, lambda row: words(" ".join(row)))) for side in sides]
+    # Tables that were merged one by one can be oversized together, which would hide a renamed row.
+    for own, opposite in itertools.permutations(edits):
+        changed = changed_units(opposite)
+        check_sizes(edit for edit in own if changed & changed_units([edit]) and changes_keys(base, edit))
+    ours, theirs = map(revisions, edits)
     for index in sorted(ours.keys() & theirs.keys()):
         old, *new = map(row_key, (base[index], sides[0][ours[index]], sides[1][theirs[index]]))
         if new[0] != new[1] and any(names_another_row(old, key) for key in new):

@@ -9,7 +9,7 @@ from byline_comparison.formats.outline import Outline, Paragraph
 from byline_comparison.formats.sentences import OPENER, certain_sentences, possible_sentences, words
 from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import Overlap
-from byline_comparison.merge.edits import Edit, find_edits
+from byline_comparison.merge.edits import Edit, check_sizes, find_edits
 from byline_comparison.merge.quotation import quotation
 
 # However short a passage is, replacing this many words only revises it.
@@ -113,8 +113,9 @@ def possible_names(paragraphs: list[str]) -> set[str]:
 def check_sentences(outlines: Sequence[Outline]) -> None:
     """Ada negates "found", and Grace negates "had broken" a line later. Together they negate twice."""
     base, file, other = map(whole_sentences, outlines)
-    ours, theirs = map(changed_units, own_edits(base, file, other))
-    if shared := ours & theirs:
+    ours, theirs = own_edits(base, file, other)
+    if shared := changed_units(ours) & changed_units(theirs):
+        check_sizes(edit for edit in (*ours, *theirs) if shared & changed_units([edit]))
         raise Overlap(*(base[index] for index in sorted(shared)))
 
 

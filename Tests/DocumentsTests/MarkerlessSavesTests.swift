@@ -13,6 +13,8 @@ import Testing
     private var disk: [String: String] = [:]
     private var conflict = OpenConflict(of: "a.md")
     private var kept: [String] = []
+    private var replaced: [String] = []
+    private var thinned = 0
     private var alerts: [String] = []
 
     private func reading(of path: String) -> MarkerlessSaves.Reading? {
@@ -32,10 +34,16 @@ import Testing
                 switch effect {
                 case .look(let path):
                     queue.append(.found(path, .init(reading(of: path)?.content.metadata)))
-                case .hash(let path): queue.append(.hashed(path, reading(of: path)))
+                case .hash(let path, let copies):
+                    var reading = reading(of: path)
+                    reading?.isCopied = copies
+                    queue.append(.hashed(path, reading))
                 case .capture(let path, let count, _):
                     queue.append(.captured(path, reading(of: path), prefix: count.map { _ in "" }))
-                case .keep(let path, _, _): kept.append(path)
+                case .keep(let path, _, .saved, let obsolete):
+                    kept.append(path)
+                    if obsolete != nil { thinned += 1 }
+                case .keep(let path, _, let reason, _): replaced.append("\(reason) \(path)")
                 case .alert(let path, _): alerts.append(path)
                 case .announce: break
                 }
@@ -184,5 +192,54 @@ import Testing
         write(Self.graces, to: "city/a.md")
         wait()
         #expect(kept == ["city/a.md"] && alerts.isEmpty)
+    }
+
+    @Test mutating func `a save right after git's write is judged against git's text`() {
+        followed = MarkerlessSaves(isPolled: false, isCarriedByGit: true)
+        open("a.md")
+        disk["a.md"] = Self.adas
+        pass([FileEvent.deleted, .created, .modified, .closed].map { .event($0, "a.md") })
+        wait(2)
+        #expect(replaced.isEmpty)
+        write(Self.graces, to: "a.md")
+        wait()
+        #expect(alerts == ["a.md"] && replaced == ["replaced a.md"])
+    }
+
+    @Test(arguments: [true, false])
+    mutating func `a glance is no opening`(isGlance: Bool) {
+        open("a.md")
+        download(Self.adas, to: "a.md")
+        pass([.read("a.md", age: .zero, isGlance: isGlance)])
+        wait()
+        write(Self.graces, to: "a.md")
+        wait()
+        #expect(alerts == (isGlance ? ["a.md"] : []))
+        #expect(replaced == [isGlance ? "replaced a.md" : "opened a.md"])
+    }
+
+    @Test(
+        arguments: [
+            (adas + " More.", 1), (graces, 0), ("binary\0", 0),
+        ] as [(String, Int)])
+    mutating func `an autosave goes only if the next one has its words`(last: String, count: Int) {
+        for text in [Self.old, Self.adas, last] {
+            write(text, to: "a.md")
+            wait()
+        }
+        #expect(kept.count == 3 && thinned == count)
+    }
+
+    @Test func `large copies need a base, and share 128 MiB`() {
+        var files = FollowedSet()
+        var text = MarkerlessSaves.Reading(FileContent(digest: "a"), phrases: nil)
+        text.isCopied = true
+        let clock = ClockReading(monotonic: .zero, wall: .zero)
+        _ = files.followRead(of: "indexed", at: .zero)
+        for path in ["1", "2", "3"] { _ = files.followSave(text, of: path, at: clock) }
+        let answers = ["indexed", "1", "2", "3", "2"].map {
+            files.reserveCopy(of: $0, size: 45 << 20)
+        }
+        #expect(answers == [false, true, true, false, true])
     }
 }

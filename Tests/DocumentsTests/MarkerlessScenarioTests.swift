@@ -28,7 +28,8 @@ import Testing
     ) {
         let autosaves = steps(1, (0..<5).flatMap { _ in [.type, .saveAnyway] }, 25_000)
         let result = play(storage, programs, bothOpen, ada(.type, .save), autosaves)
-        #expect(result.alerts.map(\.count) == [1, 1] && result.versions == [[1], [2, 6]])
+        #expect(result.alerts.map(\.count) == [1, 1])
+        #expect(result.versions == [[0, 1], [1, 2, 6]])
     }
 
     @Test(arguments: storages)
@@ -43,7 +44,8 @@ import Testing
     func `a reload of the newer text prevents the alarm`(storage: Scenario.Storage) {
         let result = play(
             storage, programs, bothOpen, ada(.type, .save), grace(.reload, .type, .saveAnyway))
-        #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
+        #expect(result.alerts == [[], []])
+        #expect(result.versions == [[0, 1], [1, 2]])
     }
 
     @Test func `a merge with a text that only cuts is no overwrite`() {
@@ -76,14 +78,15 @@ import Testing
     func `a backup's late read costs the alarm, but not the text`(storage: Scenario.Storage) {
         let result = play(
             storage, programs, bothOpen, ada(.type, .save), grace(.backUp, .type, .saveAnyway))
-        #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
+        #expect(result.alerts == [[], []])
+        #expect(result.versions == [[0, 1], [1, 2]])
     }
 
     @Test func `a third machine that fetches the text late costs the alarm, but not the text`() {
         let result = play(
             .syncthing, programs + [.unmarked], bothOpen, steps(2, [.lid], 0), ada(.type, .save),
             steps(2, [.lid], 25_000), grace(.type, .saveAnyway))
-        #expect(result.alerts == [[], [], []] && result.versions[0] == [1])
+        #expect(result.alerts == [[], [], []] && result.versions[0] == [0, 1])
     }
 
     @Test func `cutting the last of several new paragraphs alarms nobody`() {
@@ -133,7 +136,7 @@ import Testing
         let result = play(
             storage, programs, bothOpen, ada(.type, .save),
             grace(.restartWatcher, .type, .saveAnyway))
-        #expect(result.alerts == [[], []] && result.versions == [[1], [2]])
+        #expect(result.alerts == [[], []] && result.versions == [[0, 1], [2]])
     }
 
     @Test func `an editor who was away is told when she is back`() {

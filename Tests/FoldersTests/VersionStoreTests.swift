@@ -5,6 +5,7 @@ import Testing
 
 @testable import DocumentIO
 @testable import Documents
+@testable import EditorActions
 @testable import Folders
 
 @Suite struct VersionStoreTests {
@@ -40,7 +41,7 @@ import Testing
 
     @Test mutating func `the age and size limits evict the oldest versions first`() throws {
         store.limits.totalMiB = 1
-        try save("too old", daysAgo: 15)
+        try save("too old", daysAgo: 46)
         let contents = try ["a", "b", "c"].map { try save(String(repeating: $0, count: 400_000)) }
         let inUse = try store.capture(try scratch.write("b.md", "in use"), size: 6)
         store.prune(sparing: [inUse.digest])
@@ -48,20 +49,52 @@ import Testing
         #expect(Set(objects) == Set((contents.suffix(2) + [inUse]).map(\.digest)))
     }
 
-    @Test(arguments: [false, true])
-    mutating func `a large save without a marker goes first, unless it was replaced`(
-        isReplaced: Bool
-    ) throws {
-        store.limits.totalMiB = 2
-        let text = try save(String(repeating: "a", count: 900_000), daysAgo: 1)
-        let path = try scratch.write("b.png", String(repeating: "b", count: 1_500_000))
-        let picture = try store.capture(path, size: 1_500_000)
-        try store.keep(picture, of: "b", because: .saved, isFree: true)
-        let version = try #require(store.ownSave(picture.revision, of: "b"))
-        if isReplaced { store.markReplaced(version, of: "b") }
+    @Test(arguments: [VersionReason.saved, .replaced])
+    mutating func `one article's saves push out only its own versions`(reason: VersionReason) throws
+    {
+        store.limits.totalMiB = 1
+        let text = try save(String(repeating: "a", count: 20_000), daysAgo: 31)
+        let layouts = try (1...9).map { number in
+            let path = try scratch.write("b.sla", String(repeating: "\(number)", count: 260_000))
+            let layout = try store.capture(path, size: 260_000)
+            try store.keep(layout, of: "b", because: reason)
+            return layout.revision
+        }
         store.prune(sparing: [])
-        let kept = (store.versions(of: "a") + store.versions(of: "b")).map(\.revision)
-        #expect(Set(kept) == [isReplaced ? picture.revision : text.revision])
+        #expect(store.versions(of: "a").map(\.revision) == [text.revision])
+        #expect(store.versions(of: "b").map(\.revision) == layouts.suffix(3))
+    }
+
+    @Test mutating func `an overwritten text outlasts its article's later saves`() throws {
+        store.limits.totalMiB = 1
+        let text = try save(String(repeating: "a", count: 300_000))
+        store.markReplaced(try #require(store.ownSave(text.revision, of: "a")), of: "a")
+        let later = try (1...5).map { try save(String(repeating: "\($0)", count: 300_000)) }
+        store.prune(sparing: [])
+        let kept = Set(store.versions(of: "a").map(\.revision))
+        #expect(kept == Set(([text] + later.suffix(2)).map(\.revision)))
+    }
+
+    @Test func `the limits outlast the last folder, and damaged settings prune nothing`() throws {
+        let home = try HomeLocation(home: scratch.root + "/state")
+        try save("last spring", daysAgo: 300)
+        try scratch.write("Articles/a.md")
+        let folders = WatchedFolders(in: home)
+        let request = FolderRequest(
+            path: scratch.root + "/Articles", name: nil, mode: .share, writesIgnores: false)
+        try folders.add(request, among: []) { _, limits in
+            limits = VersionStore.Limits()
+            limits?.days = 365
+        }
+        try folders.remove(request.path)
+        #expect(Files.isMissing(home.folderSettings))
+        VersionStore.pruneUnlessWatched(at: home)
+        try folders.add(request, among: [])
+        #expect(try FolderSettings.load(from: home).versions?.days == 365)
+        #expect(Files.isMissing(home.dormantFolderSettings))
+        try scratch.write("state/folders.json", "{")
+        VersionStore.pruneUnlessWatched(at: home)
+        #expect(store.versions(of: "a").count == 1)
     }
 
     @Test func `pruning spares what another process has just copied, but not for ever`() throws {
@@ -75,7 +108,7 @@ import Testing
     }
 
     @Test func `the texts of an open conflict outlast the age limit`() throws {
-        let texts = try ["ours", "theirs", "unrelated"].map { try save($0, daysAgo: 15).revision }
+        let texts = try ["ours", "theirs", "unrelated"].map { try save($0, daysAgo: 46).revision }
         let conflicts = ConflictStore(in: scratch.root + "/state")
         try conflicts.update("a") {
             $0.add(texts.prefix(2).map { ConflictText($0, author: .colleague(name: $0)) })

@@ -2,8 +2,9 @@
 public enum Limits {
     /// The longest lease of a claim, in seconds. A forgotten lease must not last for a working day.
     public static let leaseSeconds = 3_600
-    /// For how many days a file's versions are kept by default, and so unread alerts about them.
-    package static let versionDays = 14
+    /// For how many days a file's versions are kept by default, and so unread alerts about them. It
+    /// exceeds the 30 days in which a colleague's machine repeats its message of an overwrite.
+    package static let versionDays = 45
     /// Maximum UTF-8 bytes in an article id, so that a claim fits in one multicast packet.
     /// See Architecture.md, Transport.
     public static let articleBytes = 256

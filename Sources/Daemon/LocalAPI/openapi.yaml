@@ -1841,7 +1841,7 @@ components:
         savedBy: { $ref: '#/components/schemas/Holder', description: 'lost: the colleague who has saved the article meanwhile. Since 0.11.0' }
         takenBack: { type: boolean, description: 'lost: true if the previous holder took the article back; otherwise absent. Since 0.11.0' }
         alert: { type: integer, format: int64, description: 'In the lists of `GET /v1/folders`: the alert''s number, for `POST /v1/notices/seen`. Numbers rise, also across restarts, but not by one. Since 0.18.0' }
-        keptVersion: { type: boolean, description: 'fileChanged: true if this editor''s overwritten text is among her kept versions; otherwise absent. Since 0.18.0' }
+        keptVersion: { type: boolean, description: 'fileChanged: true if the overwritten text is among this editor''s kept versions; otherwise absent. Since 0.18.0' }
         ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         saves: { type: array, items: { $ref: '#/components/schemas/Revision' }, description: 'revisionForked: this editor''s save, and then the colleague''s' }

@@ -18,8 +18,14 @@ package enum FolderLimits {
     package static let settingsBytes = 1_024 * 1_024
     /// How long a copied file is spared by pruning, so that its process can make it a version.
     static let captureGrace = Duration.seconds(60)
-    /// A larger save without a marker is the first version to go when the room runs out.
-    package static let largeMarkerlessSave: Int64 = 1 << 20
+    /// After a larger version is kept, the store is pruned at once.
+    package static let largeVersion: Int64 = 1 << 20
+    /// An article gets this many times the room for overwritten and unsaved texts as for others.
+    static let lastCopyWeight: Int64 = 4
+    /// A document's read this soon after a read of git's index is attributed to git.
+    package static let gitGlance = Duration.milliseconds(100)
+    /// The longest that reads are attributed to a command of Byline, which may have been killed.
+    package static let ownRead = Duration.seconds(10)
     /// The documents whose reads wait for the watcher. Beyond that, any text may have been read.
     package static let queuedReads = 4_096
     /// The batches of reads that are taken from the kernel at once: several times its queue.

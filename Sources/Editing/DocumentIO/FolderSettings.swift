@@ -56,8 +56,10 @@ public struct FolderSettings: Codable, Hashable, Sendable {
 
     /// Reads a home's settings; they are empty if it has none.
     public static func load(from home: HomeLocation) throws(FolderError) -> FolderSettings {
-        let path = home.folderSettings
-        guard FileMetadata(path) != nil else { return FolderSettings() }
+        let paths = [home.folderSettings, home.dormantFolderSettings]
+        guard let path = paths.first(where: { FileMetadata($0) != nil }) else {
+            return FolderSettings()
+        }
         let bytes = try Files.read(path, limit: FolderLimits.settingsBytes)
         guard let settings = try? APICoding.decode(Self.self, from: Data(bytes)),
             settings.folders.allSatisfy({ $0.path.hasPrefix("/") })
@@ -76,15 +78,17 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         ((try? load(from: home))?.folders ?? []).compactMap(\.storedFolder)
     }
 
-    /// Stores them. The file is removed with the last folder, so that no watcher starts.
+    /// Stores them. Without a folder, the limits go to a second file, because `folders.json` starts
+    /// the watcher.
     public func save(in home: HomeLocation) throws(FolderError) {
-        let path = home.folderSettings
-        guard !folders.isEmpty, let json = try? APICoding.encode(self, isPretty: true) else {
-            guard unlink(path) != 0, errno != ENOENT else { return }
-            throw FolderError(cannot: "remove \(path)")
+        let path = folders.isEmpty ? home.dormantFolderSettings : home.folderSettings
+        let other = folders.isEmpty ? home.folderSettings : home.dormantFolderSettings
+        guard let json = try? APICoding.encode(self, isPretty: true) else {
+            throw FolderError("the settings cannot be written to \(path); check their values")
         }
         try Files.makeDirectory(home.state)
         try Files.replace(path, with: Array(json) + "\n".utf8, mode: 0o600)
+        if unlink(other) != 0, errno != ENOENT { throw FolderError(cannot: "remove \(other)") }
     }
 
     /// The entry of a directory as it was typed.

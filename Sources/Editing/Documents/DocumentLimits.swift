@@ -15,15 +15,16 @@ package enum DocumentLimits {
     /// have them open.
     static let followedFiles = 200
     /// If more documents than this are written together, the writes count as a script's and not as
-    /// an editor's saves.
-    static let bulkChange = 3
-    /// If more exports or photos than this are written together, the writes count as a script's.
-    ///
-    /// The limit is higher than ``bulkChange``, because one command often writes several such
-    /// files.
-    static let bulkExport = 10
+    /// an editor's saves. *Save All* writes several.
+    static let bulkChange = 10
     /// The size in bytes of the largest file whose words are compared.
     package static let comparedBytes = 1 << 20
+    /// The bytes that one folder's copies of followed documents above ``comparedBytes`` may take.
+    /// They are not versions yet, and so lie outside the quota.
+    static let largeCopyBytes: Int64 = 128 << 20
+    /// An autosave stays a version if the next save lacks this many of its phrases, as it does a
+    /// sentence.
+    static let lostPhrases = 10
     /// The maximum memory, in bytes, for the phrases of one folder's followed documents.
     static let phraseBytes = 16 << 20
     /// How many recent possible bases a followed document keeps in addition to its first.
@@ -43,8 +44,8 @@ package enum DocumentLimits {
     static let readBeforeDownload = Duration.seconds(2)
     /// A read this soon before a save may be part of that save, and not an opening.
     static let readBeforeSave = Duration.seconds(2)
-    /// Of a document's saves without a marker within this interval, only the first and the last are
-    /// kept as versions.
+    /// Of a document's saves without a marker within this interval, one between the first and the last
+    /// is no longer kept once the next has its text.
     static let autosaves = Duration.seconds(60)
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)

@@ -148,7 +148,7 @@ final class OpenFile {
         case .keep(let kept, let reason):
             if reason == .saved { note = nil }
             if kept == .buffer, let bytes = keepableBytes() { try? keep(bytes, because: reason) }
-            runner.services.versions?.pruneUnlessWatched(at: home)
+            VersionStore.pruneUnlessWatched(at: home)
         case .yield(let saves): yield?(saves)
         case .permitSave(let refusal):
             savePermission = SavePermission(allowed: refusal == nil, message: refusal)
@@ -201,7 +201,7 @@ final class OpenFile {
         let unsaved = "your changes were not saved to the file"
         do {
             try keep(bytes, because: .unsaved)
-            runner.services.versions?.pruneUnlessWatched(at: home)
+            VersionStore.pruneUnlessWatched(at: home)
             keptAt = .now
             guard !showsBars else {
                 return words.t("Byline kept your text at {time}.", ["time": words.time(.now)])

@@ -144,6 +144,7 @@ const versionReasons = {
   replaced: t("before it was replaced or deleted"),
   unsaved: t("your unsaved text"),
   conflicting: t("written over the holder's text"),
+  written: t("as it was saved in this folder"),
 };
 
 /** @param {Version} version */

@@ -82,7 +82,7 @@ import Testing
         for number in 1...103 { try await ada.client.alert(overwrite("\(number)")) }
         try await ada.restart()
         #expect(try await unread(on: ada).map(\.text) == (4...103).map { "\($0)" })
-        for (days, count) in [(13, 100), (15, 0)] {
+        for (days, count) in [(44, 100), (46, 0)] {
             ada.setClock(aheadBy: .seconds(days * 86_400))
             try await ada.restart()
             #expect(try await unread(on: ada).count == count)

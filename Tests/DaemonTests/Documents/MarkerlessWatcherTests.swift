@@ -57,6 +57,8 @@ import Testing
         #expect(grace.alerts.map { $0.text.contains("lacks the changes") } == [true])
         #expect(ada.alerts.map { $0.text.contains("Grace") } == [true])
         #expect(kept(on: ada) == ["saved Ada.", "replaced Ada."])
+        #expect(kept(on: grace) == ["replaced Ada.", "saved Grace.", "saved Again."])
+        #expect(grace.alerts.map(\.keptVersion) == [true])
         #expect(try await office.ada.client.locks().isEmpty)
 
         let restarted = try await TestDesk(office.ada, .copy)
@@ -71,19 +73,22 @@ import Testing
     func `a save that has the newer text is kept, and alarms nobody`(save: String) async throws {
         try await deliverAdasSave()
         try await run(save, on: grace)
-        #expect(ada.alerts.isEmpty && grace.alerts.isEmpty && kept(on: grace).count == 1)
+        #expect(ada.alerts.isEmpty && grace.alerts.isEmpty)
+        #expect(kept(on: grace).map { $0.prefix(5) } == ["repla", "saved"])
     }
 
     @Test(arguments: [
         "touch story.md", "rm story.md; echo Git. > story.md", "touch new.md",
-        "printf 'a\\0' > new.md", "for n in a b c new; do echo New. > $n.md; done",
-        "mv story.md new.md", "for n in a.txt b.txt c.txt story.md; do echo Bulk. > $n; done",
+        "printf 'a\\0' > new.md", "for n in $(seq 10) new; do echo New. > $n.md; done",
+        "mv story.md new.md", "for n in *.txt story.md; do echo Bulk. > $n; done",
     ])
     func `other changes are no saves`(script: String) async throws {
-        try await run("for n in a b c; do touch $n.txt; done", on: grace)
+        try await run("for n in $(seq 10); do touch $n.txt; done", on: grace)
         try await deliverAdasSave()
         try await run(script, on: grace)
-        #expect(kept(on: grace) + kept(on: grace, "Articles/new.md") == [])
+        let replaces = script.contains("Git.") || script.contains("Bulk.")
+        let texts = kept(on: grace) + kept(on: grace, "Articles/new.md")
+        #expect(texts == (replaces ? ["replaced Ada."] : []))
         #expect(ada.alerts.isEmpty && grace.alerts.isEmpty)
     }
 
@@ -134,9 +139,9 @@ import Testing
     {
         let folder = try #require(grace.watcher.folders[grace.root])
         let tree = try #require(folder.tree)
-        #expect(folder.perform(.hash("story.md"), in: tree) != nil)
+        #expect(folder.perform(.hash("story.md", copies: true), in: tree) != nil)
         try grace.sh(save)
-        #expect(folder.perform(.hash("story.md"), in: tree) == nil)
+        #expect(folder.perform(.hash("story.md", copies: true), in: tree) == nil)
         #expect((folder.perform(.look("story.md"), in: tree) == nil) == save.hasPrefix("mv"))
     }
 
@@ -206,7 +211,7 @@ import Testing
         try await run("echo %PDF Ada > a.pdf", on: ada)
         try await deliver("a.pdf", from: ada, to: grace)
         try await run("echo %PDF Grace > a.pdf", on: grace)
-        #expect(kept(on: grace, "Articles/a.pdf") == ["saved %PDF Grace"])
+        #expect(kept(on: grace, "Articles/a.pdf") == ["replaced %PDF Ada", "saved %PDF Grace"])
         #expect(ada.alerts.isEmpty && grace.alerts.isEmpty)
     }
 
@@ -216,14 +221,14 @@ import Testing
         #expect(Files.names(in: ada.machine.home.state + "/versions/objects").count == 2)
     }
 
-    @Test func `a folder says why its saves are not kept, and stays protected`() async throws {
+    @Test func `a folder says why it warns of no overwrite, and stays protected`() async throws {
         let linus = try await office.join("Linus")
         let share = try await TestDesk(linus, .share)
         await office.watch(share)
         let report = try #require(try await linus.client.folders().folders.first)
         #expect(report.state == .watched && report.warnings.isEmpty)
         let sentence = try #require(report.limitation)
-        #expect(sentence.hasPrefix("In Articles, Byline keeps no earlier versions"))
+        #expect(sentence.hasPrefix("In Articles, Byline keeps what you save"))
         try await linus.byline("folder list", saying: sentence)
         try await linus.byline("folder add \(share.root) --share", saying: sentence)
     }

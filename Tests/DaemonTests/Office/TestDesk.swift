@@ -46,7 +46,7 @@ final class TestDesk {
         await session.waitUntilOpen(for: .generous)
         eventsSeen = machine.events.count
         for try await snapshot in try await machine.client.events().prefix(1) {
-            mirror.receive(snapshot, isKept: false)
+            mirror.receive(snapshot, isKept: FolderWatcher.needs(snapshot))
         }
         await look()
     }

@@ -59,6 +59,11 @@ extension LabSuite {
                 try await eventually("the save is seen", within: .seconds(25)) {
                     try Command.text(of: ada.host.log).contains("saved Articles/story.md")
                 }
+                try grace.sh("echo Other. > other.md")
+                for files in ["story.md other.md", "other.md story.md"] {
+                    let said = try grace.sh("byline diff \(files) 2>&1 || true")
+                    #expect(said.contains("while it is in use") == (source != nil), "\(said)")
+                }
                 try vim.type(":q", "Enter")
                 try await grace.seesFree("story.md")
                 for station in [ada, grace] {

@@ -91,7 +91,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var takenBack: Bool?
     /// In a ``FolderList``: the alert's number, for ``SeenRequest/alerts``. Nil before 0.18.0.
     public var alert: Int?
-    /// For `fileChanged`: true if the editor's overwritten text is among her kept versions.
+    /// For `fileChanged`: true if the overwritten text is among the editor's kept versions.
     public var keptVersion: Bool?
     /// For `fileHeld`: the buttons of its notification. They never leave the daemon.
     package var offers: [HolderState.Offer]?

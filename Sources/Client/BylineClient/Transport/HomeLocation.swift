@@ -75,6 +75,9 @@ public struct HomeLocation: Hashable, Sendable {
     /// The file that lists the folders of `byline folder add`; it is missing if there are none.
     package var folderSettings: String { Self.file("folders.json", in: state) }
 
+    /// The file that keeps the limits of versions while there is no folder.
+    package var dormantFolderSettings: String { Self.file("version-limits.json", in: state) }
+
     /// The file in which the watcher lists the articles for guests.
     package var guestListing: String { Self.file("seats/articles.json", in: state) }
 

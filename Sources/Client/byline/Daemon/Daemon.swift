@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import DocumentIO
 internal import Glibc
 
 /// The `--home` option, which selects the daemon.
@@ -16,6 +17,7 @@ struct HomeOption: ParsableArguments {
     func location() throws(Obstacle) -> HomeLocation {
         let location = try selection()
         if geteuid() == 0 { try ServiceAccount(owning: location)?.become() }
+        OwnRead.announceAll(to: location)
         return location
     }
 

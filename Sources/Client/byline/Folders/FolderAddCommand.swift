@@ -73,7 +73,7 @@ struct FolderAddCommand: AsyncParsableCommand {
 
     @Option(
         name: .long,
-        help: ArgumentHelp("How many days to keep versions. Default: 14.", valueName: "days"))
+        help: ArgumentHelp("How many days to keep versions. Default: 45.", valueName: "days"))
     var keepDays: UInt32?
 
     @Option(

@@ -10,7 +10,7 @@ struct VersionsCommand: AsyncParsableCommand {
         abstract: "List the kept copies of a file on this machine.",
         discussion: """
             The folder watcher keeps a private copy of each version that you opened or saved, and \
-            of both sides of an overwrite. `byline restore` writes a copy beside the document. \
+            of each text that a save on this machine has replaced. `byline restore` writes a copy beside the document. \
             This also works for a file that has been deleted, and while its server is away. On \
             SMB, only the versions that can be read safely are kept.
 
@@ -54,6 +54,7 @@ struct VersionsCommand: AsyncParsableCommand {
         case .saved: "you saved it"
         case .replaced: "it was overwritten or deleted"
         case .unsaved: "you had not saved it"
+        case .written: "it was saved in this folder"
         case .conflicting: "it overwrote the holder's text"
         }
     }

@@ -22,12 +22,12 @@ final class AlertFile: Sendable {
     }
 
     private let path: String
-    private let settingsPath: String
+    private let settingsPaths: [String]
     private let written: Mutex<Contents>
 
     init(of home: HomeLocation) {
         path = home.state + "/alerts.json"
-        settingsPath = home.folderSettings
+        settingsPaths = [home.folderSettings, home.dormantFolderSettings]
         let read = Self.read(Contents.self, from: path)
         written = Mutex(read.flatMap { $0.isPlausible ? $0 : nil } ?? Contents())
     }
@@ -36,7 +36,8 @@ final class AlertFile: Sendable {
 
     /// Returns the time before which versions have expired.
     func expiry(at now: Timestamp) -> Timestamp {
-        let days = Self.read(FolderSettings.self, from: settingsPath)?.versions.days
+        let days = settingsPaths.compactMap { Self.read(FolderSettings.self, from: $0) }.first?
+            .versions.days
         let kept = Int64(min(max(days ?? Limits.versionDays, 1), 36_500))
         return Timestamp(milliseconds: now.milliseconds - kept * 86_400_000)
     }

@@ -83,6 +83,8 @@ package enum Files {
             throw FolderError(
                 "\(path) is on a share where reading it could make a save fail; copy it yourself")
         }
+        let read = OwnRead.begin(path)
+        defer { read?.end() }
         try stream(path, limit: limit, body)
     }
 

@@ -50,6 +50,11 @@ public struct SyncTool: Hashable, Sendable {
         }
     }
 
+    /// The directory with git's index; nil for other tools.
+    package var gitDirectory: String? {
+        kind == .git ? git.run(["rev-parse", "--absolute-git-dir"])?.first : nil
+    }
+
     /// Whether markers can be planted in this directory.
     public var ignoresMarkers: Bool { !safeMarkers.isEmpty }
 

@@ -14,7 +14,7 @@ public struct VersionStore: Sendable {
     public struct Limits: Codable, Hashable, Sendable {
         /// Days until a version is deleted.
         public var days = BylineClient.Limits.versionDays
-        /// The size of all versions together, in MiB. The oldest go first.
+        /// The size of all versions together, in MiB.
         public var totalMiB = 1_024
         /// The size of the largest file that is copied, in MiB.
         public var fileMiB = 50
@@ -51,9 +51,9 @@ public struct VersionStore: Sendable {
 
     private static let privateMode: UInt32 = 0o500
 
-    private let objects: String
-    private let articles: String
-    private let conflicts: ConflictStore
+    let objects: String
+    let articles: String
+    let conflicts: ConflictStore
     package var limits: Limits
 
     /// The store of a home.
@@ -112,15 +112,6 @@ public struct VersionStore: Sendable {
         let path = Path.join(directory, "\(order)-\(reason)-\(digest)")
         try Files.create(path, mode: isPrivate ? Self.privateMode : 0o400) { file in
             bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
-        }
-    }
-
-    /// Deletes what is too old or too much, unless a running watcher does that.
-    public func pruneUnlessWatched(at home: HomeLocation) {
-        guard let lock = try? SingleInstanceLock(home: home) else { return }
-        withExtendedLifetime(lock) {
-            prune(sparing: [])
-            DocumentNotes(in: home.state).prune()
         }
     }
 
@@ -198,8 +189,8 @@ public struct VersionStore: Sendable {
         versions(of: article).last { $0.revision == revision && $0.reason == .saved }
     }
 
-    /// Keeps a version again, as replaced. That renews its age, and a large one no longer goes
-    /// first.
+    /// Keeps a version again, as replaced. That renews its age, and gives it priority when the
+    /// room runs out.
     package func markReplaced(_ version: Version, of article: String) {
         let last = versions(of: article).last ?? version
         let order = max(Timestamp.now.milliseconds, last.at.milliseconds + 1)
@@ -218,50 +209,11 @@ public struct VersionStore: Sendable {
         }
     }
 
-    /// Deletes what is too old or too much, except what an open conflict needs.
-    ///
-    /// - Parameter inUse: the digests of captured content that may still be kept.
-    package func prune(sparing inUse: Set<String>, at now: Timestamp = .now) {
-        let directories = Files.names(in: articles).map { Path.join(articles, $0) }
-        var room = Double(limits.totalMiB) * 1_048_576
-        var kept = Set<String>()
-        var expired = Set<String>()
-        let needed = Set(conflicts.all.flatMap(\.conflict.neededRevisions))
-        var all = directories.flatMap(versions(in:)).sorted { $0.at > $1.at }
-        // Large saves without a marker, such as pictures, get only the room that the others leave.
-        let isLarge = { (version: Version) in
-            version.isFree && version.bytes > FolderLimits.largeMarkerlessSave
-        }
-        all = all.filter { !isLarge($0) } + all.filter(isLarge)
-        for version in all {
-            if !kept.contains(version.digest) { room -= Double(version.bytes) }
-            let days = Double(now.milliseconds - version.at.milliseconds) / 86_400_000
-            if room >= 0 && days <= Double(limits.days) || needed.contains(version.revision) {
-                kept.insert(version.digest)
-            } else {
-                unlink(version.path)
-                // This fails unless the version was its article's last.
-                rmdir(Path.split(version.path).directory)
-                expired.insert(version.digest)
-            }
-        }
-        for name in Files.names(in: objects) where !kept.contains(name) && !inUse.contains(name) {
-            let object = Path.join(objects, name)
-            if expired.contains(name) || !isBeingKept(object, at: now) { unlink(object) }
-        }
-    }
-
-    /// Whether another process, such as `byline merge`, may be about to make an object a version.
-    private func isBeingKept(_ object: String, at now: Timestamp) -> Bool {
-        guard let written = FileMetadata(object)?.modified else { return false }
-        return now.since1970 - written < FolderLimits.captureGrace
-    }
-
     private func directory(of article: String) -> String {
         Path.join(articles, article.shortHash)
     }
 
-    private func versions(in directory: String) -> [Version] {
+    func versions(in directory: String) -> [Version] {
         Files.names(in: directory).compactMap { name -> Version? in
             let parts = name.split(separator: "-")
             let path = Path.join(directory, name)

@@ -7,6 +7,13 @@ struct FollowedText: Sendable {
     /// When it came from another machine; nil if it was written here, or was there from the start.
     let arrived: Timestamp?
     var phrases: Phrases?
+
+    /// Whether the next save makes this one's version needless. Texts whose words cannot be
+    /// compared give way only if they are large.
+    func givesWay(to next: Phrases?) -> Bool {
+        if let phrases, let next { return phrases.isContinued(by: next) }
+        return next == nil && size > DocumentLimits.comparedBytes
+    }
 }
 
 /// A text from another machine, and what was known about it when a write began to replace it.
@@ -18,6 +25,8 @@ struct ArrivedText: Sendable {
     /// Whether it was the last text to become a possible base, so that the editor has probably
     /// opened it.
     let wasOpened: Bool
+    /// Whether the watcher has a copy of it, which the write has made a version.
+    let isKept: Bool
     /// The phrases of the texts that a window on this machine may have shown.
     let bases: [Phrases]
 
@@ -43,8 +52,8 @@ struct FollowedFile: Sendable {
         /// When the latest save that will not be replaced was kept as a version.
         var anchor: Duration
         var lastRevision: String
-        /// Whether the last save came so soon after `anchor` that the next save replaces it as a
-        /// version.
+        /// Whether the last save came so soon after `anchor` that the next save may replace it as
+        /// a version.
         var isLastReplaceable: Bool
     }
 
@@ -54,6 +63,11 @@ struct FollowedFile: Sendable {
     /// The file's metadata when it was last hashed.
     private(set) var metadata: FileMetadata?
     private var current: FollowedText?
+    /// The watcher's copy of the current text, unless that is a save which is kept already.
+    private(set) var copy: FileContent?
+    /// What that copy takes of ``DocumentLimits/largeCopyBytes``.
+    var largeCopyBytes: Int64 = 0
+    private var isWrittenHere = false
     /// The texts that a window here may show: the first, and then the latest.
     private var bases: [FollowedText] = []
     /// The last text to become a base, and from when a save may have been made from it. The first
@@ -77,8 +91,17 @@ struct FollowedFile: Sendable {
         let isBase = bases.contains { $0.revision == current.revision }
         return ArrivedText(
             text: current, arrived: arrived, isUnread: current.revision != knownRevision && !isBase,
-            wasOpened: lastBase.map { $0.revision == current.revision && $0.since <= now } ?? false,
-            bases: bases.compactMap(\.phrases))
+            wasOpened: wasOpened(at: now), isKept: copy != nil, bases: bases.compactMap(\.phrases))
+    }
+
+    private func wasOpened(at now: Duration) -> Bool {
+        lastBase.map { $0.revision == current?.revision && $0.since <= now } ?? false
+    }
+
+    /// Why its text is kept if a write replaces it now.
+    func reasonToKeep(at now: Duration) -> VersionReason {
+        if isWrittenHere { return .written }
+        return wasOpened(at: now) ? .opened : .replaced
     }
 
     /// The memory that the phrases of its texts take.
@@ -133,6 +156,8 @@ struct FollowedFile: Sendable {
         let revision = new.content.revision
         metadata = new.content.metadata
         hasDroppedPhrases = false
+        copy = new.isCopied ? new.content : nil
+        if copy == nil { largeCopyBytes = 0 }
         for index in bases.indices where bases[index].revision == revision {
             bases[index].phrases = new.phrases
         }
@@ -141,19 +166,21 @@ struct FollowedFile: Sendable {
             return
         }
         if run?.lastRevision != revision { run = nil }
-        let isFromElsewhere = current != nil && pendingWrite == nil
+        isWrittenHere = pendingWrite != nil
+        let isFromElsewhere = current != nil && !isWrittenHere
         current = FollowedText(
             revision: revision, size: metadata?.size ?? 0,
             arrived: isFromElsewhere ? Timestamp(since1970: now.wall) : nil, phrases: new.phrases)
         if mayBeRead || !isFromElsewhere { knownRevision = revision }
         if pendingWrite == .save { bases = [] }
-        if pendingWrite != nil { addBase(since: now.monotonic) }
+        if isWrittenHere { addBase(since: now.monotonic) }
     }
 
     /// Records this editor's save, and returns the revision of an autosave that it makes obsolete.
     mutating func save(_ new: MarkerlessSaves.Reading, at now: ClockReading) -> String? {
         let revision = new.content.revision
         let earlier = run
+        let givesWay = current?.givesWay(to: new.phrases) ?? false
         markWritten(by: .save)
         see(new, at: now)
         lastUse = now.monotonic
@@ -163,7 +190,7 @@ struct FollowedFile: Sendable {
         }
         guard earlier.lastRevision != revision else { return nil }
         let isSoon = now.monotonic - earlier.anchor < DocumentLimits.autosaves
-        let obsolete = isSoon && earlier.isLastReplaceable ? earlier.lastRevision : nil
+        let obsolete = isSoon && earlier.isLastReplaceable && givesWay ? earlier.lastRevision : nil
         if !isSoon { earlier.anchor = now.monotonic }
         run = Run(anchor: earlier.anchor, lastRevision: revision, isLastReplaceable: isSoon)
         return obsolete

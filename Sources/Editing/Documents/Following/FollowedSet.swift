@@ -7,6 +7,8 @@ struct FollowedSet: Sendable {
 
     var paths: [String] { files.keys.sorted() }
 
+    var copies: [FileContent] { files.values.compactMap(\.copy) }
+
     subscript(path: String) -> FollowedFile? {
         get { files[path] }
         set { files[path] = newValue }
@@ -39,6 +41,19 @@ struct FollowedSet: Sendable {
         defer { limitPhrases() }
         newlyRead[path] = nil
         return files[path, default: FollowedFile(at: now.monotonic)].save(new, at: now)
+    }
+
+    /// Returns whether to copy a document's new text, and takes the room for that. A large one is
+    /// copied only if a window here may show the document.
+    mutating func reserveCopy(of path: String, size: Int64) -> Bool {
+        files[path]?.largeCopyBytes = 0
+        guard size > DocumentLimits.comparedBytes else { return true }
+        let total = files.values.reduce(size) { $0 + $1.largeCopyBytes }
+        guard let file = files[path], file.hasBase, total <= DocumentLimits.largeCopyBytes else {
+            return false
+        }
+        files[path]?.largeCopyBytes = size
+        return true
     }
 
     mutating func removeAll(in directory: String) {

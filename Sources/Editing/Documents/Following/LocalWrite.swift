@@ -44,6 +44,7 @@ struct LocalWrite: Sendable {
         last = now
     }
 
+    var changesText: Bool { kind != .none }
     var isIgnored: Bool { isInBulkChange || isExplained }
 
     /// - Parameter file: the document, if it is followed.

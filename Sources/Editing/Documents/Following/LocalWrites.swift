@@ -43,16 +43,16 @@ struct LocalWrites: Sendable {
     /// growing for a minute. Neither makes her save part of a bulk change.
     mutating func markBulkChanges(at now: Duration) {
         let recent = sorted.filter { _, write in
-            write.kind != .none && now - write.began < DocumentLimits.quietSave
+            write.changesText && now - write.began < DocumentLimits.quietSave
         }
         let documents = recent.filter { !FileName.isExport($0.key) }
         let exports = recent.filter { FileName.isExport($0.key) }
         let groups = [
-            (documents.filter { $0.value.kind != .newFile }, DocumentLimits.bulkChange),
-            (documents.filter { $0.value.kind == .newFile }, DocumentLimits.bulkChange),
-            (exports.filter { $0.value.kind != .newFile }, DocumentLimits.bulkExport),
+            documents.filter { $0.value.kind != .newFile },
+            documents.filter { $0.value.kind == .newFile },
+            exports.filter { $0.value.kind != .newFile },
         ]
-        for (group, limit) in groups where group.count > limit {
+        for group in groups where group.count > DocumentLimits.bulkChange {
             for write in group { writes[write.key]?.isInBulkChange = true }
         }
     }

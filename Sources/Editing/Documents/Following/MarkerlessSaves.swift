@@ -18,12 +18,18 @@ package import BylineClient
 /// A save under her own claim by hand is judged in the same way, but the document's watcher keeps
 /// it.
 ///
+/// Only an alert needs such evidence. The watcher copies each text that it reads, and keeps that
+/// copy as a version as soon as a write on this machine replaces the text, whatever the verdict.
+///
 /// If unsure, it raises no alert. It makes no claim, and records no revision. All paths are
 /// relative to the folder.
 package struct MarkerlessSaves: Sendable {
     package enum Observation: Sendable {
         /// Another process has read a document. The kernel's report was collected `age` ago.
-        case read(String, age: Duration)
+        ///
+        /// A *glance* is probably a read by git or by Byline. The text then counts as read, but
+        /// does not become a possible base.
+        case read(String, age: Duration, isGlance: Bool = false)
         case event(FileEvent, String)
         /// A directory was moved or deleted, which gives no events for its documents.
         case directoryGone(String)
@@ -37,7 +43,7 @@ package struct MarkerlessSaves: Sendable {
         case pass
         /// The answer to ``Effect/look(_:)``.
         case found(String, Status)
-        /// The answer to ``Effect/hash(_:)``; nil if the file is too large or cannot be read.
+        /// The answer to ``Effect/hash(_:copies:)``; nil if the file is too large or cannot be read.
         case hashed(String, Reading?)
         /// The answer to ``Effect/capture(_:prefix:needsWords:)``, with that prefix's revision.
         case captured(String, Reading?, prefix: String?)
@@ -59,6 +65,8 @@ package struct MarkerlessSaves: Sendable {
     package struct Reading: Sendable {
         package var content: FileContent
         package let phrases: Phrases?
+        /// Whether ``Effect/hash(_:copies:)`` has copied the content.
+        package var isCopied = false
         /// The article's last merge, which may have brought back what a colleague had cut.
         fileprivate let lastMerge: Merge?
         /// Whether the article has an open conflict, for which Byline itself reads the file.
@@ -74,17 +82,21 @@ package struct MarkerlessSaves: Sendable {
 
     package enum Effect: Hashable, Sendable {
         case look(String)
-        case hash(String)
+        case hash(String, copies: Bool)
         /// Copies a file, and hashes this many of its first bytes too. With `needsWords`, a file
         /// without words is not copied, and the answer is nil.
         case capture(String, prefix: Int64?, needsWords: Bool)
-        /// Keeps a save as a version, and deletes the autosave with the revision `replacing`.
-        case keep(String, FileContent, replacing: String?)
+        /// Keeps a text as a version, and deletes the autosave with the revision `replacing`. Only
+        /// a text that the editor has saved may repeat the last version.
+        case keep(String, FileContent, VersionReason, replacing: String?)
         case alert(String, Alert)
         /// Marks this revision as undone, and tells the colleagues' watchers that it was replaced.
         case announce(String, revision: String)
     }
 
+    /// Whether a write on this machine is known to be the editor's. If it may be a colleague's, as
+    /// under Dropbox, the saves of existing documents are kept, and nothing is judged.
+    package var knowsWriter = true
     /// Whether other machines change the files without an event, as on a share.
     private let isPolled: Bool
     /// Whether a file that is created has a colleague's text.
@@ -112,6 +124,9 @@ package struct MarkerlessSaves: Sendable {
     /// Whether a bulk read, such as a backup, is in progress. Reads then do not trigger a pass.
     package var isInBurst: Bool { files.isInBurst(at: now.monotonic) }
 
+    /// The digests of the copies that may still become versions.
+    package var copies: Set<String> { Set(files.copies.map(\.digest)) }
+
     /// How soon the next pass is needed.
     package var pause: Duration {
         let usual = writes.isEmpty ? DocumentLimits.idlePause : DocumentLimits.pollPause
@@ -122,8 +137,9 @@ package struct MarkerlessSaves: Sendable {
     package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
         now = time
         switch observation {
-        case .read(let path, let age): recordRead(of: path, at: time.monotonic - age)
-        case .event(let event, let path): record(event, of: path)
+        case .read(let path, let age, let isGlance):
+            recordRead(of: path, at: time.monotonic - age, isGlance: isGlance)
+        case .event(let event, let path): return record(event, of: path)
         // On a share, polling finds the changes, and a stalled server can hide a directory.
         case .directoryGone(let directory): if !isPolled { files.removeAll(in: directory) }
         case .lostReads:
@@ -164,26 +180,33 @@ package struct MarkerlessSaves: Sendable {
         due.insert(path)
     }
 
-    private mutating func recordRead(of path: String, at time: Duration) {
+    private mutating func recordRead(of path: String, at time: Duration, isGlance: Bool) {
         guard let file = files.followRead(of: path, at: now.monotonic) else { return }
         markRead(path)
         if file.hasDroppedPhrases, !isInBurst { files[path]?.forgetMetadata() }
         let mayBeIndexer = arrivals[path].map { time - $0 < DocumentLimits.indexing } ?? false
-        guard !mayBeIndexer, provisionalBases[path] == nil else { return }
+        guard !isGlance, !mayBeIndexer, provisionalBases[path] == nil else { return }
         provisionalBases[path] = isPolled ? time : time + DocumentLimits.readBeforeDownload
     }
 
-    private mutating func record(_ event: FileEvent, of path: String) {
+    private mutating func record(_ event: FileEvent, of path: String) -> [Effect] {
         guard event != .downloaded else {
             writes[path] = nil
             markArrival(at: path)
-            guard files[path] != nil else { return }
+            guard files[path] != nil else { return [] }
             files[path]?.markUnchanged()
             due.insert(path)
-            return
+            return []
         }
+        let hadChangedText = writes[path]?.changesText ?? false
         writes.record(event, of: path, files[path], at: now.monotonic)
-        if let write = writes[path], isByGit(write) { markArrival(at: path) }
+        guard let write = writes[path], write.changesText else { return [] }
+        guard !isByGit(write) else {
+            markArrival(at: path)
+            return []
+        }
+        guard !hadChangedText, let file = files[path], let copy = file.copy else { return [] }
+        return [.keep(path, copy, file.reasonToKeep(at: now.monotonic), replacing: nil)]
     }
 
     private mutating func markArrival(at path: String) {
@@ -213,7 +236,7 @@ package struct MarkerlessSaves: Sendable {
                 due.insert(path)
             }
         }
-        if isPolled, nextPoll <= time {
+        if isPolled, knowsWriter, nextPoll <= time {
             nextPoll = time + DocumentLimits.idlePause
             due.formUnion(files.paths)
         }
@@ -266,8 +289,9 @@ package struct MarkerlessSaves: Sendable {
         guard let metadata = status.metadata, metadata.hasSizeAndTime(of: write.metadata),
             maySave(write, to: path, size: metadata.size)
         else {
+            // Look at once, or the next save would be judged against the text before this write.
             ignore(write, of: path)
-            return []
+            return due.remove(path) == nil ? [] : [.look(path)]
         }
         // People replace an export without opening it.
         let isComparedByReads = write.replaced?.isUnread ?? false && !FileName.isExport(path)
@@ -278,7 +302,8 @@ package struct MarkerlessSaves: Sendable {
 
     private func maySave(_ write: LocalWrite, to path: String, size: Int64) -> Bool {
         guard !write.isIgnored, !write.isOpen, !isByGit(write) else { return false }
-        guard write.kind == .newFile else { return write.kind == .save }
+        // Where a download looks like a new file, a first sync would be copied whole.
+        guard write.kind == .newFile, knowsWriter else { return write.kind == .save }
         return (1...Int64(DocumentLimits.comparedBytes)).contains(size)
             && !FileName.isExport(path) && !FileName.isRestoredCopy(path)
     }
@@ -291,15 +316,20 @@ package struct MarkerlessSaves: Sendable {
             return []
         }
         let obsolete = files.followSave(reading, of: path, at: now)
-        let keeping: [Effect] =
-            write.isUnderClaim ? [] : [.keep(path, reading.content, replacing: obsolete)]
+        let keep: Effect =
+            knowsWriter
+            ? .keep(path, reading.content, .saved, replacing: obsolete)
+            : .keep(path, reading.content, .written, replacing: nil)
+        let keeping = write.isUnderClaim ? [] : [keep]
         guard let replaced = write.replaced, isOverwrite(reading, of: replaced, prefix: prefix)
         else {
             return keeping
         }
+        let revision = replaced.text.revision
+        let kept = replaced.isKept ? revision : nil
         return keeping + [
-            .alert(path, .savedOverChanges(arrived: replaced.arrived)),
-            .announce(path, revision: replaced.text.revision),
+            .alert(path, .savedOverChanges(arrived: replaced.arrived, kept: kept)),
+            .announce(path, revision: revision),
         ]
     }
 
@@ -324,7 +354,9 @@ package struct MarkerlessSaves: Sendable {
             return finishLook(at: path)
         }
         if !status.seesReads { files[path]?.markRead() }
-        guard metadata == file.metadata else { return [.hash(path)] }
+        guard metadata == file.metadata else {
+            return [.hash(path, copies: files.reserveCopy(of: path, size: metadata.size))]
+        }
         files[path]?.markUnchanged()
         return finishLook(at: path)
     }

@@ -20,7 +20,7 @@ extension FileAlert {
         writer = alert.writer
         if alert.asksToReload { endsWhenRead = true }
         if alert.recurs { recurs = true }
-        if case .overwritten = alert { keptVersion = true }
+        if alert.pointsToVersion { keptVersion = true }
         if alert.reportsLostText { lostText = true }
         if case .held = alert { describesHolder = true }
     }
@@ -52,7 +52,8 @@ extension Wording {
             return [t("The version of {article} that {name} saved has arrived.", who), reload]
         case .outdated(let save): return [outdating(by: save), reload]
         case .unread(let save): return unreadText(of: save)
-        case .savedOverChanges(let arrived): return staleSave(overTextFrom: arrived)
+        case .savedOverChanges(let arrived, let kept):
+            return staleSave(overTextFrom: arrived, keptAs: kept)
         case .overwritten(let revision, let time, let author):
             return overwrite(of: revision, keptAt: time, by: author)
         case .savedOverNewer(let save): return staleSave(over: save)
@@ -130,12 +131,19 @@ extension Wording {
         ]
     }
 
-    private func staleSave(overTextFrom arrival: Timestamp) -> [String?] {
-        [
-            t(
-                "Your save of {article} lacks the changes that arrived at {time}.",
-                ["time": time(arrival)]),
-            t("Ask who made them: their machine may have a copy."),
+    private func staleSave(overTextFrom arrival: Timestamp, keptAs revision: String?) -> [String?] {
+        let fact = t(
+            "Your save of {article} lacks the changes that arrived at {time}.",
+            ["time": time(arrival)])
+        guard let revision else {
+            return [fact, t("Ask who made them: their machine may have a copy.")]
+        }
+        guard isForTerminal else {
+            return [fact, t("Byline has kept the text with those changes under Earlier versions.")]
+        }
+        return [
+            fact,
+            "Byline has kept that text, which `byline versions` lists as \(revision.prefix(8))",
         ]
     }
 

@@ -38,8 +38,8 @@ package enum Alert: Hashable, Sendable {
     /// The value is the save that produced the text, if that save is recorded.
     case unread(Revision?)
     /// This editor has saved over a colleague's text in a program without a marker, and her save
-    /// lacks the colleague's changes.
-    case savedOverChanges(arrived: Timestamp)
+    /// lacks the colleague's changes. `kept` is the revision of that text, if this machine has it.
+    case savedOverChanges(arrived: Timestamp, kept: String?)
     /// A colleague's program without a marker has saved over this editor's version.
     case overwritten(revision: String, keptAt: Timestamp, by: Holder)
     case saveBlocked
@@ -67,6 +67,14 @@ package enum Alert: Hashable, Sendable {
     var asksToReload: Bool {
         switch self {
         case .outdated, .unread, .saveBlocked: true
+        default: false
+        }
+    }
+
+    /// Whether the overwritten text is among this machine's versions, and no conflict lists it.
+    var pointsToVersion: Bool {
+        switch self {
+        case .overwritten, .savedOverChanges(_, .some): true
         default: false
         }
     }

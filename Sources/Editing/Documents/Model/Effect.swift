@@ -84,4 +84,6 @@ public enum VersionReason: String, Codable, Sendable {
     case conflicting
     /// An editor program had this text, but had not saved it to the file.
     case unsaved
+    /// The text was saved in this folder, and Byline cannot tell by whom.
+    case written
 }

@@ -74,7 +74,7 @@ package struct ArticleView: Sendable {
     package init() {}
 
     package var isLive: Bool { absence == nil }
-    var isHolderHostedElsewhere: Bool { holdersHost?.isSelf == false }
+    var isHolderHostedHere: Bool { holdersHost?.isSelf == true }
 
     /// The lock that keeps this editor out: a colleague's, or that of a local agent.
     package var blockingLock: Lock? {

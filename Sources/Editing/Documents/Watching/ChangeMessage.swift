@@ -28,6 +28,8 @@ package struct ChangeMessage: Codable, Hashable, Sendable {
     /// Whether the sender held the article when she renamed it.
     var isRenameByHolder: Bool { kind == .renamed && byEditor == nil }
 
+    func hasWritten(_ text: String?) -> Bool { text != nil && text == revision }
+
     /// Identifies the change by its result, so that each change is reported only once.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }
 }

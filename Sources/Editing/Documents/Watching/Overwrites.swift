@@ -47,10 +47,14 @@ extension WatcherRole {
         guard let lock, lock.holder.isSelf, alerts.takeUnattributed() != message.outcome
         else { return }
         if message.kind == .written, !isNew { return }
-        let isKept = file.keep(file.content, because: .replaced)
+        // Her own text has gone already if the overwrite arrived while the watcher was stopped.
+        let hasArrived = message.hasWritten(revision)
+        let isCopied = file.keep(file.content, because: hasArrived ? .conflicting : .replaced)
+        let isKept = isCopied && !hasArrived
         let source: Alert.Source = message.isByEditor ? .colleague(sender) : .copy(sender)
         file.storeConflict(
-            file.heldText(revision == message.revision ? lock.lastRevision?.revision : revision),
+            file.heldText(
+                hasArrived ? lock.lastRevision?.revision ?? lock.openedRevision : revision),
             file.text(
                 message.revision, by: message.isByEditor ? TextAuthor(sender) : nil,
                 from: message.base, origin: .copy(device: sender.device)))

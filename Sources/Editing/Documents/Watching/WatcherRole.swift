@@ -13,6 +13,8 @@ struct WatcherRole: DocumentRole {
     private var phase: Phase
     /// Whether the latest scan still needs to be processed.
     private var isScanNew = false
+    /// The colleagues' messages that came before the lock was known, as after a restart.
+    private var earlyMessages: [(message: ChangeMessage, by: Holder)] = []
 
     /// Creates the watcher of a file.
     ///
@@ -29,6 +31,7 @@ struct WatcherRole: DocumentRole {
         guard lock == nil, watchedLock.shown.lock == nil else { return false }
         guard own.programs.isEmpty, own.formerArticle == nil else { return false }
         guard file.claim.session == .none, file.claim.save == nil else { return false }
+        guard earlyMessages.isEmpty else { return false }
         guard alerts.awaitedSave == nil, writes.change == nil else { return false }
         return file.conflictFiles.isEmpty
     }
@@ -63,6 +66,8 @@ struct WatcherRole: DocumentRole {
                 at: now)
             if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
         case .readerFound: alerts.schedule(.holder)
+        case .reported(let message, let by) where watchedLock.tenure == .unknown:
+            earlyMessages.append((message, by))
         case .reported(let message, let by): handleChangeMessage(message, by: by)
         case .received(let transfer): receive(transfer)
         case .unwatched: phase = .abandoned
@@ -169,7 +174,13 @@ struct WatcherRole: DocumentRole {
     private mutating func handleHolderChange() {
         guard articleView.isLive else { return }
         let earlier = watchedLock.follow(lock)
-        if earlier == .unknown {
+        defer {
+            for (message, sender) in exchange(&earlyMessages, with: []) {
+                handleChangeMessage(message, by: sender)
+            }
+        }
+        let hasColleaguesText = earlyMessages.contains { $0.message.hasWritten(revision) }
+        if earlier == .unknown, !hasColleaguesText {
             recoverMissedSave()
             recoverQuickSave()
         }

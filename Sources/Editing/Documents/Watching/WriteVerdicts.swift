@@ -318,8 +318,8 @@ extension WatcherRole {
     private func wouldHaveRecordedSave(holderOf lock: Lock) -> Bool {
         let recordsRevisions = file.setup.isCopy || !lock.savesWithoutRevision
         if articleView.isHolderWatching, recordsRevisions { return true }
-        // A guest's saves arrive as downloads, so a local write cannot be hers.
-        return articleView.isHolderHostedElsewhere && isCertainlyLocal
+        // Her saves arrive as downloads, unless she is a guest who writes into this copy.
+        return isCertainlyLocal && !articleView.isHolderHostedHere
     }
 
     /// Whether a new text may be a guest's save that has just been synced. This is judged by its

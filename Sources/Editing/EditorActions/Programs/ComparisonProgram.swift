@@ -30,6 +30,8 @@ enum ComparisonProgram: String {
         guard access(Self.python, X_OK) == 0 else { throw Problem(.noPython, Self.python) }
         let operands = texts.flatMap { [$0.path, $0.label.withoutIsolates.withoutControls] }
         let arguments = ["-I", "-B", try Self.directory(), rawValue] + options + ["--"] + operands
+        let reads = texts.compactMap { OwnRead.begin($0.path) }
+        defer { for read in reads { read.end() } }
         let result = try await Subprocess.run(
             .path(FilePath(Self.python)), arguments: Arguments(arguments),
             environment: .inherit.updating(["BYLINE_LANGUAGE": Language.current.code]),

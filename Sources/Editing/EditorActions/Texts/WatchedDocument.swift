@@ -65,7 +65,7 @@ package struct WatchedDocument {
         }
         // Some desktops choose the program by a file's content.
         guard HelperRequest.openedKinds.contains(Path.split(path).name.fileExtension),
-            !Self.isProgram(try Files.read(path, limit: FolderLimits.markerBytes))
+            !Self.isProgram(try readStart())
         else {
             throw Problem(.notOpenable, article)
         }
@@ -74,6 +74,12 @@ package struct WatchedDocument {
         } catch {
             throw Problem(.cannotOpen, article, detail: error.description)
         }
+    }
+
+    private func readStart() throws -> [UInt8] {
+        let read = OwnRead.begin(path)
+        defer { read?.end() }
+        return try Files.read(path, limit: FolderLimits.markerBytes)
     }
 
     private func contains(_ path: String) -> Bool {

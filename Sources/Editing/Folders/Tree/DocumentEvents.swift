@@ -17,11 +17,11 @@ struct DocumentEvents {
     private var writes: [MarkerlessSaves.Observation] = []
 
     init(
-        clock: @escaping @Sendable () -> ContinuousClock.Instant,
+        watchesReads: Bool, clock: @escaping @Sendable () -> ContinuousClock.Instant,
         wake: @escaping @Sendable () -> Void
     ) {
         self.clock = clock
-        reads = Fanotify(clock: clock, wake: wake)
+        reads = watchesReads ? Fanotify(clock: clock, wake: wake) : nil
     }
 
     var seesAllReads: Bool { refused.isEmpty }
@@ -104,8 +104,11 @@ struct DocumentEvents {
         for (file, reads) in report.files {
             guard let directory = paths[file.directory] else { continue }
             let path = Path.join(directory, file.name)
-            if let time = reads.beforeRename { before.append(.read(path, age: now - time)) }
-            if let time = reads.afterRename { after.append(.read(path, age: now - time)) }
+            func observation(_ read: Fanotify.Read) -> MarkerlessSaves.Observation {
+                .read(path, age: now - read.time, isGlance: read.isGlance)
+            }
+            if let read = reads.beforeRename { before.append(observation(read)) }
+            if let read = reads.afterRename { after.append(observation(read)) }
         }
         if exchange(&hasLostEvents, with: false) { after.append(.lostEvents) }
         return before + exchange(&writes, with: []) + after

@@ -18,20 +18,35 @@ final class Fanotify: Sendable {
         let name: String
     }
 
-    /// When a file's last reads were collected. A sync tool reads the old file just before it
-    /// renames its download, so the order matters.
+    struct Read {
+        /// When it was collected.
+        let time: ContinuousClock.Instant
+        let isGlance: Bool
+
+        /// Merges it with an earlier read. A glance never hides a read that may be an opening.
+        fileprivate func following(_ earlier: Read?) -> Read {
+            if isGlance, let earlier, !earlier.isGlance { earlier } else { self }
+        }
+    }
+
+    /// A file's last reads. A sync tool reads the old file just before it renames its download, so
+    /// the order matters.
     struct Reads {
         /// A read before the last rename onto its name, or without such a rename.
-        private(set) var beforeRename: ContinuousClock.Instant?
-        private(set) var afterRename: ContinuousClock.Instant?
+        private(set) var beforeRename: Read?
+        private(set) var afterRename: Read?
         private var wasRenamed = false
 
-        fileprivate mutating func addRead(at time: ContinuousClock.Instant) {
-            if wasRenamed { afterRename = time } else { beforeRename = time }
+        fileprivate mutating func add(_ read: Read) {
+            if wasRenamed {
+                afterRename = read.following(afterRename)
+            } else {
+                beforeRename = read.following(beforeRename)
+            }
         }
 
         fileprivate mutating func addRename() {
-            beforeRename = afterRename.take() ?? beforeRename
+            beforeRename = afterRename.take()?.following(beforeRename) ?? beforeRename
             wasRenamed = true
         }
     }
@@ -55,6 +70,7 @@ final class Fanotify: Sendable {
         var report = Report()
         /// The files that a process has begun to read, and has not closed.
         var streamed: Set<File> = []
+        var glances = Glances()
     }
 
     private final class Queue: Sendable {
@@ -119,6 +135,18 @@ final class Fanotify: Sendable {
         return handle.withUnsafeBytes(Self.handle)
     }
 
+    /// Watches the directories that ``Glances`` needs, as far as the kernel allows.
+    ///
+    /// Call it after adding the folder's root. One group cannot mix FUSE with other file systems,
+    /// and the first directory decides.
+    func recognizeGlances(gitDirectory: String?, notes: String) {
+        let handles = (git: gitDirectory.flatMap(add), notes: add(notes))
+        queue.collected.withLock {
+            $0.glances.gitDirectory = handles.git
+            $0.glances.notes = handles.notes
+        }
+    }
+
     /// Whether reads wait for the next pass, instead of causing one.
     func setMuted(_ isMuted: Bool) { queue.isMuted.store(isMuted, ordering: .relaxed) }
 
@@ -179,8 +207,15 @@ final class Fanotify: Sendable {
         guard FileName.isDocument(name) else { return .none }
         let file = File(directory: directory, name: name)
         let isRead = has(FAN_ACCESS | FAN_CLOSE_NOWRITE) && event.pid != getpid()
+        guard !collected.glances.isSign(file) else {
+            if isRead { collected.glances.recordRead(ofSign: file, at: now) }
+            return .none
+        }
         // The kernel merges the events of one process, which reads before it renames.
-        if isRead { collected.report.files[file, default: Reads()].addRead(at: now) }
+        if isRead {
+            let read = Read(time: now, isGlance: collected.glances.includesRead(of: name, at: now))
+            collected.report.files[file, default: Reads()].add(read)
+        }
         if has(FAN_MOVED_TO) { collected.report.files[file, default: Reads()].addRename() }
         guard isRead else { return .none }
         if has(FAN_CLOSE_NOWRITE) {

@@ -10,10 +10,12 @@ package enum FolderLimitation: Sendable {
     case sharedLocalDisk
     /// The sync tool's downloads look like this editor's writes.
     case unknownSyncTool
-    /// The kernel refuses fanotify. Saves are still kept.
+    /// The kernel refuses fanotify.
     case readsUnseen
 
-    /// Returns why a folder's saves cannot be kept; nil if they can.
+    var keepsSaves: Bool { ![.unsafeToRead, .polled].contains(self) }
+
+    /// Returns the limitation that follows from a folder's kind, if there is one.
     static func ofSaves(in entry: FolderSettings.Entry) -> FolderLimitation? {
         let mount = Mount(covering: entry.path)
         if !mount.isSafeToRead { return .unsafeToRead }
@@ -45,7 +47,7 @@ package enum FolderLimitation: Sendable {
     func sentence(about folder: String, _ words: Wording) -> String {
         let name = ["folder": folder]
         let loss =
-            self == .readsUnseen
+            keepsSaves
             ? words.t(
                 "In {folder}, Byline keeps what you save in programs such as GNOME Text Editor, "
                     + "Scribus or GIMP, but does not warn of their overwrites.", name)

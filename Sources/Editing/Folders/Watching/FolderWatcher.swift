@@ -58,6 +58,7 @@ public final class FolderWatcher {
         log: @escaping @Sendable (String) -> Void
     ) throws(FolderError) {
         self.home = home
+        OwnRead.announceNone()
         settingsMetadata = FileMetadata(home.folderSettings)
         settings = try FolderSettings.load(from: home)
         let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -125,6 +126,7 @@ public final class FolderWatcher {
             ReplacedText.actionType,
         ]
         return actions.contains { $0 == event.action?.type } || event.saves != nil
+            || event.name == .snapshot
             || event.name == .claimed && event.lock?.isClaimedByHand == true
     }
 
@@ -146,8 +148,8 @@ public final class FolderWatcher {
     func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
         var (newsroom, events) = mirror.take()
         if newsroom.restoreShortTenures(from: events) { context.services.wake() }
-        let messages = events.compactMap(\.action).compactMap {
-            $0.newChangeMessage(recordingIn: context.services.conflicts)
+        let messages = events.flatMap {
+            $0.newChangeMessages(in: newsroom, recordingIn: context.services.conflicts)
         }
         for (message, sender) in messages {
             context.holderAlerts.add(message, by: sender, in: newsroom)
@@ -344,13 +346,16 @@ public final class FolderWatcher {
 
     private func prune() {
         let contents = Set(files.flatMap(\.document.contentsInUse))
+        let inUse = contents.union(folders.values.flatMap(\.followed.copies))
+        context.copies.subtracting(inUse).forEach(context.versions.discard)
+        context.copies.formIntersection(inUse)
         let pause = Duration.seconds(context.hasCopied || contents != sparedContents ? 5 : 3_600)
         let isDue = lastPrune.map { $0.duration(to: .now) > pause } ?? true
         guard exchange(&context.hasCopiedMuch, with: false) || isDue else { return }
         lastPrune = .now
         context.hasCopied = false
         sparedContents = contents
-        context.versions.prune(sparing: contents)
+        context.versions.prune(sparing: inUse)
         context.services.notes.prune()
     }
 }
@@ -361,29 +366,5 @@ extension FolderReport {
         if files.isEmpty { warnings.removeLast(warnings.count / 2) }
         files = Array(files.prefix(files.count / 2))
         if openOutside.count > files.count { openOutside.removeLast(openOutside.count / 2) }
-    }
-}
-
-extension EmittedAction {
-    /// Decodes this action as a watcher's ``ChangeMessage``, and records it in the conflict store.
-    ///
-    /// Returns nil if the message is malformed, is a repetition, or has a field longer than any
-    /// watcher sends.
-    fileprivate func newChangeMessage(recordingIn store: ConflictStore)
-        -> (message: ChangeMessage, by: Holder)?
-    {
-        guard let payload = content.payload,
-            let message = try? APICoding.decode(
-                ChangeMessage.self, from: APICoding.encode(payload)),
-            [message.article, message.revision, message.to, message.base].allSatisfy({
-                $0?.utf8.count ?? 0 <= Limits.articleBytes
-            })
-        else { return nil }
-        var isNew = true
-        _ = try? store.update(message.article) { conflict in
-            isNew = conflict.recordNotice(stamp: emission.stamp, from: emission.by.member)
-        }
-        guard isNew else { return nil }
-        return (message: message, by: emission.by)
     }
 }

@@ -8,6 +8,8 @@ final class WatchContext {
     let holderAlerts = HolderAlerts()
     /// Whether this is the always-on member, which has no editor.
     let isUnattended: Bool
+    /// The directory in which Byline's commands announce their reads.
+    let ownReads: String
     private(set) var services: DocumentRunner.Services
     var versions: VersionStore { didSet { services.versions = versions } }
     var newsroom = NewsroomMirror.View()
@@ -15,6 +17,8 @@ final class WatchContext {
     var hasCopied = true
     /// Whether a newly kept version is so large that the store must be pruned at once.
     var hasCopiedMuch = false
+    /// The digests of the copies of followed documents that have not been discarded.
+    var copies: Set<String> = []
     /// Whether the messages about replaced texts must be compared with the daemon's.
     var needsExchange = false
     /// How soon the next pass is needed.
@@ -37,6 +41,7 @@ final class WatchContext {
         services.log = log
         services.clock = clock
         isUnattended = home.state == HomeLocation.alwaysOn
+        ownReads = OwnRead.directory(in: home)
     }
 
     var client: DaemonClient { services.client }

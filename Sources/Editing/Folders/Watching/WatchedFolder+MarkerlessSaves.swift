@@ -4,8 +4,27 @@ internal import Documents
 
 /// The shell of ``MarkerlessSaves``, which keeps and judges the saves of programs without a marker.
 extension WatchedFolder {
+    /// Returns nil if no save is kept here.
+    func makeDocumentEvents() -> DocumentEvents? {
+        guard knownLimitation?.keepsSaves ?? true, !context.isUnattended else { return nil }
+        var events = DocumentEvents(
+            watchesReads: knownLimitation == nil, clock: context.services.clock,
+            wake: context.services.wake)
+        events.markLostEvents()
+        return events
+    }
+
+    func recognizeGlances(in tree: FolderTree) {
+        guard let events = tree.documentEvents, events.seesReads(in: "") else { return }
+        try? Files.makeDirectory(context.ownReads)
+        events.reads?.recognizeGlances(
+            gitDirectory: SyncTool.carrying(folder.root).compactMap(\.gitDirectory).first,
+            notes: context.ownReads)
+    }
+
     func followSaves(in tree: FolderTree) {
         guard let events = tree.documentEvents?.take() else { return }
+        followed.knowsWriter = knownLimitation == nil
         let claims = files.values.compactMap { file in
             file.document.claimByHand.map { MarkerlessSaves.Observation.claimed(file.path, $0) }
         }
@@ -21,8 +40,10 @@ extension WatchedFolder {
     /// Why saves without a marker are not kept here, or their overwrites not reported.
     var limitation: FolderLimitation? {
         guard let tree, !context.isUnattended else { return nil }
-        guard let events = tree.documentEvents else { return unfollowedCause ?? .polled }
-        return events.seesAllReads ? nil : .readsUnseen
+        guard let events = tree.documentEvents else {
+            return knownLimitation == .unsafeToRead ? .unsafeToRead : .polled
+        }
+        return knownLimitation ?? (events.seesAllReads ? nil : .readsUnseen)
     }
 
     /// Performs an effect, and returns its result.
@@ -43,8 +64,8 @@ extension WatchedFolder {
             status.seesReads =
                 tree.documentEvents?.seesReads(in: Path.split(path).directory) == true
             return .found(path, status)
-        case .hash(let path):
-            let reading = read(path)
+        case .hash(let path, let copies):
+            let reading = copies ? copy(path) : read(path)
             return tree.hasWaitingWrite(to: path) ? nil : .hashed(path, reading)
         case .capture(let path, let count, let needsWords):
             let reading = capture(path, needsWords: needsWords)
@@ -52,8 +73,8 @@ extension WatchedFolder {
                 VersionStore.revision(ofFirst: $0, in: folder.absolute(path))
             }
             return .captured(path, reading, prefix: prefix)
-        case .keep(let path, let content, let obsolete):
-            keep(content, of: folder.article(of: path), replacing: obsolete)
+        case .keep(let path, let content, let reason, let obsolete):
+            keep(content, of: folder.article(of: path), because: reason, replacing: obsolete)
         case .alert(let path, let alert): context.tell(alert, about: folder.article(of: path))
         case .announce(let path, let revision):
             context.announce(
@@ -88,6 +109,13 @@ extension WatchedFolder {
         return MarkerlessSaves.Reading(content, phrases: bytes.flatMap(Phrases.init))
     }
 
+    private func copy(_ path: String) -> MarkerlessSaves.Reading? {
+        guard var reading = capture(path, needsWords: false) else { return nil }
+        reading.isCopied = reading.content.problem == nil
+        context.copies.insert(reading.content.digest)
+        return reading
+    }
+
     private func capture(_ path: String, needsWords: Bool) -> MarkerlessSaves.Reading? {
         guard let before = metadata(ofFollowed: path) else { return nil }
         let words = before.size <= DocumentLimits.comparedBytes ? read(path) : nil
@@ -101,12 +129,18 @@ extension WatchedFolder {
             conflict: context.services.conflicts.conflict(of: folder.article(of: path)))
     }
 
-    private func keep(_ content: FileContent, of article: String, replacing obsolete: String?) {
+    private func keep(
+        _ content: FileContent, of article: String, because reason: VersionReason,
+        replacing obsolete: String?
+    ) {
+        let isSave = reason == .saved
+        guard isSave || context.versions.versions(of: article).last?.digest != content.digest
+        else { return }
         do {
-            try context.versions.keep(content, of: article, because: .saved, isFree: true)
+            try context.versions.keep(content, of: article, because: reason, isFree: isSave)
             if let obsolete { context.versions.dropAutosave(obsolete, of: article) }
             context.hasCopied = true
-            if content.metadata?.size ?? 0 > FolderLimits.largeMarkerlessSave {
+            if content.metadata?.size ?? 0 > FolderLimits.largeVersion {
                 context.hasCopiedMuch = true
             }
         } catch {

@@ -17,8 +17,8 @@ final class WatchedFolder {
     /// This state outlasts the tree, so that no open document is forgotten when a share stalls.
     lazy var followed = MarkerlessSaves(
         isPolled: entry.mode == .share, isCarriedByGit: isCarriedByGit)
-    /// Why the tree does not follow saves without a marker.
-    private(set) var unfollowedCause: FolderLimitation?
+    /// Why saves without a marker are not kept or not judged, as far as the folder's kind shows.
+    private(set) var knownLimitation: FolderLimitation?
     /// By article.
     private(set) var files: [String: WatchedFile] = [:]
     /// The newest files as last reported. Deriving their ids is most of the work of an idle pass.
@@ -182,14 +182,12 @@ final class WatchedFolder {
     }
 
     private func makeTree() -> FolderTree {
-        unfollowedCause = FolderLimitation.ofSaves(in: entry)
-        let followsSaves = unfollowedCause == nil && !context.isUnattended
-        let services = context.services
-        var events = followsSaves ? DocumentEvents(clock: services.clock, wake: services.wake) : nil
-        events?.markLostEvents()
-        return FolderTree(
-            root: folder.root, pollsOnly: entry.poll == true, documentEvents: events,
-            wake: services.wake)
+        knownLimitation = FolderLimitation.ofSaves(in: entry)
+        let tree = FolderTree(
+            root: folder.root, pollsOnly: entry.poll == true, documentEvents: makeDocumentEvents(),
+            wake: context.services.wake)
+        recognizeGlances(in: tree)
+        return tree
     }
 
     private func findPrograms(opened: Set<String>) {

@@ -5,7 +5,8 @@ internal import Documents
 /// its editor has claimed by hand.
 ///
 /// D10 exempts SMB, and a save within four seconds of another write, a lock, a sleep or a restart
-/// of the watcher. It expects an alert in two cases:
+/// of the watcher. The save must be kept, and so must a text from another machine that it has
+/// replaced, if the watcher had read that. It expects an alert in two cases:
 ///
 /// - The watcher has followed the article since three seconds before the replaced text came, and no
 ///   process there has read it since.
@@ -24,6 +25,10 @@ extension Office {
         let isStale =
             isUnread(write, on: machine, following: follower)
             || lacksChanges(write, on: machine, following: follower)
+        let isOverReadText =
+            follower.lastTextRead == write.replaced
+            && record.writes.last { $0.text == write.replaced }.map { $0.machine != write.machine }
+                ?? false
         let count = record.writes.count
         let isClaimed = isClaimedByHand(on: machine)
         machine.later(Self.judgement) { [self] in
@@ -32,6 +37,7 @@ extension Office {
                 machine.lastDownload ?? .zero < write.at
             else { return }
             record.markerlessSaves.append(write)
+            if isOverReadText { record.markerlessSavesOverReadText.append(write) }
             if isStale { record.staleMarkerlessSaves.append(write) }
             let hasTrueBase = write.replaced.map { texts.leads($0, to: write.text) } ?? false
             if isClaimed, isStale || hasTrueBase { record.judgedClaimedTexts.insert(write.text) }
@@ -121,6 +127,11 @@ extension Office {
             }
             if !isKept, !isReplacedByHerself {
                 fail(.freeSaveIsKept, "the save \(write.text) of \(write.machine) is not kept")
+            }
+        }
+        for write in record.markerlessSavesOverReadText + record.staleMarkerlessSaves {
+            if let old = write.replaced, !machines[write.machine].versions.contains(old) {
+                fail(.freeSaveIsKept, "the text \(old) that \(write.text) replaced is not kept")
             }
         }
         for write in record.staleMarkerlessSaves {

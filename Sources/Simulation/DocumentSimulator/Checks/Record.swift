@@ -36,6 +36,8 @@ struct Record {
     /// report as stale.
     var markerlessSaves: [Write] = []
     var staleMarkerlessSaves: [Write] = []
+    /// Those of them that replaced another machine's text, which the watcher had read.
+    var markerlessSavesOverReadText: [Write] = []
     /// The texts that were saved without a marker under a claim by hand, and whose record names
     /// their true base, or a base that the watcher had to report as overwritten.
     var judgedClaimedTexts: Set<Int> = []

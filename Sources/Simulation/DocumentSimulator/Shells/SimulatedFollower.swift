@@ -10,6 +10,8 @@ final class SimulatedFollower {
     private var observations: [MarkerlessSaves.Observation] = []
     /// When it first saw a read of the article.
     private(set) var firstRead: Duration?
+    /// The article's text when the watcher last read it to follow it.
+    private(set) var lastTextRead: Int?
 
     /// Nil on SMB, where no document may be read.
     init?(on machine: Machine) {
@@ -78,18 +80,24 @@ final class SimulatedFollower {
             status.isExplained = document(name)?.explainsWrites == true
             status.isClaimedByHand = document(name)?.claimByHand != nil
             return .found(name, status)
-        case .hash(let name): return .hashed(name, read(name))
+        case .hash(let name, let copies):
+            var reading = read(name)
+            reading?.isCopied = copies
+            if name == Directory.article { lastTextRead = machine.directory.text(of: name) }
+            return .hashed(name, reading)
         case .capture(let name, let count, _):
             let prefix = count.flatMap { size in
                 machine.directory.text(of: name).map { office.texts.prefix(of: $0, size: size) }
             }
             return .captured(name, read(name), prefix: prefix.map(Texts.revision))
-        case .keep(_, let content, let obsolete):
+        case .keep(_, let content, let reason, let obsolete):
             guard let text = Texts.text(of: content.revision) else { break }
             if let old = Texts.text(of: obsolete), machine.markerlessSaves.remove(old) != nil {
                 machine.versions.remove(old)
             }
-            if machine.versions.insert(text).inserted { machine.markerlessSaves.insert(text) }
+            if machine.versions.insert(text).inserted, reason == .saved {
+                machine.markerlessSaves.insert(text)
+            }
         case .alert(let name, let alert): machine.show(alert, about: name)
         case .announce(let name, let revision):
             machine.conflict.markUndone([revision])

@@ -12,7 +12,7 @@ final class SimulatedWatcher {
     private var deletedFiles: Set<String> = []
     /// The held articles that had no file.
     private var unresolved: Set<String> = []
-    var reports: [(message: ChangeMessage, by: Holder)] = []
+    private var reports: [(message: ChangeMessage, by: Holder)] = []
     private var lastReport: AncestryReport?
     private var hadFolder = true
     /// Whether this is the first scan of the folder, which searches processes for open markers.
@@ -54,6 +54,21 @@ final class SimulatedWatcher {
         wake()
     }
 
+    func receive(_ message: ChangeMessage, _ stamp: UInt64, by sender: Holder) {
+        guard machine.conflict.recordNotice(stamp: stamp, from: sender.member) else { return }
+        reports.append((message, sender))
+    }
+
+    /// Takes the messages that the daemon's snapshot has about this editor's locks.
+    private func receiveMissedMessages() {
+        for (message, stamp, sender) in exchange(&machine.missedMessages, with: []) {
+            guard let lock = machine.lock(of: message.article), lock.holder.isSelf,
+                stamp > lock.token
+            else { continue }
+            receive(message, stamp, by: sender)
+        }
+    }
+
     func wake() { schedule(in: .milliseconds(5) + machine.office.latency()) }
 
     private func schedule(in delay: Duration) {
@@ -75,6 +90,7 @@ final class SimulatedWatcher {
             }
             if file.document.isFinished { files.removeValue(forKey: name)?.end() }
         }
+        if machine.isDaemonRunning { receiveMissedMessages() }
         if machine.hasFolder { findFiles() }
         var pause = machine.storage.isCopy ? DocumentLimits.idlePause : DocumentLimits.pollPause
         for (name, file) in files.sorted(by: { $0.key < $1.key }) {

@@ -29,6 +29,8 @@ final class Machine {
     var leftBase: Base?
     /// The texts that she has saved without a marker, and kept.
     var markerlessSaves: Set<Int> = []
+    /// The colleagues' messages that the daemon has received while no watcher ran.
+    var missedMessages: [(message: ChangeMessage, stamp: UInt64, by: Holder)] = []
     /// The messages about replaced texts that wait for the daemon, and those that wait for the
     /// watcher.
     var unsentReplacements: [ReplacedText] = []
@@ -221,10 +223,11 @@ final class Machine {
             } else if "\(action.type)" == ReplacedText.actionType {
                 let isNew = seenReplacements.insert(index).inserted
                 if isNew { heardReplacements.append((office.record.replacements[index], sender)) }
-            } else if let watcher,
-                conflict.recordNotice(stamp: action.id.lamport.value, from: sender.member)
-            {
-                watcher.reports.append((office.record.messages[index], sender))
+            } else if let watcher {
+                watcher.receive(office.record.messages[index], action.id.lamport.value, by: sender)
+            } else {
+                missedMessages.append(
+                    (office.record.messages[index], action.id.lamport.value, sender))
             }
         default: break
         }

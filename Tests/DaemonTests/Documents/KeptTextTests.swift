@@ -1,0 +1,131 @@
+import BylineClient
+import TestSupport
+import Testing
+
+@testable import DocumentIO
+@testable import Documents
+@testable import Folders
+
+/// A text that a real watcher has seen is not lost, and its overwrite is reported.
+@Suite(.long, .timeLimit(.minutes(5))) struct KeptTextTests {
+    private static let seesReads = Fanotify {} != nil
+    private static let adas = "One. Ada adds a whole new sentence."
+    private let story = "Articles/story.md"
+    private let office: TestOffice
+    private let grace: TestDesk
+
+    init() async throws {
+        office = try await TestOffice("Ada", "Grace", hasRealDate: true)
+        grace = try await TestDesk(office.grace, .copy)
+    }
+
+    private func run(_ script: String, on desk: TestDesk? = nil) async throws {
+        try (desk ?? grace).sh(script)
+        await office.watch(desk ?? grace)
+    }
+
+    /// A script that delivers a command's output, as Syncthing does.
+    private func download(_ command: String, to file: String = "story.md") -> String {
+        "\(command) > .syncthing.a.tmp; mv .syncthing.a.tmp \(file)"
+    }
+
+    private func kept(on desk: TestDesk, _ article: String? = nil) -> [String] {
+        VersionStore(in: desk.machine.home.state).versions(of: article ?? story).map {
+            "\($0.reason) \(Files.text(of: $0.path)?.trimmed ?? "")"
+        }
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"), arguments: ["", "diff", "edit", "guard"])
+    func `a guest's overwritten text is kept and reported, also after a command has read it`(
+        command: String
+    ) async throws {
+        try await run("cat story.md")
+        try await run(download("echo \(Self.adas)"))
+        let path = grace.root + "/story.md"
+        let words = [
+            "diff": "diff \(path) \(grace.root)/.byline", "edit": "edit \(path) -- true",
+            "guard": "guard \(path) --agent linter --for 1s",
+        ]
+        if let words = words[command] { try await office.grace.byline(words) }
+        await office.watch(grace, for: .seconds(20))
+        try await run("echo One. Grace replies. > story.md")
+        #expect(grace.alerts.map { $0.text.contains("Byline has kept that text") } == [true])
+        #expect(kept(on: grace).contains { $0.hasSuffix(Self.adas) })
+    }
+
+    @Test(.timed, .enabled(if: seesReads, "needs fanotify"), arguments: [false, true])
+    func `her prompt's git status hides no overwrite, and a proper turn stays quiet`(opens: Bool)
+        async throws
+    {
+        try grace.sh("rm -r .stfolder; git init -q; git add story.md")
+        let desk = try await TestDesk(office.grace, .copy)
+        await office.watch(desk)
+        try await run("cat story.md", on: desk)
+        // git reads a file whose size it cannot trust.
+        try await run("rm story.md; echo \(Self.adas) > story.md; git add story.md", on: desk)
+        try await run("touch story.md; git --no-optional-locks status", on: desk)
+        if opens { try await run("cat story.md", on: desk) }
+        try await run("echo One. Grace replies. > story.md", on: desk)
+        #expect(desk.alerts.count == (opens ? 0 : 1))
+    }
+
+    @Test func `Save All keeps four files`() async throws {
+        try await run("touch 1.md 2.md 3.md")
+        try await run("for n in 1 2 3 story; do echo All. > $n.md; done")
+        #expect(kept(on: grace) == ["saved All."])
+    }
+
+    @Test(.enabled(if: seesReads, "needs fanotify"))
+    func `a copy goes as soon as the next text arrives`() async throws {
+        try await run("cat story.md")
+        for number in 1...4 { try await run(download("yes \(number) | head -c 2000000")) }
+        #expect(Files.names(in: office.grace.home.state + "/versions/objects").count == 1)
+        try await run("echo Grace. > story.md")
+        #expect(kept(on: grace).map { $0.prefix(10) } == ["replaced 4", "saved Grac"])
+    }
+
+    @Test(arguments: ["mkdir .dropbox.cache", "true", "share"])
+    func `where a download looks like a save, both are kept without an alert`(setUp: String)
+        async throws
+    {
+        if setUp != "share" { try grace.sh("rm -r .stfolder; " + setUp) }
+        let desk = try await TestDesk(
+            setUp == "share" ? office.ada : office.grace, setUp == "share" ? .share : .copy)
+        try await run("echo New. > .part; mv .part new.md", on: desk)
+        try await run("echo Mine. > story.md", on: desk)
+        try await run("echo Mine. Hers. > .part; mv .part story.md", on: desk)
+        try await run("echo Mine. Hers. More. > story.md", on: desk)
+        #expect(
+            kept(on: desk) == ["written Mine.", "written Mine. Hers.", "written Mine. Hers. More."])
+        #expect(kept(on: desk, "Articles/new.md").isEmpty && desk.alerts.isEmpty)
+    }
+
+    @Test func `she is told of her save over a holder who runs no watcher`() async throws {
+        try await office.ada.hold(story)
+        await office.watch(grace)
+        try await run(download("echo Ada."))
+        #expect(grace.alerts.isEmpty)
+        try await run("echo Grace. > story.md")
+        #expect(grace.alerts.map(\.lostText) == [true])
+        #expect(kept(on: grace).contains("replaced Ada."))
+    }
+
+    @Test func `an overwrite while the holder's watcher is stopped is not her save`() async throws {
+        var ada = try await TestDesk(office.ada, .copy)
+        let emacs = try ada.launch("emacs")
+        try ada.sh("ln -s $(id -un)@$(uname -n).\(emacs.child.pid) '.#story.md'")
+        await office.watch(ada, grace)
+        try await run("echo Grace. > story.md")
+        try ada.download("story.md", from: grace)
+        ada = try await TestDesk(office.ada, .copy)
+        await office.watch(ada, grace)
+
+        let graces = Array("Grace.\n".utf8).revision
+        #expect(try await office.grace.client.revisions(of: story).last?.revision != graces)
+        let conflict = try #require(ConflictStore(in: office.ada.home.state).conflict(of: story))
+        #expect(conflict.isOpen && conflict.author(of: graces) != .thisEditor)
+        #expect(ada.alerts.contains { $0.conflict == true }, "\(ada.alerts.map(\.text))")
+        #expect(Set(kept(on: ada)).isSuperset(of: ["opened One.", "conflicting Grace."]))
+        withExtendedLifetime(emacs) {}
+    }
+}

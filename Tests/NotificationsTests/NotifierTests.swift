@@ -336,4 +336,34 @@ import Testing
             #expect(await eventually { service.open.map(\.summary) == ["d", "b"] })
         }
     }
+
+    @Test func `no critical alarm hides the call to save, which ends with the lock`() async throws {
+        try await withDesktop { notifier, service in
+            notifier.take(Event(.fileChanged, "overwritten", of: "a") { $0.lostText = true })
+            notifier.take(Event(.yield, "save b now", of: "b"))
+            #expect(await eventually { notifier.counts.shown == 2 })
+            #expect(service.shown.map(\.isCritical) == [true, false, false])
+            #expect(service.open.map(\.summary) == ["a", "b"])
+            notifier.take(lost("b"))
+            #expect(await eventually { notifier.counts.shown == 3 })
+            #expect(await eventually { !service.open.map(\.body).contains("Save b now.") })
+        }
+    }
+
+    @Test func `an alarm that the desktop has dropped returns when she frees a place`() async throws
+    {
+        try await withDesktop { notifier, service in
+            service.keepOnly(3)
+            for article in ["a", "b", "c", "d", "e"] { notifier.take(lost(article)) }
+            #expect(await eventually { notifier.counts.shown == 5 })
+            service.dismiss("d")
+            #expect(await eventually { service.open.map(\.summary) == ["c", "e", "a"] })
+            notifier.take(Event(.given, "yours", of: "f"))
+            #expect(await eventually { service.open.map(\.summary) == ["e", "a", "f"] })
+            service.expire()
+            notifier.take(Event(.given, "yours", of: "g"))
+            #expect(await eventually { service.open.map(\.summary) == ["e", "a", "g"] })
+            #expect(service.shown.count == 8)
+        }
+    }
 }

@@ -278,4 +278,40 @@ import Wire
         cluster.start(2)
         cluster.settle()
     }
+
+    @Test(arguments: [25, 40, 55])
+    func `waiters keep their order through a minority`(seconds: Int64) {
+        let cluster = cluster(5, .quorum, waiting: [1, 2])
+        cluster.partition([1, 2], [0, 3, 4])
+        cluster.crash(0)
+        cluster.run(.seconds(seconds))
+        cluster.heal()
+        cluster.run(.seconds(40))
+        #expect(
+            cluster.nodes.dropFirst().map(holder) == Array(repeating: cluster[1].member, count: 4))
+    }
+
+    @Test(arguments: [false, true])
+    func `a waiter in a minority claims nothing from a holder who is still at work`(
+        hasMomentsMajority: Bool
+    ) {
+        let cluster = cluster(5, .quorum, waiting: [1])
+        cluster.partition([1, 2], [0, 3, 4])
+        cluster.run(.seconds(30))
+        var request = Acquisition(of: article, entering: nil, in: cluster[2].state.locking)
+        guard case .end(.refused(_, .cutOff))? = request.next(in: cluster[2].state.locking) else {
+            Issue.record("the minority does not say that it is cut off")
+            return
+        }
+        if hasMomentsMajority {
+            cluster.partition([1, 2, 3], [0, 4])
+            cluster.run(.seconds(3))
+            cluster.partition([1, 2], [0, 3, 4])
+            cluster.run(.seconds(20))
+        }
+        cluster.heal()
+        cluster.run(.seconds(30))
+        #expect(cluster.nodes.allSatisfy { holder($0) == cluster[0].member && $0.losses.isEmpty })
+        #expect(cluster[1].state.locking.place(of: cluster[1].member, for: article) == 1)
+    }
 }

@@ -94,6 +94,7 @@ import Testing
         cluster.run(.seconds(10))
         #expect(holders(cluster) == [2])
         #expect(cluster[0].losses.map(\.reason) == [.outvoted])
+        #expect(cluster[0].state.locking.undoDeadline(of: article) == nil)
         #expect(cluster[2].losses.isEmpty)
     }
 

@@ -72,6 +72,29 @@ import Testing
         #expect(forks(in: cluster) == [["a1 g2"], ["g1 a2"]])
     }
 
+    @Test(arguments: [0, 1])
+    func `an editor is told of her replaced save, although she went on from the other text`(
+        first: Int
+    ) throws {
+        let cluster = Cluster.office(4)
+        try cluster[2].save("r", of: article)
+        cluster.run(.seconds(1))
+        cluster.partition([0, 2], [1, 3])
+        cluster.run(.seconds(8))
+        for index in [first, 1 - first] {
+            cluster[index].claim(article)
+            cluster.run(.seconds(index == first ? 20 : 1))
+        }
+        for (index, revision, base) in [(0, "a1", "r"), (1, "g1", "r"), (0, "a2", "g1")] {
+            let report = SaveReport(
+                revision: try Text(revision, limit: 9), base: try Text(base, limit: 9))
+            cluster[index].ask(.saved(article, report))
+            cluster.run(.seconds(1))
+        }
+        cluster.settle()
+        #expect(forks(in: cluster)[0] == ["a1 g1"])
+    }
+
     @Test func `a notice outlasts later saves and restarts, until it is seen`() throws {
         let cluster = try split(saving: 1)
         let before = forks(in: cluster)

@@ -45,8 +45,9 @@ public final class NotificationService: Sendable {
         var shown: [Shown] = []
         var open: [Open] = []
         var offered: [String] = []
-        /// The signals to send: a press or, without a key, a closing.
-        var signals: [(id: UInt32, key: String?)] = []
+        /// The signals to send: a press or, without a key, a closing with its reason.
+        var signals: [(id: UInt32, key: String?, reason: UInt32)] = []
+        var capacity = Int.max
         var lastID: UInt32 = 0
         var refusedSummary: String?
         var isStopped = false
@@ -92,17 +93,32 @@ public final class NotificationService: Sendable {
     public func press(_ key: String) {
         state.withLock { state in
             guard let last = state.open.last(where: { !$0.buttons.isEmpty }) else { return }
-            state.signals.append((last.id, key))
+            state.signals.append((last.id, key, 0))
         }
     }
 
     /// Lets the default expiry pass or, with `all`, dismisses everything.
     public func expire(all: Bool = false) {
         state.withLock { state in
-            state.signals += state.open.filter { all || $0.expires }.map { ($0.id, nil) }
+            state.signals += state.open.filter { all || $0.expires }.map {
+                ($0.id, nil, all ? 2 : 1)
+            }
             state.open.removeAll { all || $0.expires }
         }
     }
+
+    /// Closes a notification as the editor does.
+    public func dismiss(_ summary: String) {
+        state.withLock { state in
+            state.signals += state.open.filter { $0.shown.summary == summary }.map {
+                ($0.id, nil, 2)
+            }
+            state.open.removeAll { $0.shown.summary == summary }
+        }
+    }
+
+    /// Lets all but the latest notifications expire, as GNOME does.
+    public func keepOnly(_ count: Int) { state.withLock { $0.capacity = count } }
 
     /// Answers notifications with this title with an error.
     public func refuse(_ summary: String) { state.withLock { $0.refusedSummary = summary } }
@@ -126,8 +142,8 @@ public final class NotificationService: Sendable {
         state.withLock { $0.isReady = true }
         while !state.withLock({ $0.isStopped }), dbus_connection_read_write(connection, 20) != 0 {
             // What has happened before a call is signalled before its answer.
-            for (id, key) in state.withLock({ exchange(&$0.signals, with: []) }) {
-                Self.sendSignal(about: id, key: key, on: connection)
+            for (id, key, reason) in state.withLock({ exchange(&$0.signals, with: []) }) {
+                Self.sendSignal(about: id, key: key, reason: reason, on: connection)
             }
             while let message = dbus_connection_pop_message(connection) {
                 take(message, on: connection)
@@ -136,13 +152,15 @@ public final class NotificationService: Sendable {
         }
     }
 
-    private static func sendSignal(about id: UInt32, key: String?, on connection: OpaquePointer) {
+    private static func sendSignal(
+        about id: UInt32, key: String?, reason: UInt32, on connection: OpaquePointer
+    ) {
         let signal = dbus_message_new_signal(
             "/org/freedesktop/Notifications", "org.freedesktop.Notifications",
             key == nil ? "NotificationClosed" : "ActionInvoked")
         var arguments = DBusMessageIter()
         var id = id
-        var reason = UInt32(1)
+        var reason = reason
         dbus_message_iter_init_append(signal, &arguments)
         dbus_message_iter_append_basic(&arguments, 0x75, &id)
         if let key {
@@ -285,6 +303,9 @@ public final class NotificationService: Sendable {
                 Open(
                     id: id, sender: new.sender, shown: new.shown, buttons: new.buttons,
                     expires: new.expires))
+            if state.open.count > state.capacity {
+                state.signals.append((state.open.removeFirst().id, nil, 1))
+            }
             state.shown.append(new.shown)
             if !new.buttons.isEmpty { state.offered = new.buttons }
             return id

@@ -54,4 +54,8 @@ enum CommandLimits {
     static let rivalStart = Duration.seconds(2)
     /// How long a lock may take to move after a yield starts: the yield's deadline plus a margin.
     static let handover = Duration.seconds(7)
+    /// How often the watcher checks that the notification service still has its warning.
+    static let warningCheck = Duration.seconds(5)
+    /// How often a watcher checks whether another desk still uses the home.
+    static let homeCheck = Duration.seconds(2)
 }

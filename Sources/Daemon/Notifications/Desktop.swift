@@ -16,6 +16,15 @@ final class Desktop: @unchecked Sendable {
         case absent(String)
     }
 
+    /// An alarm that waits for room on the screen.
+    private struct Waiting {
+        let number: UInt64
+        var notification: DesktopNotification
+        /// Whether the desktop has dropped it, as GNOME 43 does with all but an application's last
+        /// three. It then waits until a place is freed, or it would only push out the next one.
+        var wasDropped = false
+    }
+
     private let environment: [String: String]
     private let limits: NotificationLimits
     private let queue: DispatchQueue
@@ -25,8 +34,7 @@ final class Desktop: @unchecked Sendable {
     private var service: String?
     /// The oldest first.
     private var open: [(id: UInt32, number: UInt64, notification: DesktopNotification)] = []
-    /// The alarms that wait for room on the screen.
-    private var backlog: [(number: UInt64, notification: DesktopNotification)] = []
+    private var backlog: [Waiting] = []
 
     init(
         environment: [String: String], limits: NotificationLimits, queue: DispatchQueue,
@@ -65,6 +73,7 @@ final class Desktop: @unchecked Sendable {
         }
         if earlier == nil, notification.isAlarm, !hasRoom { makeRoomForAlarm() }
         if earlier == nil, notification.isRequest { makeRoomForRequest() }
+        if notification.hasDeadline { lowerCriticalAlarms(on: bus, capabilities) }
         func notify(replacing id: UInt32?) throws(SessionBus.Failure) -> Outcome {
             let id = try bus.notify(
                 notification, replacing: id, capabilities, within: limits.answer)
@@ -84,6 +93,18 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
+    /// GNOME keeps a critical banner open, and shows no other meanwhile. With normal urgency, the
+    /// alarm moves to the list.
+    private func lowerCriticalAlarms(on bus: SessionBus, _ capabilities: SessionBus.Capabilities) {
+        for index in open.indices where open[index].notification.isCritical {
+            open[index].notification.isCritical = false
+            let id = try? bus.notify(
+                open[index].notification, replacing: open[index].id, capabilities,
+                within: limits.answer)
+            open[index].id = id ?? open[index].id
+        }
+    }
+
     private var hasRoom: Bool {
         open.count(where: \.notification.isAlarm) < NotificationLimits.alarms
     }
@@ -92,7 +113,11 @@ final class Desktop: @unchecked Sendable {
     private func makeRoomForAlarm() {
         guard let oldest = open.first(where: { $0.notification.isAlarm }) else { return }
         withdraw(oldest.id)
-        backlog.append((number: oldest.number, notification: oldest.notification))
+        wait(Waiting(number: oldest.number, notification: oldest.notification))
+    }
+
+    private func wait(_ alarm: Waiting) {
+        backlog.append(alarm)
         if backlog.count > NotificationLimits.open { backlog.removeFirst() }
     }
 
@@ -103,12 +128,12 @@ final class Desktop: @unchecked Sendable {
         let later = open.filter { $0.notification.isLasting && !$0.notification.isRequest }
             .dropFirst(max(places, 0))
         for shown in later { withdraw(shown.id) }
-        backlog = later.map { ($0.number, $0.notification) } + backlog
+        backlog = later.map { Waiting(number: $0.number, notification: $0.notification) } + backlog
     }
 
     private func showBacklog() {
-        guard hasRoom, !backlog.isEmpty else { return }
-        let next = backlog.removeFirst()
+        guard hasRoom, let index = backlog.firstIndex(where: { !$0.wasDropped }) else { return }
+        let next = backlog.remove(at: index)
         if case .absent = show(next.notification, number: next.number) { backlog = [] }
     }
 
@@ -136,11 +161,12 @@ final class Desktop: @unchecked Sendable {
     /// Replaces or withdraws the notification of a topic, if that is still open or waits for room.
     func replace(topic: String?, with new: DesktopNotification?) {
         receive()
-        backlog = backlog.compactMap { waiting in
-            waiting.notification.topic == topic ? new.map { (waiting.number, $0) } : waiting
+        for index in backlog.indices.reversed() where backlog[index].notification.topic == topic {
+            if let new { backlog[index].notification = new } else { backlog.remove(at: index) }
         }
         guard let shown = open.first(where: { $0.notification.topic == topic }) else { return }
-        if let new { _ = show(new, number: shown.number) } else { withdraw(shown.id) }
+        if let new { _ = show(new, number: shown.number) } else { end(shown.id) }
+        receive()
     }
 
     /// Withdraws the notifications whose cause this event ends.
@@ -148,9 +174,19 @@ final class Desktop: @unchecked Sendable {
         backlog.removeAll { $0.number <= last && $0.notification.cause?.isEnded(by: event) == true }
         for shown in open
         where shown.number <= last && shown.notification.cause?.isEnded(by: event) == true {
-            withdraw(shown.id)
+            end(shown.id)
         }
         receive()
+    }
+
+    /// Withdraws a notification that is no longer needed.
+    private func end(_ id: UInt32) {
+        withdraw(id)
+        freePlace()
+    }
+
+    private func freePlace() {
+        if let index = backlog.firstIndex(where: \.wasDropped) { backlog[index].wasDropped = false }
     }
 
     private func withdraw(_ id: UInt32) {
@@ -176,15 +212,25 @@ final class Desktop: @unchecked Sendable {
             guard let shown = open.first(where: { $0.id == signal.id }) else { continue }
             guard let key = signal.key else {
                 open.removeAll { $0.id == signal.id }
+                if !signal.hasExpired {
+                    freePlace()
+                } else if shown.notification.isAlarm {
+                    wait(
+                        Waiting(
+                            number: shown.number, notification: shown.notification, wasDropped: true
+                        ))
+                }
                 continue
             }
             guard let button = shown.notification.buttons.first(where: { $0.key == key }) else {
                 continue
             }
-            withdraw(signal.id)
+            end(signal.id)
             onPress(button)
         }
-        if hasRoom, !backlog.isEmpty { queue.async { [weak self] in self?.showBacklog() } }
+        if hasRoom, backlog.contains(where: { !$0.wasDropped }) {
+            queue.async { [weak self] in self?.showBacklog() }
+        }
         guard !bus.isConnected else { return }
         reader.cancel()
         link = nil

@@ -22,6 +22,9 @@ struct DesktopNotification: Hashable, Sendable {
 
     var isRequest: Bool { if case .request = cause { true } else { false } }
 
+    /// Whether the article may go if she does not see it in time.
+    var hasDeadline: Bool { if case .yield = cause { true } else { isRequest } }
+
     private static let alarms: Set<EventName> = [
         .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .overlapped, .cloned,
         .unprotected,

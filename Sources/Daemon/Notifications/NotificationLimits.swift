@@ -7,8 +7,8 @@ public struct NotificationLimits: Sendable {
     static let textBytes = 512
     /// The maximum number of open notifications. Beyond it, the oldest is withdrawn.
     static let open = 256
-    /// The alarms that are shown at once. GNOME drops all but an application's last ten
-    /// notifications, so the older ones wait.
+    /// The alarms that are shown at once. A recent GNOME drops all but an application's last
+    /// ten notifications, so the older ones wait.
     static let alarms = 8
     /// The popups that Plasma shows on a small screen.
     static let popups = 4

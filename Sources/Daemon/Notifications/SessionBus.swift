@@ -23,6 +23,8 @@ final class SessionBus: @unchecked Sendable {
         let sender: String?
         let id: UInt32
         var key: String?
+        /// Whether the desktop has closed it by itself.
+        var hasExpired = false
     }
 
     /// The name of the service, and of its interface.
@@ -124,12 +126,17 @@ final class SessionBus: @unchecked Sendable {
         }
         guard let id = number(in: message) else { return nil }
         var signal = Signal(sender: sender(of: message), id: id)
-        if isSignal("NotificationClosed", "uu") { return signal }
-        guard isSignal("ActionInvoked", "us") else { return nil }
         var arguments = DBusMessageIter()
-        var key: UnsafePointer<CChar>?
         dbus_message_iter_init(message, &arguments)
         dbus_message_iter_next(&arguments)
+        if isSignal("NotificationClosed", "uu") {
+            var reason = UInt32(0)
+            dbus_message_iter_get_basic(&arguments, &reason)
+            signal.hasExpired = reason == 1
+            return signal
+        }
+        guard isSignal("ActionInvoked", "us") else { return nil }
+        var key: UnsafePointer<CChar>?
         dbus_message_iter_get_basic(&arguments, &key)
         signal.key = key.map { String(cString: $0) }
         return signal

@@ -5,6 +5,7 @@ internal import Foundation
 internal import LocalAPI
 public import Logging
 internal import StandardStreams
+internal import Storage
 
 /// `bylined`: runs the daemon until SIGTERM or SIGINT.
 @main
@@ -22,6 +23,7 @@ struct Bylined: AsyncParsableCommand {
               1  could not start or continue; the last line of the log gives the cause
               64 invalid usage
               74 could not write to standard output, for example this help
+              78 the database is damaged, foreign or newer, or another machine uses the home
             """,
         version: "bylined \(Version.current)",
         subcommands: [
@@ -120,12 +122,14 @@ struct Bylined: AsyncParsableCommand {
                 problem = error
             }
         }
+        let isLasting = problem is LastingFailure
         guard problem is StreamFailure || code == .failure && !text.isEmpty else {
             exit(withError: error)
         }
         // Standard error may be closed. The exit status still reports the failure.
         try? StandardStream.error.write("bylined: \(problem)\n")
-        // `EX_IOERR` (sysexits.h), the same as in `byline`.
+        // `EX_CONFIG` and `EX_IOERR` (sysexits.h). The second is the same as in `byline`.
+        if isLasting { exit(withError: ExitCode(78)) }
         exit(withError: problem is StreamFailure ? ExitCode(74) : .failure)
     }
 
@@ -154,8 +158,17 @@ struct Bylined: AsyncParsableCommand {
 
     private func run(at location: HomeLocation, with settings: Settings) async throws {
         try await Self.withLog(level: logLevel) { logger in
-            try await Daemon(options: self, settings: settings, location: location, logger: logger)
-                .run()
+            let daemon = Daemon(
+                options: self, settings: settings, location: location, logger: logger)
+            do {
+                try await daemon.run()
+            } catch let error as StorageError {
+                switch error {
+                case .damaged, .foreign, .newer, .lockedElsewhere:
+                    throw LastingFailure(description: error.description)
+                default: throw error
+                }
+            }
         }
     }
 
@@ -170,6 +183,12 @@ struct Bylined: AsyncParsableCommand {
         defer { LogStream.flush() }
         try await body(logger)
     }
+}
+
+/// A failure that needs a person, so that a service manager must not start the daemon again. A
+/// restart could also take over a network home from a machine that has only crashed.
+private struct LastingFailure: Error, CustomStringConvertible {
+    let description: String
 }
 
 extension Logger.Level: @retroactive ExpressibleByArgument {}

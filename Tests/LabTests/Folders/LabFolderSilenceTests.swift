@@ -21,9 +21,11 @@ extension LabSuite {
                 try await grace.sees("Ada", holding: "lead.md")
                 try await office("save-as", ada.path("essay.odt"))
                 try await grace.sees("Ada", holding: "essay.odt")
-                try await office("close")
                 ada.signalWatcher(SIGTERM)
                 try await ada.startWatcher()
+                try await office("save-as", ada.path("sequel.odt"))
+                try await grace.sees("Ada", holding: "sequel.odt")
+                try await office("close")
                 try before.type("A More.", "Escape")
                 try await grace.sees("Ada", holding: "story.md", as: "unsaved")
                 #expect(try ada.listing().alerts.map(\.text) == [])
@@ -53,7 +55,9 @@ extension LabSuite {
                 try await steadily("once", for: .seconds(8)) {
                     desktops.map(\.shown.count) == [1, 0]
                 }
+                ada.signalWatcher(SIGKILL)
                 try await ada.host.start()
+                try await ada.startWatcher()
                 try await eventually("it is withdrawn") { desktops[0].open.isEmpty }
             }
         }

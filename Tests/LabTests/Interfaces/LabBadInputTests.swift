@@ -93,7 +93,7 @@ extension LabSuite {
                 try damaged.write(to: database)
 
                 let outcome = try await lab[1].startInVain()
-                #expect(outcome.status != 0)
+                #expect(outcome.status == (damaged.isEmpty ? 1 : 78))
                 #expect(outcome.errors.contains(database.path), "\(outcome)")
                 #expect(
                     try Data(contentsOf: database) == damaged,

@@ -3,6 +3,8 @@ package enum Cause: Hashable, Sendable {
     case request(article: String, asker: String)
     /// A colleague or an agent holds the article.
     case lock(article: String, claim: String)
+    /// She must save before her lock moves.
+    case yield(article: String)
     case loss(article: String, notice: String?)
     case staleCopy(article: String)
     case conflict(article: String)
@@ -21,6 +23,7 @@ package enum Cause: Hashable, Sendable {
         case .fileHeld, .blocked:
             guard let lock = event.lock, !lock.holder.isSelf else { return nil }
             self = .lock(article: article, claim: lock.claim)
+        case .yield: self = .yield(article: article)
         case .lost: self = .loss(article: article, notice: event.notice)
         case .fileStale: self = .staleCopy(article: article)
         case _ where event.conflict == true: self = .conflict(article: article)
@@ -37,6 +40,9 @@ package enum Cause: Hashable, Sendable {
             return isAsking == false || hasMoved && event.lock?.holder.isSelf != true
         case .lock(let article, let claim):
             return event.article == article && hasMoved && event.lock?.claim != claim
+        case .yield(let article):
+            return event.article == article
+                && (event.name == .lost || hasMoved && event.lock?.holder.isSelf != true)
         case .loss(let article, let notice):
             return event.article == article && hasMoved && event.lock?.holder.isSelf == true
                 || event.name == .seen && notice.map { event.notices?.contains($0) } == true

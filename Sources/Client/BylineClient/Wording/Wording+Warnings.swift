@@ -109,4 +109,10 @@ extension Wording {
         default: []
         }
     }
+
+    package func homeInUse(on machine: String) -> String {
+        t(
+            "Byline is running for you on {device}, and so cannot run here. Log out there first.",
+            ["device": machine])
+    }
 }

@@ -38,6 +38,7 @@ struct FolderWatchCommand: AsyncParsableCommand {
         guard try !FolderSettings.load(from: location).folders.isEmpty else {
             throw Failure(.other, "there is no folder to watch; add one with `byline folder add`")
         }
+        await AbsenceNotification(home: location).waitForHome()
         let lock = try await lock(location)
         defer { withExtendedLifetime(lock) {} }
         let guardian = startGuardian(location)

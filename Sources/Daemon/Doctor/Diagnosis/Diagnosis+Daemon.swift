@@ -61,9 +61,7 @@ extension Diagnosis {
                 "Log out on \(machine), and then start the daemon here. Keep the home where it is, "
                 + "because it has your only key:",
             commands: [seen.home.startCommand])
-        finding.editorText = Language.current.t(
-            "Byline is running for you on {device}, and so cannot run here. Log out there first.",
-            ["device": machine])
+        finding.editorText = Wording.editor.homeInUse(on: machine)
         return finding
     }
 

@@ -222,7 +222,9 @@ extension Views {
             command.requirements.article.flatMap { state.locking.claims.lock(of: $0)?.claim }.map {
                 "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
             } ?? lock.map { "; \($0.holder) has a pending claim on it" } ?? ""
-        let text = "you are number \(place) in line for \(article)\(ahead)\(holder)"
+        let unheard = command.requirements.article.flatMap(state.locking.lockBeyondSplit)
+        let rest = unheard.map { "; " + offlineRefusal(of: $0) } ?? holder
+        let text = "you are number \(place) in line for \(article)\(ahead)\(rest)"
         return LockAnswer(.waiting, text, lock: lock, place: place)
     }
 

@@ -1,12 +1,20 @@
+internal import BylineClient
 internal import Documents
+internal import FoundationEssentials
 internal import Glibc
 internal import Synchronization
 
 /// This user and this machine, as editor programs write them into markers.
 package struct LocalUser: Hashable, Sendable {
+    private struct StoredNames: Codable {
+        let boot: String?
+        let host: String
+        let formerHosts: [String: Duration]
+    }
+
     package let login: String?
     package private(set) var host: String
-    /// The names that the machine has lost while this process ran, and when, since 1970.
+    /// The names that the machine has lost since it started, and when, since 1970.
     private var formerHosts: [String: Duration] = [:]
 
     private static let latest = Mutex(
@@ -25,6 +33,26 @@ package struct LocalUser: Hashable, Sendable {
             return user
         }
     }
+
+    /// Adds the names that an earlier process has stored in this boot. A running LibreOffice still
+    /// writes the name with which it started.
+    package static func recallNames(from path: String) {
+        guard let text = Files.text(of: path, limit: FolderLimits.settingsBytes),
+            let stored = try? APICoding.decode(StoredNames.self, from: Data(text.utf8)),
+            stored.boot == boot
+        else { return }
+        latest.withLock { user in
+            user.formerHosts.merge(stored.formerHosts, uniquingKeysWith: max)
+            if stored.host != user.host { user.formerHosts[stored.host] = .wallClock }
+        }
+    }
+
+    package func storeNames(in path: String) {
+        let names = StoredNames(boot: Self.boot, host: host, formerHosts: formerHosts)
+        try? Files.replace(path, with: Array(APICoding.encode(names)), mode: 0o600)
+    }
+
+    private static let boot = Files.text(of: "/proc/sys/kernel/random/boot_id")
 
     private static var hostName: String {
         var name = [CChar](repeating: 0, count: 256)

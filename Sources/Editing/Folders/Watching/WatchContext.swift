@@ -4,7 +4,8 @@ internal import Documents
 
 /// What all parts of the watcher share during a pass.
 final class WatchContext {
-    private(set) var user = LocalUser.current
+    private(set) var user: LocalUser
+    private let hostNames: String
     let holderAlerts = HolderAlerts()
     /// Whether this is the always-on member, which has no editor.
     let isUnattended: Bool
@@ -34,6 +35,9 @@ final class WatchContext {
         wake: @escaping @Sendable () -> Void,
         log: @escaping @Sendable (String) -> Void
     ) {
+        hostNames = Path.join(home.state, "host-names.json")
+        LocalUser.recallNames(from: hostNames)
+        user = .current
         self.versions = versions
         services = .init(
             home: home, client: DaemonClient(socketPath: home.socket), versions: versions)
@@ -97,9 +101,12 @@ final class WatchContext {
     }
 
     func beginPass(_ newsroom: NewsroomMirror.View) {
+        let current = LocalUser.current
+        if exchange(&user, with: current) != current || lastPass == nil {
+            user.storeNames(in: hostNames)
+        }
         gap = exchange(&lastPass, with: now).map { now - $0 } ?? .zero
         self.newsroom = newsroom
-        user = .current
         pause = DocumentLimits.idlePause
         services.wording = newsroom.wording
     }

@@ -114,6 +114,8 @@ extension ClaimLayer {
         }
         var again = makeClaim(
             article, ClaimDetails(of: mine), naming: named, since: mine.since, skipsTerm: skipsTerm)
+        // A rival whose save this one has replaced may learn of that only from the new claim.
+        if mine.carriesOwnSave { again.revision = mine.revision }
         again.changes = mine.changes
         again.yielded = mine.yielded
         again.handover = mine.handover

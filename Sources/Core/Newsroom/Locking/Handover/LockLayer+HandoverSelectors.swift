@@ -15,9 +15,12 @@ extension LockLayer {
     /// Returns whether a lock is orphaned with unsaved changes, so that only a take-over moves it.
     public func isUnsavedOrphan(_ lock: Claim) -> Bool { lock.isUnsaved && claims.isOrphaned(lock) }
 
-    /// Returns the deadline for undoing this member's loss; nil if it cannot be undone now.
+    /// Returns the deadline for undoing this member's loss; nil if it cannot be undone now. A
+    /// claim that was outvoted was never held, so there is nothing to take back.
     public func undoDeadline(of article: ArticleID) -> WallTime? {
-        guard let loss = claims.lockTable.claim(of: article, by: member)?.loss else { return nil }
+        guard let loss = claims.lockTable.claim(of: article, by: member)?.loss,
+            loss.reason != .outvoted
+        else { return nil }
         let deadline = loss.at.deadline(after: NewsroomLimits.undoWindow)
         return now.wall < deadline ? deadline : nil
     }

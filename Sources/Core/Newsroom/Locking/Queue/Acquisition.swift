@@ -163,6 +163,7 @@ extension LockLayer {
     /// Returns the reply that explains why this member does not have an article that it neither
     /// claims nor waits for.
     fileprivate func refusal(to article: ArticleID) -> Reply {
+        if let lock = lockBeyondSplit(of: article) { return .refused(lock, .cutOff) }
         if let lock = claims.lockTable.lock(of: article) {
             if isUnsavedOrphan(lock) { return .refused(lock, .unsaved) }
             return .refused(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)

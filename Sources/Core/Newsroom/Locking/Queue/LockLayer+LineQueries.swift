@@ -33,7 +33,10 @@ extension LockLayer {
             let last = claims.lockTable.contests[article]?.deciding?.claim
             vacancy = Vacancy(claim: last?.id, offer: last?.offer, since: moment)
         }
-        guard let vacancy else { return nil }
+        guard var vacancy else { return nil }
+        if let earliest = earliestTurn(for: article) {
+            vacancy.since = max(vacancy.since, earliest)
+        }
         let offer = vacancy.offer.flatMap { isOfferValid($0, article) ? $0 : nil }
         return vacancy.recipient(by: offer, then: line(of: article), at: moment)
     }

@@ -21,7 +21,7 @@ extension LockLayer {
             open(article, for: claiming, &out)
             return out.answer(.held(lock))
         }
-        let isUnknown = isHolderUnknown(of: article) || lockBeyondSplit(of: article) != nil
+        let isUnknown = isHolderUnknown(of: article) || isBeforeEarliestTurn(article)
         if case .free(let names) = availability, claims.pendingRival(of: article) == nil, !isUnknown
         {
             return createClaim(article, claiming, naming: names, &out)
@@ -52,6 +52,10 @@ extension LockLayer {
     func isHolderUnknown(of article: ArticleID) -> Bool {
         let isTurnDelayed = waitQueue.vacancies[article].map { $0.since > moment } ?? false
         return waitQueue.waits[article] != nil && (!peers.detector.isVerified || isTurnDelayed)
+    }
+
+    private func isBeforeEarliestTurn(_ article: ArticleID) -> Bool {
+        earliestTurn(for: article).map { moment < $0 } ?? false
     }
 
     /// Publishes this member's wait request if it has changed, and persists the wait together with
@@ -241,7 +245,7 @@ extension LockLayer {
         {
             wait = nil
         }
-        guard mayTakeTurns, lockBeyondSplit(of: article) == nil,
+        guard mayTakeTurns, !isBeforeEarliestTurn(article),
             claims.ownPending(article) == nil, claims.pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false),
             wait != nil || recipient(of: article) == member

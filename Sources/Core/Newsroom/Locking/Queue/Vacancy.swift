@@ -5,7 +5,7 @@ struct Vacancy: Hashable, Sendable {
     /// The deciding claim, which is released or orphaned; nil if none is known.
     let claim: StampID?
     let offer: Offer?
-    let since: Moment
+    var since: Moment
 
     /// Returns the member whose turn it is: first the recipient of a valid offer, then the line.
     ///

@@ -27,10 +27,23 @@ extension LockLayer {
 
     /// Returns a colleague's lock if this node is in a minority under `quorum`, and does not hear
     /// her. The lock may look orphaned here while she works among the majority, so she cannot be
-    /// asked, and no wait may end in a claim.
-    func lockBeyondSplit(of article: ArticleID) -> Claim? {
-        guard needsMajority, !peers.isConnectedOrAlone,
-            let lock = claims.lockTable.lock(of: article), lock.member != member
+    /// asked.
+    public func lockBeyondSplit(of article: ArticleID) -> Claim? {
+        peers.isConnectedOrAlone ? nil : unheardLock(of: article)
+    }
+
+    /// Returns when the line may first move on from such a lock; nil if there is none.
+    ///
+    /// Ada and then Bo wait in a minority. Their turns must not pass meanwhile, and when the
+    /// majority returns, the holder needs time to be heard. One `goneAfter` is too short, because
+    /// a moment's majority counts as connected for that long.
+    func earliestTurn(for article: ArticleID) -> Moment? {
+        guard unheardLock(of: article) != nil else { return nil }
+        return (peers.inTouchSince ?? moment) + roster.goneAfter * 2
+    }
+
+    private func unheardLock(of article: ArticleID) -> Claim? {
+        guard needsMajority, let lock = claims.lockTable.lock(of: article), lock.member != member
         else { return nil }
         return peers[lock.member]?.status == .here ? nil : lock
     }

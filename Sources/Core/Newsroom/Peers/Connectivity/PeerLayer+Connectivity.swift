@@ -234,6 +234,9 @@ extension PeerLayer {
 
     package var cutOffSince: Moment { monitor.cutOffSince }
 
+    /// When this node last became connected or alone; nil while it is cut off.
+    package var inTouchSince: Moment? { isConnectedOrAlone ? monitor.since : nil }
+
     /// Whether this node has been connected or alone long enough to know all present claims.
     package var hasStayedInTouch: Bool {
         isConnectedOrAlone && moment - monitor.since >= NewsroomLimits.orphanGrace

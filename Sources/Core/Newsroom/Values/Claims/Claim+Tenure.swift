@@ -51,8 +51,12 @@ extension Claim {
 
     /// Whether it reports a save that was made in its own tenure.
     package var reportsOwnSave: Bool {
-        if changes?.state == .saved || savedRevision != nil { return true }
-        return revision?.member == member && revision?.position?.lamport ?? .zero > origin.lamport
+        changes?.state == .saved || savedRevision != nil || carriesOwnSave
+    }
+
+    /// Whether its member saved its revision in this tenure.
+    package var carriesOwnSave: Bool {
+        revision?.member == member && revision?.position?.lamport ?? .zero > origin.lamport
     }
 
     private func isOfTenure(_ claim: StampID) -> Bool {

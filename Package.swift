@@ -123,16 +123,17 @@ let daemon: [Target] = [
         "Daemon/Wire", on: ["NewsroomValues", "Replication", crypto, protobuf],
         exclude: ["byline.proto", "Format1/format1.proto"]),
     module("Daemon/Pairing", on: ["BylineClient", "Vocabulary", crypto]),
-    module("Daemon/Discovery", on: ["CAvahi", logging]),
+    module("Daemon/Discovery", on: ["CAvahi", "SystemCalls", logging]),
     module(
         "Daemon/Transport",
         on: nio + certificates + [
-            "AcceptPause", "NewsroomValues", "Replication", logging, crypto, tls,
+            "AcceptPause", "NewsroomValues", "Replication", "SystemCalls", logging, crypto, system,
+            tls,
             .product(name: "NIOTLS", package: "swift-nio"),
         ]),
     module(
         "Daemon/Storage",
-        on: ["NewsroomValues", "PrivateFiles", "Replication", "Wire", crypto, grdb]),
+        on: ["NewsroomValues", "PrivateFiles", "Replication", "Wire", crypto, grdb, system]),
     module(
         "Daemon/LocalAPI",
         on: nio + [
@@ -192,7 +193,8 @@ let clients: [Target] = [
         on: [
             "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "EditorActions",
             "Folders", "JSONRPC", "LanguageServer", "Languages", "PrivateFiles", "QRCodes",
-            "StandardStreams", "TimeLimits", "TypedNames", "Vocabulary", argumentParser, signals,
+            "StandardStreams", "SystemCalls", "TimeLimits", "TypedNames", "Vocabulary",
+            argumentParser, signals, system,
         ]),
     module(
         "Web",
@@ -206,7 +208,10 @@ let editing: [Target] = [
     module("Editing/Documents", on: ["BylineClient", "PrivateFiles"]),
     module(
         "Editing/DocumentIO",
-        on: ["BylineClient", "CAttributes", "Documents", "DurableFiles", "PrivateFiles", crypto]),
+        on: [
+            "BylineClient", "CAttributes", "Documents", "DurableFiles", "PrivateFiles",
+            "SystemCalls", crypto, system,
+        ]),
     module("Editing/Folders", on: documentShell + ["CFanotify", "CSpawn", "Languages"]),
     module("Editing/JSONRPC", on: ["BylineClient"]),
     module("Editing/LanguageServer", on: documentShell + ["JSONRPC", "Languages"]),
@@ -226,13 +231,17 @@ let simulation: [Target] = [
         on: ["BylineClient", "Documents", "Newsroom", "NewsroomAPI", "Replication", "Simulator"]),
     program(
         "Simulation/simulate",
-        on: ["DocumentSimulator", "Newsroom", "Simulator", "StandardStreams", argumentParser]),
+        on: [
+            "DocumentSimulator", "Newsroom", "Simulator", "StandardStreams", "SystemCalls",
+            argumentParser, system,
+        ]),
 ]
 
 let support: [Target] = [
     module("Support/AcceptPause", on: [logging, .product(name: "NIOCore", package: "swift-nio")]),
     module("Languages", exclude: ["po", "python"], plugins: ["EmbedFiles"]),
-    module("Support/StandardStreams"),
+    module("Support/StandardStreams", on: [system]),
+    module("Support/SystemCalls", on: [system]),
     module("Support/TimeLimits"),
     module("Support/PrivateFiles"),
     module("Support/DurableFiles", on: [system]),

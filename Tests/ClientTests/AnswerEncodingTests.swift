@@ -9,13 +9,9 @@ import Testing
         try #require(JSONSerialization.jsonObject(with: APICoding.encode(value)) as? [String: Any])
     }
 
-    @Test func `an unsuccessful response repeats its text as message`() throws {
-        #expect(try object(LockAnswer(.refused, "no", lock: nil))["message"] as? String == "no")
-        #expect(try object(CheckAnswer(.stale, "no", lock: nil))["message"] as? String == "no")
-        #expect(try object(LockAnswer(.held, "yes", lock: nil))["message"] == nil)
-        #expect(try object(CheckAnswer(.current, "yes", lock: nil))["message"] == nil)
+    @Test func `an error gives its message as detail`() throws {
         let error = try object(APIError(.limit, "too many"))
-        #expect([error["message"], error["detail"]] as? [String] == ["too many", "too many"])
+        #expect(error["detail"] as? String == "too many" && error["message"] == nil)
     }
 
     @Test func `an asked event omits seconds instead of encoding null`() throws {

@@ -36,7 +36,16 @@ import Testing
         #""\u12""#, "[}", "{]", "[1]]",
     ])
     func `invalid JSON is refused`(json: String) {
-        #expect(throws: JSONText.Problem.notJSON) { try checked(json) }
+        let problem = #expect(throws: JSONText.Problem.self) { try checked(json) }
+        #expect(problem?.cause.hasPrefix("is not JSON: line 1 needs") == true)
+    }
+
+    @Test(arguments: ["\n", "\r\n", "\r"])
+    func `a missing comma is reported with its line`(lineEnd: String) {
+        let json = ["{", #""a": 1"#, #""b": 2"#, "}"].joined(separator: lineEnd)
+        #expect(throws: JSONText.Problem.notJSON(expected: "a comma or }", line: 3)) {
+            try checked(json)
+        }
     }
 
     @Test(arguments: [#""\ud83d""#, #""\udc00\ud83d""#])
@@ -45,7 +54,8 @@ import Testing
     }
 
     @Test func `invalid UTF-8 and endless nesting are refused`() {
-        #expect(throws: JSONText.Problem.notJSON) { try JSONText(checking: [0x22, 0xff, 0x22]) }
+        #expect(throws: JSONText.Problem.notUTF8) { try JSONText(checking: [0x22, 0xff, 0x22]) }
+        #expect(throws: JSONText.Problem.notUTF8) { try checked("{\0}\0") }
         #expect(throws: JSONText.Problem.tooDeep(limit: 512)) { try checked(nested(50_000)) }
     }
 

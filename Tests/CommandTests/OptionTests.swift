@@ -123,4 +123,10 @@ import Testing
         #expect(DurationArgument.duration("1y") == .seconds(365 * 86_400))
         #expect(DurationArgument.duration("10y") != nil && DurationArgument.duration("11y") == nil)
     }
+
+    @Test func `a locale uses UTF-8 unless it says otherwise`() {
+        let unicode = ["en_IN", "sr_RS@latin", "C.UTF-8", "de_DE.utf8", "ca_ES.UTF-8@valencia"]
+        let others = ["C", "POSIX", "de_DE.ISO-8859-1", "ja_JP.eucJP"]
+        #expect((unicode + others).filter(Terminal.usesUTF8) == unicode)
+    }
 }

@@ -42,13 +42,15 @@ extension Machine {
 
 extension DaemonView {
     static func daemon(cutOff: Bool = false, warnings: [String] = []) -> DaemonView {
-        DaemonView(
+        var view = DaemonView(
             status: Status(
                 newsroom: "", name: "Gazette", policy: "advisory",
                 identity: Identity(member: "Ada", editor: "Ada", device: "laptop"), peers: 1,
                 members: 2, cutOff: cutOff, discovery: "embedded", stateDigest: "", lamport: 1,
                 version: Version.current, instance: "", pid: 1, port: 7_947,
                 board: BoardStatus(url: nil), warnings: warnings, counters: [:]))
+        view.status.warningDetails = warnings.map { DaemonWarning(.init(rawValue: "new"), $0) }
+        return view
     }
 
     static func daemon(cutOff: Bool = false, warning code: WarningCode) -> DaemonView {

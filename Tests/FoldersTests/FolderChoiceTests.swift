@@ -41,7 +41,7 @@ import Testing
 
     @Test(arguments: [
         "~/My texts", " My texts/ ", "'ROOT/My texts'", #"$HOME/My\ texts"#,
-        "file://ROOT/My%20texts",
+        "file://ROOT/My%20texts", "file://ROOT/My texts/../My%20texts",
     ])
     func `a path is understood as people type it`(typed: String) throws {
         try scratch.write("My texts/sport/match.md")
@@ -66,6 +66,14 @@ import Testing
             #"<folder id="a" path="~/R&amp;D/Articles"> <folder id="" path="~">"#)
         #expect(try offers.map(\.path) == [path("R&D/Articles"), path("Desktop/Articles")])
         #expect(try offers.map(\.tool) == ["Syncthing", nil])
+    }
+
+    @Test func `the folder that Nextcloud synced last comes before a backup of it`() throws {
+        try scratch.write("Documentos/Artículos, 2/.byline", "Articles")
+        try scratch.write("Documentos/Artículos, 2/.sync_1a.db")
+        try scratch.sh("cp -r Documentos/* Copia; touch -d yesterday Copia/.sync_1a.db")
+        #expect(try offers.map(\.path) == [path("Documentos/Artículos, 2"), path("Copia")])
+        #expect(try offers.map(\.tool) == ["Nextcloud", nil])
     }
 
     @Test func `a moved folder is offered, and replaces its old place only by consent`() throws {

@@ -26,7 +26,7 @@ private func contender(
         status: released ? .released : .held, isTakeover: takeover)
     claim.wasCutOff = cutOff ? true : nil
     claim.isEstablished = established
-    claim.tenure = tenure
+    claim.tenure = tenure ?? claim.origin
     if saved { claim.changes = Changes(.saved, since: .unknown) }
     return Contender(claim: claim, isEstablished: established, isEnded: ended)
 }
@@ -138,7 +138,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(
             settle(bo, ada)
                 == .claimAgain(
-                    naming: [bo.claim.id, ada.claim.id], skipsTerm: true, mark: .successorRenews))
+                    naming: [bo.claim.id, ada.claim.id], mark: .successorRenews))
         #expect(
             settle(try contender(1, term: 2, at: 7, tenure: origin), ada)
                 == .withdraw(to: ada.claim, .tie))
@@ -175,7 +175,7 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
             let both = [mine.claim.id, rival.claim.id]
             #expect(
                 settle(mine, rival, knowing: node)
-                    == .claimAgain(naming: both, skipsTerm: true, mark: .seniorRenews))
+                    == .claimAgain(naming: both, mark: .seniorRenews))
         }
         for rival in [
             try contender(2, term: 3, at: 9, established: true),
@@ -205,6 +205,15 @@ private func everyOrder<Element>(of elements: [Element]) -> [[Element]] {
         #expect(settle(mine, listed) == .claimAgain(naming: [mine.claim.id, listed.claim.id]))
         let taker = try contender(3, term: 2, at: 7, names: [(1, 5)], released: true)
         #expect(settle(mine, listed, taker) == .withdraw(to: listed.effective.claim, .away))
+    }
+
+    @Test func `a holder never renews against a held claim without a tenure`() throws {
+        var rival = try contender(2, term: 3, at: 9).claim
+        rival.tenure = nil
+        let old = Contender(claim: rival, isEstablished: false, isEnded: false)
+        #expect(
+            settle(try contender(1, term: 2, at: 5), old, knowing: .init(isInformed: true))
+                == .withdraw(to: rival, .away))
     }
 
     @Test func `a claim without a rival is kept`() throws {

@@ -86,7 +86,20 @@ import Wire
         let effects = store.settle(.message(link, .hello(hello)), at: time)
         let isRefused = isUpgraded && reads == nil
         #expect(effects.contains(.send(.refused(.notAMember), to: [link])) == isRefused)
-        #expect(store.state.peers.outdatedNewcomer == (isRefused ? endpoint : nil))
+    }
+
+    @Test(arguments: [
+        (nil, true), ("0.13.0", true), ("0.19.9", true), ("0.20.0", false), ("1.0.0", false),
+        ("python", false), ("0.5.0-beta", false),
+    ])
+    func `only a release before the oldest supported one is unsupported`(
+        software: String?, isUnsupported: Bool
+    ) throws {
+        let presence = Presence(
+            base: Version(1), software: try software.map { try Text($0, limit: 64) })
+        let entries = [entry(.presence(presence), .presence, version: 1)]
+        store.settle(.message(greet(1), .entries(entries)), at: time)
+        #expect(store.state.log.isUnsupported(member(1)) == isUnsupported)
     }
 
     @Test

@@ -92,7 +92,7 @@ import Testing
         cluster.run(.seconds(2))
         for node in cluster.nodes {
             let lock = try #require(node.lock(article)?.claim)
-            #expect(lock.correctedChanges?.since == lock.began)
+            #expect(lock.changes?.since == lock.began)
             #expect(node.state.locking.claims.lastRevision(of: article)?.at == lock.began)
         }
     }

@@ -7,14 +7,6 @@ extension RuleTests {
 
     private static let walls: [Example] = [
         Example(
-            .deprecations, "Sources/Core/Redux/Deprecated/Old.swift",
-            bad: ["public struct Old {}", "extension Store {}"],
-            good: ["@available(*, deprecated)\npublic struct Old {}", "public import Swift"]),
-        Example(
-            .deprecations, "Sources/Core/Redux/Store.swift",
-            bad: ["@available(*, deprecated)\npublic struct Old {}"],
-            good: ["public struct New {}"]),
-        Example(
             .imports, reducer,
             bad: [
                 "import Foundation", "internal import NIOCore", "@preconcurrency import Glibc",

@@ -2,8 +2,6 @@
 enum DoctorLimits {
     /// The days after which a silent machine is noted: longer than a holiday.
     static let silentDays: Int64 = 30
-    /// The first version whose folder watcher does no harm on SMB.
-    static let firstSafeWatcher: [UInt] = [0, 6]
     /// How long the doctor listens, and waits for the daemon and the disk: three beacon periods.
     static let listening: Duration = .milliseconds(3_100)
     /// The number of mDNS queries. Each takes 1.2 s, and together they fit into the listening.

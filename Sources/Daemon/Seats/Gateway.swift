@@ -190,22 +190,7 @@ package final class Gateway: Service {
         var link = try table.store.link(to: seat, at: guests.url, for: SeatLimits.linkLifetime)
         link.fingerprint = certificate.withLock { $0?.fingerprint }
         link.warnings = warnings(view)
-        let older = view.members.filter(\.predatesSeats).map { "\($0.editor) on \($0.device)" }
-        if !older.isEmpty {
-            link.warnings += [
-                "Byline before 0.10.0 counts absent guests as members, so its claims may stay open "
-                    + "to a tie; upgrade it for \(older.joined(separator: ", "))"
-            ]
-        }
         return link
-    }
-}
-
-extension Member {
-    /// Whether its daemon is known to be older than 0.10.0.
-    fileprivate var predatesSeats: Bool {
-        let numbers = version?.split(separator: ".").compactMap { Int($0) }
-        return numbers?.lexicographicallyPrecedes([0, 10]) ?? false
     }
 }
 

@@ -73,7 +73,7 @@ public struct HookInput: Sendable {
         // It also decodes a path as it would a URI.
         named = named.map { path in
             guard path.contains("%"), !path.hasPrefix("file:/"), !exists(path),
-                case let decoded = Self.percentDecoded(path), exists(decoded)
+                let decoded = PathSegment.decodeLeniently(path), exists(decoded)
             else { return path }
             return decoded
         }
@@ -134,13 +134,6 @@ public struct HookInput: Sendable {
             directory = join(directory, name == "~" ? "~/" : String(name))
         }
         return directory
-    }
-
-    private static func percentDecoded(_ path: String) -> String {
-        path.replacing(/(?:%[0-9A-Fa-f]{2})+/) { match in
-            let bytes = match.0.split(separator: "%").compactMap { UInt8($0, radix: 16) }
-            return String(decoding: bytes, as: UTF8.self)
-        }
     }
 
     private static func editedFiles(in replacements: JSONValue?) -> [String] {

@@ -1,4 +1,6 @@
 internal import Foundation
+internal import SystemCalls
+internal import SystemPackage
 
 /// A child process that runs this executable, and its buffered output.
 ///
@@ -15,32 +17,23 @@ final class Child {
     let descriptor: Int32
     private var buffer: [UInt8] = []
 
-    init(_ arguments: [String]) throws(POSIXError) {
+    init(_ arguments: [String]) throws(Errno) {
         var ends: [Int32] = [-1, -1]
-        guard pipe(&ends) == 0 else {
-            throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EMFILE)
-        }
+        guard pipe(&ends) == 0 else { throw Errno(rawValue: errno) }
         // Only this child may hold the write end open, or the parent would never see end of file.
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         defer { close(ends[1]) }
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO)
-        var words = (["simulate"] + arguments).map { strdup($0) } + [nil]
-        defer { for word in words { free(word) } }
         // Skip the backtrace: the seed is enough to reproduce a crash.
         setenv("SWIFT_BACKTRACE", "enable=no", 1)
         // A run spends a tenth of its time in malloc, and these tunables speed it up.
         setenv("GLIBC_TUNABLES", "glibc.malloc.tcache_count=2000:glibc.malloc.hugetlb=1", 0)
-        var pid: pid_t = 0
-        // This path works even if the executable has been moved since it started.
-        let problem = posix_spawn(&pid, "/proc/self/exe", &actions, nil, &words, environ)
-        guard problem == 0 else {
+        do {
+            // This path works even if the executable has been moved since it started.
+            pid = try spawn(["/proc/self/exe"] + arguments, [ends[1]: STDOUT_FILENO])
+        } catch {
             close(ends[0])
-            throw POSIXError(POSIXErrorCode(rawValue: problem) ?? .EINVAL)
+            throw error
         }
-        self.pid = pid
         descriptor = ends[0]
     }
 

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import SystemPackage
 
 /// Standard output or standard error. A failed write throws an error, and never terminates the
 /// program.
@@ -50,14 +51,10 @@ public enum StandardStream: Int32, Sendable {
     ///
     /// - Throws: ``StreamFailure`` unless all of it was written.
     public func write(_ text: String) throws(StreamFailure) {
-        var bytes = Array(text.utf8)[...]
-        while !bytes.isEmpty {
-            let written = bytes.withUnsafeBytes {
-                Glibc.write(rawValue, $0.baseAddress, $0.count)
-            }
-            if written < 0, errno == EINTR { continue }
-            guard written > 0 else { throw StreamFailure(self, errno) }
-            bytes = bytes.dropFirst(written)
+        do {
+            try FileDescriptor(rawValue: rawValue).writeAll(text.utf8)
+        } catch {
+            throw StreamFailure(self, (error as? Errno)?.rawValue ?? EIO)
         }
         // Some file systems, such as NFS, report a full disk only on close.
         let copy = dup(rawValue)

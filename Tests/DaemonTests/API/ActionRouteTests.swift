@@ -1,3 +1,4 @@
+import APITestSupport
 import BylineClient
 import TestSupport
 import Testing
@@ -64,7 +65,11 @@ import Testing
         #expect(first.status == 0 && first.output == "Emitted cms/flagged.\n")
         let second = try await ada.command("emit", "cms/seen", "--json")
         let wrong = try await ada.command("emit", "cms/flagged", "{a: 1}")
-        #expect(wrong.status == 64 && wrong.errors.contains("is not JSON"))
+        #expect(wrong.status == 64 && wrong.errors.contains("quote it for the shell"))
+        let script = #"printf '[1\n2]' | "$0" "$@""#
+        let piped = try await Command(["emit", "a/b", "-"], home: ada.home.state, script: script)
+            .result()
+        #expect(piped.errors.contains("line 2 needs a comma or ]; correct it"))
         let told = try await grace.client.actions()
         #expect(second.output == "{\"id\":\"\(told.last?.emission.id ?? "")\"}\n")
         #expect(told.map(\.content.payload) == [.object(["a": .integer(1)]), nil])

@@ -91,16 +91,4 @@ import Testing
         #expect(added.errors.contains("started with $BYLINE_PEER ignores the addresses in"))
         #expect(!added.output.contains("applies when it starts"))
     }
-
-    @Test func `peers add and who --links report that a 0.4.0 daemon is too old for them`()
-        async throws
-    {
-        try await TestServer.run(socket: home + "/byline.sock", version: "0.4.0") { _ in
-            let added = try await self.peers("add", "hub")
-            #expect(added.status == 0 && added.errors.contains("too old to change its peers"))
-            #expect(try self.text() == "peer = [\"hub:7947\"]\n")
-            let links = try await Command.run(["who", "--links"], home: self.home)
-            #expect(links.status == 1 && links.errors.contains("too old to report links"))
-        }
-    }
 }

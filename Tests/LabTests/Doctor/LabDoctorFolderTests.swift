@@ -4,7 +4,8 @@ import Testing
 
 extension LabSuite {
     @Suite struct DoctorFolders {
-        @Test func `a colleague who watches an unsafe share with 0.5.0 is named`() async throws {
+        @Test func `a colleague with an old release is named, and still shares locks`() async throws
+        {
             try await Lab.withFolder("--share") { ada, grace in
                 // The same daemon, but with the old number: building a release takes too long.
                 let current = try grace.host.succeed("--version").lastWord
@@ -17,14 +18,12 @@ extension LabSuite {
                         + "; chmod +x ~/bylined", current.replacing(".", with: #"\."#), number)
                 grace.host.environment += ["env", "PATH=\(old)"]
                 try await grace.host.start()
-                try await ada.host.awaitFindings("(mixed-versions)", "(unsafe-watcher)")
-
-                // To Byline, this is a network file system of an unknown kind.
-                try ada.host.sh("mount -t tmpfs server:/share \(ada.folder)")
-                try ada.sh("echo Articles > .byline")
-                let found = try await ada.host.awaitFindings("unsafe-watcher", "(mixed-versions)")
-                let aboutGrace = found.findings.filter { $0.code != "one-admin" }
-                #expect(aboutGrace.allSatisfy { $0.machines == ["Grace on host-2"] })
+                try await ada.host.awaitFindings("(mixed-versions)")
+                let status = try ada.sh("byline status --json")
+                #expect(status.contains("unsupportedMember") && status.contains("Byline \(number)"))
+                #expect(status.contains(#""state":"protected""#))
+                #expect(try grace.host.claim("story", "--wait", "20s").outcome == "held")
+                #expect(try ada.host.claim("story").outcome == "refused")
             }
         }
 

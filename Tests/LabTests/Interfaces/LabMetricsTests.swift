@@ -49,7 +49,7 @@ extension LabSuite {
                     "byline_locks 1", "byline_members 2", "byline_members_here 2",
                     "byline_cut_off 0", "byline_event_streams 0", "byline_warnings 0",
                     #"byline_connectivity{state="connected"} 1"#, "byline_voters_here 2",
-                    #"byline_connectivity{state="cutOff"} 0"#, #"byline_count{name="clones"} 0"#,
+                    #"byline_connectivity{state="cutOff"} 0"#,
                     "byline_members_other_version 0", "# TYPE byline_links gauge",
                 ]
                 var text = ""
@@ -69,11 +69,6 @@ extension LabSuite {
                 let served = text.matches(of: /# TYPE (\w+) (\w+)/).map { "\($0.1) \($0.2)" }
                 let documented = try manual().matches(of: /\| `(byline_\w+)[^`]*` \| (\w+)/)
                 #expect(served.sorted() == documented.map { "\($0.1) \($0.2)" }.sorted())
-                for name in try ada.status().counters.keys where !name.hasPrefix("clock.") {
-                    try await eventually("byline_count has \(name)") {
-                        try ada.metrics().contains("byline_count{name=\"\(name)\"}")
-                    }
-                }
             }
         }
 

@@ -15,7 +15,7 @@ public struct APIError: StatusReply, Error {
     public var editorText: String?
 
     private enum CodingKeys: String, CodingKey {
-        case error, status, detail, message, field, cause, subject, editorText
+        case error, status, detail, field, cause, subject, editorText
     }
 
     /// A machine-readable error code.
@@ -45,13 +45,12 @@ public struct APIError: StatusReply, Error {
         editorText = try container.decodeIfPresent(String.self, forKey: .editorText)
     }
 
-    /// Encodes the error with its HTTP status. The message appears in both `detail` and `message`.
+    /// Encodes the error with its HTTP status. The message is `detail`.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(error, forKey: .error)
         try container.encode(status, forKey: .status)
         try container.encode(message, forKey: .detail)
-        try container.encode(message, forKey: .message)
         try container.encodeIfPresent(field, forKey: .field)
         try container.encodeIfPresent(cause, forKey: .cause)
         try container.encodeIfPresent(subject, forKey: .subject)

@@ -48,19 +48,15 @@ public struct CheckAnswer: StatusReply {
     /// 409.
     public var status: Int { outcome == .current ? 200 : outcome == .unverified ? 503 : 409 }
 
-    /// The same as ``text``, or nil if the token is current.
-    public var message: String? { outcome == .current || text.isEmpty ? nil : text }
-
     private enum EncodingKeys: String, CodingKey {
-        case outcome, text, message, lock, connectivity, lastContact, warning
+        case outcome, text, lock, connectivity, lastContact, warning
     }
 
-    /// Encodes the response, including ``message``, with `null` for a missing lock.
+    /// Encodes the response, with `null` for a missing lock.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: EncodingKeys.self)
         try container.encode(outcome, forKey: .outcome)
         try container.encode(text, forKey: .text)
-        try container.encodeIfPresent(message, forKey: .message)
         try container.encode(lock, forKey: .lock)
         try container.encodeIfPresent(connectivity, forKey: .connectivity)
         try container.encodeIfPresent(lastContact, forKey: .lastContact)

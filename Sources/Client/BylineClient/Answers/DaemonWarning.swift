@@ -27,8 +27,8 @@ public typealias WarningCode = OpenEnum<DaemonWarning>
 extension WarningCode {
     /// A member's daemon is too old to work with this one.
     public static var outdatedMember: Self { named() }
-    /// A machine could not join, because its version is too old.
-    public static var outdatedNewcomer: Self { named() }
+    /// A present member runs a release that is no longer supported. She still shares locks.
+    public static var unsupportedMember: Self { named() }
     /// The daemon is cut off, and refuses saves.
     public static var cutOff: Self { named() }
     /// The daemon is cut off, and does not know this network's router.

@@ -141,20 +141,16 @@ public struct LockAnswer: StatusReply {
     /// The HTTP status: 200 on success, 202 while the request is in progress, otherwise 409.
     public var status: Int { outcome.isSuccess ? 200 : outcome.isOpen ? 202 : 409 }
 
-    /// The same as ``text``, or nil if the request succeeded.
-    public var message: String? { outcome.isSuccess || text.isEmpty ? nil : text }
-
     private enum EncodingKeys: String, CodingKey {
-        case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
+        case outcome, text, lock, refusal, warning, place, next, question, seconds, more
         case article, textTime, ifUnanswered, editorText, similarLocks, holderGone
     }
 
-    /// Encodes the response, including ``message``, with `null` for a missing lock.
+    /// Encodes the response, with `null` for a missing lock.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: EncodingKeys.self)
         try container.encode(outcome, forKey: .outcome)
         try container.encode(text, forKey: .text)
-        try container.encodeIfPresent(message, forKey: .message)
         try container.encode(lock, forKey: .lock)
         try container.encodeIfPresent(textTime, forKey: .textTime)
         try container.encodeIfPresent(refusal, forKey: .refusal)

@@ -1,5 +1,4 @@
 public import FoundationEssentials
-internal import Glibc
 
 /// A wall-clock time in milliseconds, for display only: no lock decision depends on it. In JSON it
 /// is RFC 3339 in UTC, such as `2025-11-23T14:03:07.250Z`.
@@ -26,24 +25,8 @@ public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringCo
 
     /// The time in RFC 3339 format, in UTC with milliseconds.
     public var description: String {
-        // Foundation's formatter would take longer than the rest of encoding an event.
-        var seconds = time_t(milliseconds / 1_000)
-        var utc = tm()
-        gmtime_r(&seconds, &utc)
-        var text = Array("0000-00-00T00:00:00.000Z".utf8)
-        for (number, end) in [
-            (utc.tm_year + 1_900, 3), (utc.tm_mon + 1, 6), (utc.tm_mday, 9), (utc.tm_hour, 12),
-            (utc.tm_min, 15), (utc.tm_sec, 18), (Int32(milliseconds % 1_000), 22),
-        ] {
-            var rest = number
-            var place = end
-            while rest > 0 {
-                text[place] += UInt8(rest % 10)
-                rest = rest / 10
-                place = place - 1
-            }
-        }
-        return String(decoding: text, as: UTF8.self)
+        // The formatter rounds down, so half of all times would come out a millisecond early.
+        Date.ISO8601FormatStyle(includingFractionalSeconds: true).format(date + 0.0005)
     }
 
     /// Returns whether `left` is earlier than `right`.

@@ -18,23 +18,15 @@ public enum APICoding {
         if let key = JSONSource.key { decoder.userInfo[key] = JSONSource(data) }
         do {
             return try decoder.decode(type, from: data)
-        } catch  where String(validating: data, as: UTF8.self) == nil {
-            // Foundation blames a type for this, and for the next.
-            throw DecodingError.dataCorrupted(
-                .init(codingPath: [], debugDescription: "it is not UTF-8"))
-        } catch  where hasLoneSurrogate(data) {
-            throw DecodingError.dataCorrupted(
-                .init(
-                    codingPath: [], debugDescription: "it \(JSONText.Problem.loneSurrogate.cause)"))
-        }
-    }
-
-    private static func hasLoneSurrogate(_ data: Data) -> Bool {
-        do {
-            _ = try JSONText(checking: data)
-            return false
-        } catch {
-            return error == .loneSurrogate
+        } catch let failure {
+            // Foundation names no place, and blames a type for bad bytes.
+            do throws(JSONText.Problem) {
+                _ = try JSONText(checking: data)
+            } catch {
+                throw DecodingError.dataCorrupted(
+                    .init(codingPath: [], debugDescription: "it \(error.cause)"))
+            }
+            throw failure
         }
     }
 }

@@ -37,17 +37,13 @@ public struct HomeLocation: Hashable, Sendable {
         } else {
             // XDG Base Directory Specification: a relative path in these variables is ignored.
             let stateHome = environment["XDG_STATE_HOME"].flatMap(Self.absoluteOnly)
-            let userHome =
-                environment["HOME"].flatMap(Self.absoluteOnly)
-                ?? FileManager.default.homeDirectoryForCurrentUser.path
+            let userHome = Self.userHome(in: environment)
             let usual = userHome + "/.local/state"
             state = Self.file("byline", in: stateHome ?? usual)
             named = nil
             socketLink = environment["XDG_RUNTIME_DIR"].flatMap(Self.absoluteOnly)
                 .map { Self.file("byline/byline.sock", in: $0) }
-            let configuration = environment["XDG_CONFIG_HOME"].flatMap(Self.absoluteOnly)
-            settings = Self.file(
-                "byline/config.toml", in: configuration ?? userHome + "/.config")
+            settings = Self.file("byline/config.toml", in: Self.userSettings(in: environment))
             hasUnit =
                 stateHome ?? usual == usual
                 && UserUnit.isAvailable(
@@ -58,6 +54,19 @@ public struct HomeLocation: Hashable, Sendable {
         guard socket.utf8.count <= Limits.socketPathBytes else {
             throw Self.longSocketPath(socket, isNamed: named != nil)
         }
+    }
+
+    private static func userHome(in environment: [String: String]) -> String {
+        environment["HOME"].flatMap(absoluteOnly)
+            ?? FileManager.default.homeDirectoryForCurrentUser.path
+    }
+
+    /// The directory in which programs keep this user's settings.
+    package static func userSettings(
+        in environment: [String: String] = ProcessInfo.processInfo.environment
+    ) -> String {
+        environment["XDG_CONFIG_HOME"].flatMap(absoluteOnly)
+            ?? userHome(in: environment) + "/.config"
     }
 
     static let emptyHome = Obstacle("--home is empty; name a directory, or leave it out")

@@ -26,7 +26,8 @@ extension JSONText.Problem {
     /// The cause, as the end of a sentence that begins with the name of the value.
     package var cause: String {
         switch self {
-        case .notJSON: "is not JSON"
+        case .notJSON(let expected, let line): "is not JSON: line \(line) needs \(expected)"
+        case .notUTF8: "is not UTF-8"
         case .loneSurrogate: "has half of a surrogate pair, as when a text is cut inside an emoji"
         case .tooDeep(let limit): "nests more than \(limit) levels deep"
         case .numberOutOfRange: "has a number that is out of range"

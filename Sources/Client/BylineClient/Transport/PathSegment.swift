@@ -19,10 +19,14 @@ public enum PathSegment {
     /// Decodes a percent-encoded segment. Returns nil if an escape is truncated or not hexadecimal,
     /// if a byte that must be escaped is not, or if the result is not UTF-8.
     public static func decode(_ segment: some StringProtocol) -> String? {
-        var rest = Array(segment.utf8)[...]
+        segment.utf8.allSatisfy { $0 > 0x20 && $0 < 0x7F } ? decodeLeniently(segment) : nil
+    }
+
+    /// The same, but it lets blanks and other letters through, as in a pasted URI.
+    package static func decodeLeniently(_ text: some StringProtocol) -> String? {
+        var rest = Array(text.utf8)[...]
         var decoded = [UInt8]()
         while let byte = rest.popFirst() {
-            guard byte > 0x20, byte < 0x7F else { return nil }
             guard byte == UInt8(ascii: "%") else {
                 decoded.append(byte)
                 continue

@@ -11,6 +11,7 @@ extension Wording {
         let who = ["name": name(member)]
         return switch code {
         case .outdatedMember: t("Byline is too old on the machine of {name}.", who)
+        case .unsupportedMember: t("Byline should be updated on the machine of {name}.", who)
         case .deviceOffered: t("The machine of {name} claims to be one of yours.", who)
         case .equivocation:
             t("The machine of {name} has sent messages that contradict each other.", who)
@@ -34,7 +35,7 @@ extension Wording {
         let folder = ["folder": article]
         return switch code {
         case .outdatedMember: t("Byline is too old on this machine.")
-        case .outdatedNewcomer: t("A machine could not join, because its Byline is too old.")
+        case .unsupportedMember: t("Byline should be updated on this machine.")
         case .cutOff, .unknownNetwork: t("Offline: a colleague may be editing too.")
         case .votersLost: t("Nobody can claim an article, because too many machines were removed.")
         case .notVoter: t("This machine does not confirm claims yet. You can still claim articles.")
@@ -99,7 +100,7 @@ extension Wording {
         return switch code {
         case .outdatedMember, .logicalClock, .cannotSync: [risk, tell]
         case .votersLost, .equivocation, .copiedKey, .overQuota, .boardUnavailable,
-            .gatewayUnavailable:
+            .gatewayUnavailable, .unsupportedMember:
             [tell]
         case .syncStalled: [risk]
         case .folderUnnamed: [t("Choose the folder again. If that fails, delete that file first.")]

@@ -45,19 +45,21 @@ struct EmitCommand: AsyncParsableCommand {
         let data = text == "-" ? try Data.standardInput(with: "the payload") : Data(text.utf8)
         do {
             return try JSONText(checking: data)
-        } catch JSONText.Problem.tooDeep {
-            let cause = JSONText.Problem.tooDeep(limit: VocabularyLimits.actionDepth).cause
-            throw Failure(.usage, "the payload \(cause); flatten it")
-        } catch JSONText.Problem.loneSurrogate {
-            throw Failure(.usage, "the payload \(JSONText.Problem.loneSurrogate.cause); remove it")
         } catch {
-            guard String(validating: data, as: UTF8.self) != nil else {
-                throw Failure(.usage, "the payload is not UTF-8; convert it, as with `iconv`")
+            var problem = error
+            var step = "correct it"
+            switch error {
+            case .tooDeep:
+                (problem, step) = (.tooDeep(limit: VocabularyLimits.actionDepth), "flatten it")
+            case .loneSurrogate: step = "remove it"
+            case .notUTF8: step = "convert it, as with `iconv`"
+            case _ where text != "-":
+                step =
+                    "quote it for the shell, as in '{\"article\": \"budget\"}', or for a string "
+                    + "'\"budget\"'"
+            default: break
             }
-            throw Failure(
-                .usage,
-                "the payload is not JSON; quote it for the shell, as in "
-                    + "'{\"article\": \"budget\"}', or for a string '\"budget\"'")
+            throw Failure(.usage, "the payload \(problem.cause); \(step)")
         }
     }
 }

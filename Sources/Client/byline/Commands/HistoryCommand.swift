@@ -85,7 +85,7 @@ struct HistoryCommand: AsyncParsableCommand {
         if history.tenures.isEmpty { await hints.print() }
         if history.isCut, csv || daemon.json {
             let export = try HistoryExport(isCSV: csv)
-            if try await daemon.home.ask({ try await export.write(query, through: $0) }) { return }
+            return try await daemon.home.ask { try await export.write(query, through: $0) }
         }
         if daemon.json { return try Output.json(history) }
         if csv {

@@ -24,9 +24,7 @@ struct UndoCommand: AsyncParsableCommand {
     func run() async throws {
         let named = try article.map(daemon.home.articleID)
         let answer = try await daemon.home.ask { client in
-            guard let undoable = try await client.status().undoable else {
-                throw Failure(.other, "the daemon is too old for undo; run `byline daemon restart`")
-            }
+            let undoable = try await client.status().undoable ?? []
             guard let article = named ?? undoable.first else {
                 let text = "you have lost no article in the last 10 minutes"
                 return LockAnswer(.refused, text, lock: nil, refusal: .nothingToUndo)

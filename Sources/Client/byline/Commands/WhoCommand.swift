@@ -94,14 +94,7 @@ struct WhoCommand: AsyncParsableCommand {
     }
 
     private func showLinks() async throws {
-        let (members, caveat) = try await daemon.home.askWithCaveat { client in
-            do {
-                return try await client.links()
-            } catch ClientError.api(_, let error) where error.error == .noRoute {
-                let advice = try daemon.home.location().restartAdvice
-                throw Failure(.other, "the running daemon is too old to report links; \(advice)")
-            }
-        }
+        let (members, caveat) = try await daemon.home.askWithCaveat { try await $0.links() }
         defer { caveat?.print() }
         if daemon.json { return try Output.json(members) }
         guard members.count > 1 else {

@@ -13,7 +13,7 @@ struct PageCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "page", abstract: "Perform a request of the board.", shouldDisplay: false)
 
-    /// Autostart entries run `byline page start {}`. Other arguments come from a 0.10.0 daemon.
+    /// Autostart entries run `byline page start {}`.
     @Argument var action: String?
     @Argument var json: String?
     @Option var language: String?
@@ -25,7 +25,6 @@ struct PageCommand: AsyncParsableCommand {
         // No article may be taken for a file of the daemon's directory.
         chdir("/")
         if action == "start" { return try Output.json(await Startup(home: home).board()) }
-        guard action == nil else { throw Problem(.otherVersion) }
         do {
             guard
                 let request = try? APICoding.decode(

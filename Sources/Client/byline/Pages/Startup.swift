@@ -82,8 +82,7 @@ struct Startup {
     var isService: Bool { home.hasUnit || !Files.isMissing(autostartEntry) }
 
     private var autostartEntry: String {
-        let environment = ProcessInfo.processInfo.environment
-        let settings = environment["XDG_CONFIG_HOME"] ?? FolderSetup.userHome + "/.config"
+        let settings = HomeLocation.userSettings()
         return "\(settings)/autostart/byline\(home.named?.escaping(["/": "-"]) ?? "").desktop"
     }
 

@@ -4,15 +4,8 @@ internal import Glibc
 
 /// A home's peer addresses. They are in two lists: the running daemon's, and the settings file's.
 struct PeerLists {
-    enum Daemon: Equatable {
-        case absent
-        /// The daemon is from before 0.5.0, and reads its peers only when it starts.
-        case older
-        case running
-    }
-
     let home: HomeLocation
-    let daemon: Daemon
+    let isDaemonRunning: Bool
     /// The running daemon's settings; nil if it is absent or does not report them.
     let settings: DaemonSettings?
     /// The setting `peer` of the running daemon, or else of the next start.
@@ -26,13 +19,12 @@ struct PeerLists {
         self.option = option
         home = try option.location()
         var running: [ConfiguredPeer]?
-        if await DaemonClient(socketPath: home.socket).isListening() {
+        isDaemonRunning = await DaemonClient(socketPath: home.socket).isListening()
+        if isDaemonRunning {
             (running, settings) = try await option.ask { client in
-                (try await Self.unlessOlder(client.peers), try? await client.settings())
+                (try await client.peers(), try? await client.settings())
             }
-            daemon = running == nil ? .older : .running
         } else {
-            daemon = .absent
             settings = nil
         }
         let all: [Setting] =
@@ -60,14 +52,14 @@ struct PeerLists {
         let after =
             before.filter { !removed.contains(PeerAddress.canonical($0)) }
             + added.filter { peer(at: $0) == nil }
-        if daemon == .running { peers = try await option.ask { try await $0.setPeers(after) } }
+        if isDaemonRunning { peers = try await option.ask { try await $0.setPeers(after) } }
         let edits = added.map { "--add-peer=\($0)" } + removed.map { "--remove-peer=\($0)" }
         do {
             let stored: [String] = try await DaemonProgram.settings(
                 of: home, ["--stored-peers"] + edits)
-            if daemon == .absent, setting?.override == nil { peers = Self.untested(stored) }
+            if !isDaemonRunning, setting?.override == nil { peers = Self.untested(stored) }
         } catch {
-            if daemon == .running { _ = try await option.ask { try await $0.setPeers(before) } }
+            if isDaemonRunning { _ = try await option.ask { try await $0.setPeers(before) } }
             throw error
         }
     }
@@ -98,16 +90,6 @@ struct PeerLists {
     private static func untested(_ addresses: [String]) -> [ConfiguredPeer] {
         addresses.map {
             ConfiguredPeer(address: $0, state: .init(rawValue: "unknown"), holder: nil)
-        }
-    }
-
-    private static func unlessOlder(
-        _ request: () async throws(ClientError) -> [ConfiguredPeer]
-    ) async throws(ClientError) -> [ConfiguredPeer]? {
-        do {
-            return try await request()
-        } catch .api(_, let error) where error.error == .noRoute {
-            return nil
         }
     }
 }

@@ -48,13 +48,10 @@ struct PeersListCommand: AsyncParsableCommand {
     }
 
     private static func footer(_ lists: PeerLists) -> String? {
-        switch lists.daemon {
-        case .absent: "No daemon is running. The next start will use these addresses."
-        case .older: "The running daemon is too old to report whether it reaches them."
-        case .running:
-            lists.peers.contains { $0.state == .unreachable }
-                ? "The daemon keeps trying. Run `byline doctor` to find the cause."
-                : nil
+        guard lists.isDaemonRunning else {
+            return "No daemon is running. The next start will use these addresses."
         }
+        return lists.peers.contains { $0.state == .unreachable }
+            ? "The daemon keeps trying. Run `byline doctor` to find the cause." : nil
     }
 }

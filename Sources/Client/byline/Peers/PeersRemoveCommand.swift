@@ -36,7 +36,7 @@ struct PeersRemoveCommand: AsyncParsableCommand {
         removing address: String, from lists: PeerLists, _ stored: [String]
     ) throws(Failure) -> [String] {
         let peer = lists.peer(at: address)
-        guard stored.contains(address) || peer != nil && lists.daemon == .running else {
+        guard stored.contains(address) || peer != nil && lists.isDaemonRunning else {
             throw Failure(.other, Self.absence(of: address, isInUse: peer != nil, lists))
         }
         let place = stored.contains(address) ? lists.home.settings : "the running daemon"

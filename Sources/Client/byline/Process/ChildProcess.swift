@@ -1,7 +1,8 @@
 internal import Dispatch
-internal import FoundationEssentials
 internal import Glibc
 internal import Synchronization
+internal import SystemCalls
+internal import SystemPackage
 internal import UnixSignals
 
 /// A child process that shares this process's group, terminal and standard streams.
@@ -22,15 +23,14 @@ final class ChildProcess: Sendable {
         let relay = await SignalRelay()
         inherited.keepOnlyThese()
         let child: ChildProcess
-        do throws(POSIXError) {
+        do throws(Errno) {
             child = try ChildProcess(
                 command, catching: relay.caught.map(\.rawValue), [output: STDOUT_FILENO])
         } catch {
-            let cause = String(cString: strerror(error.code.rawValue))
             Output.error(
-                "byline: cannot run \(command[0]): \(cause); check its name, and that it is "
+                "byline: cannot run \(command[0]): \(error); check its name, and that it is "
                     + "executable")
-            return error.code == .ENOENT ? 127 : 126
+            return error == .noSuchFileOrDirectory ? 127 : 126
         }
         async let _: Void = relay.pass(to: child)
         async let _: Void = body(child)
@@ -43,32 +43,8 @@ final class ChildProcess: Sendable {
     /// - Throws: the error from posix_spawnp(3), such as `ENOENT`.
     init(
         _ command: [String], catching signals: [Int32] = [], _ streams: KeyValuePairs<Int32, Int32>
-    ) throws(POSIXError) {
-        var attributes = posix_spawnattr_t()
-        posix_spawnattr_init(&attributes)
-        defer { posix_spawnattr_destroy(&attributes) }
-        var caught = sigset_t()
-        sigemptyset(&caught)
-        // byline itself ignores SIGPIPE, which no command expects.
-        for number in signals + [SIGPIPE] { sigaddset(&caught, number) }
-        posix_spawnattr_setsigdefault(&attributes, &caught)
-        var none = sigset_t()
-        sigemptyset(&none)
-        posix_spawnattr_setsigmask(&attributes, &none)
-        posix_spawnattr_setflags(
-            &attributes, Int16(POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK))
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        for (own, stream) in streams {
-            posix_spawn_file_actions_adddup2(&actions, own, stream)
-        }
-        var arguments = command.map { strdup($0) } + [nil]
-        defer { for argument in arguments { free(argument) } }
-        var pid: pid_t = 0
-        let problem = posix_spawnp(&pid, command[0], &actions, &attributes, &arguments, environ)
-        guard problem == 0 else { throw POSIXError(POSIXErrorCode(rawValue: problem) ?? .EINVAL) }
-        self.pid = pid
+    ) throws(Errno) {
+        pid = try spawn(command, streams, resetting: signals)
     }
 
     /// Sends a signal unless the child has exited. Resumes a stopped child so that it can handle

@@ -28,13 +28,12 @@ final class HistoryExport {
 
     deinit { if file >= 0 { close(file) } }
 
-    /// Returns false, and writes nothing, if the daemon is too old to have pages.
-    func write(_ query: HistoryQuery, through client: DaemonClient) async throws -> Bool {
+    func write(_ query: HistoryQuery, through client: DaemonClient) async throws {
         var query = query
         query.page = HistoryQuery.firstPage
         var summary = (isCut: false, begins: Timestamp?.none)
         while query.page != nil {
-            guard let page = try await Self.page(query, through: client) else { return false }
+            let page = try await client.history(query)
             for tenure in page.tenures { try add(tenure) }
             summary = (summary.isCut || page.isCut, page.begins)
             query.page = page.next
@@ -46,18 +45,6 @@ final class HistoryExport {
         if !isCSV { try Output.write("]}\n") }
         if summary.isCut {
             Output.error("byline: an article has so many changes that its oldest were omitted")
-        }
-        return true
-    }
-
-    private static func page(_ query: HistoryQuery, through client: DaemonClient) async throws
-        -> History?
-    {
-        do {
-            return try await client.history(query)
-        } catch {
-            if case .api(_, let refusal) = error, refusal.error == .badRequest { return nil }
-            throw error
         }
     }
 

@@ -101,12 +101,16 @@ enum Terminal {
     static let isOutput = isatty(STDOUT_FILENO) == 1
 
     /// Whether the locale uses UTF-8.
-    static let isUnicode: Bool = {
-        let environment = ProcessInfo.processInfo.environment
-        let locale = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { environment[$0] }
-            .first { !$0.isEmpty }
-        return ["utf-8", "utf8"].contains { locale?.lowercased().hasSuffix($0) ?? false }
-    }()
+    static let isUnicode = usesUTF8(
+        ["LC_ALL", "LC_CTYPE", "LANG"].compactMap { ProcessInfo.processInfo.environment[$0] }
+            .first { !$0.isEmpty } ?? "C")
+
+    /// A locale that names no encoding, such as `en_IN`, is taken to use UTF-8.
+    static func usesUTF8(_ locale: String) -> Bool {
+        let parts = locale.lowercased().prefix { $0 != "@" }.split(separator: ".")
+        return parts.count > 1
+            ? ["utf-8", "utf8"].contains(parts[1]) : !["C", "POSIX"].contains(locale)
+    }
 
     /// Whether standard error is a terminal.
     static let isError = isatty(STDERR_FILENO) == 1

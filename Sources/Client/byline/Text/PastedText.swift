@@ -1,5 +1,6 @@
 internal import FoundationEssentials
 internal import Glibc
+internal import SystemPackage
 
 /// Reads text that contains a code from standard input.
 enum PastedText {
@@ -38,9 +39,9 @@ enum PastedText {
 
     private static func readChunk() -> [UInt8] {
         var chunk = [UInt8](repeating: 0, count: 4_096)
-        while true {
-            let count = read(STDIN_FILENO, &chunk, chunk.count)
-            if count >= 0 || errno != EINTR { return Array(chunk.prefix(max(0, count))) }
+        let count = try? chunk.withUnsafeMutableBytes {
+            try FileDescriptor.standardInput.read(into: $0)
         }
+        return Array(chunk.prefix(count ?? 0))
     }
 }

@@ -30,16 +30,9 @@ enum PeerText {
         if json {
             try Output.json(lists.peers)
         } else {
-            let later = lists.daemon == .absent && override == nil
+            let later = !lists.isDaemonRunning && override == nil
             let note = "No daemon is running. The change applies when it starts."
             try Output.lines(lines + (later ? [note] : []))
-        }
-        if lists.daemon == .older {
-            Output.error(
-                """
-                byline: warning: the running daemon is too old to change its peers; \
-                \(home.restartAdvice) to apply the change
-                """)
         }
         if let override { warn(of: override, at: home) }
     }

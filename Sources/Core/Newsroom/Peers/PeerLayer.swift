@@ -20,8 +20,6 @@ public struct PeerLayer: Hashable, Sendable {
     var beacons: BeaconSchedule
     /// The members whose daemons sent a format 1 hello and have not been heard since.
     var format1Peers: Set<MemberID> = []
-    /// The link of the last newcomer whose software was too old for this format 1 newsroom.
-    var turnedAway: Link?
 
     package init(on membership: MembershipLayer) {
         let node = membership.node

@@ -4,8 +4,8 @@ internal import Replication
 public enum NewsroomLimits {
     /// A daemon's version: a semantic version with room for a pre-release tag.
     public static let softwareBytes = 64
-    /// How long `status` lists a newcomer that was too old, so that its editor can ask an admin.
-    public static let outdatedNewcomerShown = Span.seconds(3_600)
+    /// The oldest release that colleagues may run without a warning.
+    public static let oldestSupportedRelease = [0, 20, 0]
     /// An article's id, which must fit in a path and a log line.
     public static let articleBytes = 256
     /// An article's title: the length of a headline.

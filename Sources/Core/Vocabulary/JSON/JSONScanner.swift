@@ -14,15 +14,14 @@ struct JSONScanner {
     }
 
     static func compacted(_ input: [UInt8]) throws(JSONText.Problem) -> [UInt8] {
+        guard String(validating: input, as: UTF8.self) != nil else { throw .notUTF8 }
         var scanner = JSONScanner(input)
         // Windows' editors and PowerShell begin a file with it (RFC 8259, section 8.1).
         let byteOrderMark = "\u{feff}".utf8
         if input.starts(with: byteOrderMark) { scanner.index = byteOrderMark.count }
         try scanner.copyValue(depth: 0)
         scanner.skipSpace()
-        guard scanner.next == nil, String(validating: input, as: UTF8.self) != nil else {
-            throw .notJSON
-        }
+        guard scanner.next == nil else { throw scanner.expected("the end") }
         return scanner.output
     }
 
@@ -34,6 +33,15 @@ struct JSONScanner {
     }
 
     private var next: UInt8? { index < input.count ? input[index] : nil }
+
+    private func expected(_ token: String) -> Problem {
+        // UTF-16 without a byte order mark is valid UTF-8, if it has only ASCII.
+        if next == 0 { return .notUTF8 }
+        let breaks = String(decoding: input[..<index], as: UTF8.self).count {
+            $0 == "\n" || $0 == "\r" || $0 == "\r\n"
+        }
+        return .notJSON(expected: token, line: breaks + 1)
+    }
 
     private mutating func skipSpace() {
         while next == 0x20 || next == 0x0a || next == 0x0d || next == 0x09 { index += 1 }
@@ -79,16 +87,16 @@ struct JSONScanner {
             if isObject {
                 try copyString()
                 skipSpace()
-                guard copy(JSONByte.colon) else { throw .notJSON }
+                guard copy(JSONByte.colon) else { throw expected("a colon") }
             }
             try copyValue(depth: depth)
             skipSpace()
         } while skip(JSONByte.comma)
-        guard copy(closing) else { throw .notJSON }
+        guard copy(closing) else { throw expected(isObject ? "a comma or }" : "a comma or ]") }
     }
 
     private mutating func copyWord(_ word: String) throws(Problem) {
-        for byte in word.utf8 where !copy(byte) { throw .notJSON }
+        for byte in word.utf8 where !copy(byte) { throw expected("a value") }
     }
 
     /// RFC 8259, section 6.
@@ -104,11 +112,11 @@ struct JSONScanner {
     private mutating func copyDigits() throws(Problem) {
         let start = index
         while let digit = next, (0x30...0x39).contains(digit) { _ = copy(digit) }
-        guard index > start else { throw .notJSON }
+        guard index > start else { throw expected("a value") }
     }
 
     private mutating func copyString(isEscaping: Bool = true) throws(Problem) {
-        guard copy(JSONByte.quote) else { throw .notJSON }
+        guard copy(JSONByte.quote) else { throw expected("a key in quotation marks") }
         while true {
             let start = index
             while let byte = next, !JSONByte.needsEscape(byte) { index += 1 }
@@ -121,7 +129,7 @@ struct JSONScanner {
     }
 
     private mutating func readEscape() throws(Problem) -> Unicode.Scalar {
-        guard skip(JSONByte.backslash) else { throw .notJSON }
+        guard skip(JSONByte.backslash) else { throw expected("a closing quotation mark") }
         if skip(UInt8(ascii: "/")) { return "/" }
         for (letter, byte) in JSONByte.escapes where skip(letter) { return Unicode.Scalar(byte) }
         let high = try readCodeUnit()
@@ -137,11 +145,11 @@ struct JSONScanner {
     }
 
     private mutating func readCodeUnit() throws(Problem) -> UInt16 {
-        guard skip(UInt8(ascii: "u")) else { throw .notJSON }
+        guard skip(UInt8(ascii: "u")) else { throw expected("a valid escape") }
         var unit: UInt16 = 0
         for _ in 0..<4 {
             guard let byte = next, let digit = Character(Unicode.Scalar(byte)).hexDigitValue else {
-                throw .notJSON
+                throw expected("a valid escape")
             }
             unit = unit << 4 | UInt16(digit)
             index += 1

@@ -10,7 +10,7 @@ extension JSONText {
     /// Returns an action's `error`, `meta` and `payload` as one object, without its other fields
     /// and without the reserved key.
     package func actionContent() throws(Problem) -> JSONText {
-        guard kind == .object else { throw .notJSON }
+        guard kind == .object else { throw .notJSON(expected: "an object", line: 1) }
         let fields = members
         func field(_ name: String) -> JSONText? { fields.first { $0.key == name }?.value }
         var content: [(key: String, value: JSONText)] = []

@@ -5,7 +5,8 @@
 package struct JSONText: Hashable, Sendable, CustomStringConvertible {
     /// Why bytes were refused.
     package enum Problem: Error, Hashable {
-        case notJSON
+        case notJSON(expected: String, line: Int)
+        case notUTF8
         /// An escape such as `\ud83d` without its other half.
         case loneSurrogate
         case tooDeep(limit: Int)

@@ -8,7 +8,7 @@ extension Code {
         let names = language.list(machines, naming: DoctorLimits.namedMachines)
         let who = ["names": machines.isEmpty ? language.t("your colleagues") : names]
         return switch self {
-        case .folderProblem, .unsafeWatcher, .unprotected, .diskStalled: nil
+        case .folderProblem, .unprotected, .diskStalled: nil
         case .otherNewsroom:
             language.t("You are alone in your newsroom, and another one is on this network.")
         case .longSilent: language.t("This machine has not heard {names} for weeks.", who)

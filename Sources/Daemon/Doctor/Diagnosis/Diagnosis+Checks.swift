@@ -42,7 +42,7 @@ extension Diagnosis {
             ("keys", [.copiedKey], seen.view == nil ? noDaemon : (.ok, "no key is used twice")),
             ("disk", [.diskFull, .diskReadOnly, .diskStalled], diskOutcome),
             (
-                "folders", [.folderProblem, .unsafeWatcher, .officePython, .unprotected],
+                "folders", [.folderProblem, .officePython, .unprotected],
                 foldersOutcome
             ),
         ]

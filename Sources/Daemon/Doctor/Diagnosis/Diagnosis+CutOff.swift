@@ -8,8 +8,6 @@ extension Diagnosis {
         guard let status = seen.view?.status, status.cutOff || status.connectivity == .cutOff
         else { return [] }
         let reason = status.cutOffReason?.rawValue
-        // An older daemon's warning is repeated as it is.
-        guard status.warningDetails != nil || status.warnings.isEmpty else { return [] }
         guard let warning = seen.warning(.cutOff, .unknownNetwork), reason != "awaitingGateway"
         else {
             return [

@@ -10,7 +10,7 @@ extension Diagnosis {
         .copiedKey: [.copiedKey],
         .clockSkew: [.clockSkew],
         .outdatedMember: [.mixedVersions], .interfaceMissing: [.wrongInterface, .noNetwork],
-        .unusualPort: [.portOutsideProfile, .firewallHere],
+        .unusualPort: [.portOutsideProfile, .firewallHere], .unsupportedMember: [.mixedVersions],
     ]
     /// The warnings that are symptoms of other findings, or have their own.
     private static let symptoms: Set<WarningCode> = [
@@ -19,7 +19,7 @@ extension Diagnosis {
     /// The warnings about things that do not keep locks from working.
     private static let harmless: Set<WarningCode> = [
         .pendingClaim, .deviceOffered, .notVoter, .interfacesUnused, .adminsMissing,
-        .outdatedNewcomer, .boardUnavailable, .moveAnnounced,
+        .boardUnavailable, .moveAnnounced,
     ]
 
     /// Whether this machine was removed from the newsroom, so that nobody answers it.

@@ -74,27 +74,6 @@ extension Diagnosis {
         ]
     }
 
-    /// The colleagues whose watchers read documents on a share while others save them.
-    var unsafeWatchers: [Finding] {
-        (seen.view?.status.peerVersions ?? []).compactMap { peer in
-            let watched = seen.view?.presence.first { $0.member == peer.member }?.folders ?? []
-            let shares = seen.folders.shares.filter { watched.contains($0.name) }
-            guard let version = peer.version, !shares.isEmpty, !Self.numbers(version).isEmpty,
-                Self.numbers(version).lexicographicallyPrecedes(DoctorLimits.firstSafeWatcher)
-            else { return nil }
-            let name = "\(peer.editor) on \(peer.device)"
-            let isSMB = shares.contains(where: \.mayBeSMB)
-            let condition = isSMB ? "On SMB" : "If that machine opens the share through SMB"
-            return Finding(
-                .unsafeWatcher, isSMB ? .problem : .note, about: [name],
-                cause: "\(name) watches the share \(shares.map(\.name).listed) with Byline "
-                    + "\(version). \(condition), "
-                    + "that version can make anybody's save fail and delete the document.",
-                fix: "Install the newest package on that machine. Until then, stop its watcher:",
-                commands: ["systemctl --user stop \(UserUnit.watcher)"])
-        }
-    }
-
     var officePython: [Finding] {
         guard let python = seen.folders.foreignPython else { return [] }
         return [

@@ -28,7 +28,7 @@ struct Diagnosis {
     var findings: [Finding] {
         var all = disk + daemon + copiedKeys
         let network = isOwnKeyCopied || isExcluded ? [] : network
-        all += network + versions + clocks + folders + unsafeWatchers
+        all += network + versions + clocks + folders
         all += officePython + otherNewsroom + longSilent + oneAdmin
         if !all.has(.firewallHere) { all += port }
         all += guests + guestProblems

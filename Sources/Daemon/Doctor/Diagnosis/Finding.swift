@@ -38,7 +38,6 @@ enum Code: String, CaseIterable {
     case diskReadOnly = "disk-read-only"
     case diskStalled = "disk-stalled"
     case folderProblem = "folder-problem"
-    case unsafeWatcher = "unsafe-watcher"
     case officePython = "libreoffice-python"
     case unprotected
     case guestProblem = "guest-problem"

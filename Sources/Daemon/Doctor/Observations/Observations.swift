@@ -97,11 +97,7 @@ struct Observations {
         if case .running(let view) = daemon { view } else { nil }
     }
 
-    /// A daemon before 0.9.0 gives its warnings no codes, so the doctor can only repeat them.
-    var warnings: [DaemonWarning] {
-        view?.status.warningDetails
-            ?? view?.status.warnings.map { DaemonWarning(WarningCode(rawValue: ""), $0) } ?? []
-    }
+    var warnings: [DaemonWarning] { view?.status.warningDetails ?? [] }
 
     func warning(_ codes: WarningCode...) -> DaemonWarning? {
         warnings.first { codes.contains($0.code) }

@@ -4,16 +4,9 @@ internal import TimeLimits
 
 /// The home's folders as they look without the watcher.
 struct FolderSurvey {
-    /// A folder whose files several editors may open.
-    struct Share {
-        let name: String
-        let mayBeSMB: Bool
-    }
-
     var count = 0
     /// The `python3` that may make LibreOffice crash.
     var foreignPython: String?
-    var shares: [Share] = []
     /// One sentence for each problem, with its remedy.
     var problems: [String] = []
 
@@ -28,12 +21,8 @@ struct FolderSurvey {
     private static func readBlocking(_ home: HomeLocation) -> FolderSurvey {
         do throws(FolderError) {
             let entries = try FolderSettings.load(from: home).folders
-            let shares = entries.filter { $0.mode == .share || !$0.isSafeToRead }.compactMap {
-                entry in
-                entry.folder.map { Share(name: $0.name, mayBeSMB: !entry.isSafeToRead) }
-            }
             return FolderSurvey(
-                count: entries.count, foreignPython: OfficePython.foreign, shares: shares,
+                count: entries.count, foreignPython: OfficePython.foreign,
                 problems: entries.map(\.path).compactMap(problem))
         } catch {
             return FolderSurvey(problems: [error.description])

@@ -8,8 +8,8 @@ struct ProtectionEvidence {
         .adminsMissing, .boardUnavailable, .clockSkew, .deviceOffered, .folderProblem,
         .gatewayUnavailable, .historyFailing, .historyUnavailable, .hookProblem, .interfaceMissing,
         .interfacesUnused, .inviteOverused, .metricsUnavailable, .moveAnnounced, .notVoter,
-        .outdatedNewcomer,
-        .pendingClaim, .undiscoverable, .unusualPort, .removalLapsed, .withdrawalLapsed,
+        .pendingClaim, .undiscoverable, .unsupportedMember, .unusualPort, .removalLapsed,
+        .withdrawalLapsed,
     ]
 
     var isConnectedOrAlone: Bool

@@ -98,8 +98,8 @@ extension LocalNewsroom {
 
 /// The `next` of a page: the article after which the following page begins.
 ///
-/// It is `after:` and the article's id. An id that some URL encoders would alter, as they write a
-/// blank as `+`, must not appear as it is. So the daemon writes `after-` and the id in hexadecimal.
+/// It is `after-` and the article's id in hexadecimal, because some URL encoders would alter an id,
+/// as they write a blank as `+`.
 private enum HistoryCursor {
     static func text(after article: [UInt8]) -> String {
         "after-" + article.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
@@ -108,8 +108,7 @@ private enum HistoryCursor {
     /// Returns no bytes for the first page.
     static func article(before page: String) throws(APIError) -> [UInt8] {
         if page == HistoryQuery.firstPage { return [] }
-        let rest = Array(page.utf8.dropFirst("after:".count))
-        if page.utf8.starts(with: "after:".utf8) { return rest }
+        let rest = Array(page.utf8.dropFirst("after-".count))
         let article = stride(from: 1, to: rest.count, by: 2).compactMap {
             UInt8(String(decoding: rest[$0 - 1...$0], as: UTF8.self), radix: 16)
         }

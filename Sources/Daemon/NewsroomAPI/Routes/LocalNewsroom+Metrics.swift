@@ -7,15 +7,11 @@ internal import Storage
 extension LocalNewsroom {
     /// The route that serves the daemon's metrics to its own user.
     var metricsRoute: Route {
-        Route(text: "/metrics") { _ in
-            await runOffLoop { await metrics(identifyingMembers: true) }
-        }
+        Route(text: "/metrics") { _ in await runOffLoop { await anonymousMetrics() } }
     }
 
-    /// Returns the metrics for the metrics port. They identify no member and no article.
-    public func anonymousMetrics() async -> String { await metrics(identifyingMembers: false) }
-
-    private func metrics(identifyingMembers: Bool) async -> String {
+    /// Returns the metrics. They identify no member and no article.
+    public func anonymousMetrics() async -> String {
         let state = await node.read { $0 }
         let counters = await counters(state)
         var metrics = PrometheusText()
@@ -38,11 +34,6 @@ extension LocalNewsroom {
             "journal_waiting_changes", .gauge, "Changes that the history has failed to write.",
             journal?.blockedChanges ?? 0)
         metrics.add(counters: counters)
-        // Untyped, because it mixes counters and gauges.
-        metrics.add(
-            "count", .untyped, "Deprecated: the counters of `byline status --json`, by name.",
-            by: "name",
-            counters.filter { identifyingMembers || !$0.key.hasPrefix(Self.clockAdvancePrefix) })
         return metrics.text
     }
 }

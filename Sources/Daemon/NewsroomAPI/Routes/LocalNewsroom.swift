@@ -27,9 +27,6 @@ public struct LocalNewsroom: Sendable {
     /// Returns the warnings about the daemon's listening ports.
     let portWarnings: @Sendable () -> [DaemonWarning]
 
-    /// The prefix of the counters whose names end with a member's id.
-    static let clockAdvancePrefix = "clock.advance."
-
     /// Creates the API of a running node.
     ///
     /// `history` is the journal, or why it could not be opened. `discovery` returns the name of the
@@ -388,7 +385,7 @@ public struct LocalNewsroom: Sendable {
         if let dropped = journal?.dropped, dropped > 0 { counters["drop.journal"] = dropped }
         if let refused = journal?.blockedChanges { counters["journal.waiting"] = UInt64(refused) }
         for (member, advance) in state.node.clockPushes.totals {  // order-free: as above
-            counters["\(Self.clockAdvancePrefix)\(member)"] = advance
+            counters["clock.advance.\(member)"] = advance
         }
         counters["links"] = UInt64(state.peers.linkTable.links.count)
         counters["clones"] = UInt64(state.roster.orderedIDs.count { state.peers.isDuplicated($0) })

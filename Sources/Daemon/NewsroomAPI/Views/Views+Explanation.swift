@@ -61,7 +61,7 @@ extension Views {
             sentences.append(report(handover).text)
         }
         if claim.isUnsaved { sentences.append(unsavedChanges(in: claim).text) }
-        if let changes = claim.correctedChanges, changes.state == .saved {
+        if let changes = claim.changes, changes.state == .saved {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")
         }

@@ -46,7 +46,7 @@ extension Views {
         let words =
             "\(subject)\(isGone ? " is gone, and" : "") \(verb) unsaved changes in "
             + "\(lock.article) on \(who.device)"
-        guard let changes = lock.correctedChanges else { return TimedText(words) }
+        guard let changes = lock.changes else { return TimedText(words) }
         let time = state.peers.localTime(changes.since, of: lock.member)
         return TimedText(words + " since ", timestamp(time), now: timestamp(state.now.wall))
             .then(" (\(ago(time)))")

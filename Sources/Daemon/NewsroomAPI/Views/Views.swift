@@ -113,7 +113,7 @@ struct Views {
             lastRevision: state.locking.claims.lastRevision(of: claim.article).map {
                 revision($0, of: claim.article)
             }, line: line)
-        lock.changes = claim.correctedChanges.map { changes($0, of: claim.member) }
+        lock.changes = claim.changes.map { changes($0, of: claim.member) }
         lock.handover = state.locking.handover(before: claim).map(report)
         lock.away = away(claim.member)
         if claim.member == state.member, state.owners(of: claim.article)?.isLasting ?? true {
@@ -189,7 +189,7 @@ struct Views {
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
-            state.heldClaim(of: article)?.correctedChanges
+            state.heldClaim(of: article)?.changes
                 .map { ("\(article)", changes($0, of: member)) }
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }

@@ -9,15 +9,7 @@ public enum Warnings {
         func warn(_ code: WarningCode, _ text: String, member: String? = nil) {
             warnings.append(DaemonWarning(code, text, member: member))
         }
-        if let newcomer = state.peers.outdatedNewcomer {
-            warn(
-                .outdatedNewcomer,
-                """
-                the machine at \(newcomer.host) could not join, because its Byline is too old \
-                for this newsroom. Install Byline 0.2.0 or later there, and try the same code \
-                again
-                """)
-        }
+        warnings += unsupportedMembers(in: state)
         if let warning = Views(state: state).connectivityWarning { warnings.append(warning) }
         if state.locking.claims.votersToRecover != nil && state.peers.connectivity == .connected {
             warn(
@@ -83,8 +75,24 @@ public enum Warnings {
             return DaemonWarning(
                 .outdatedMember,
                 "\(who.editor) on \(who.device) runs a Byline that is too old for this one, "
-                    + "so you cannot see each other's locks. Install Byline 0.2.0 or later "
-                    + "on that machine", member: who.member)
+                    + "so you cannot see each other's locks. Install Byline "
+                    + "\(BylineClient.Version.current) on that machine", member: who.member)
+        }
+    }
+
+    /// Their links stay open: a refused daemon would hold the same articles without a warning.
+    private static func unsupportedMembers(in state: NewsroomState) -> [DaemonWarning] {
+        let unsupported = state.roster.orderedIDs.filter {
+            state.log.isUnsupported($0) && state.peers.membersHere.contains($0)
+                && !state.peers.isTooOld($0)
+        }
+        return unsupported.prefix(NewsroomAPILimits.namedMembers).map {
+            let who = Views(state: state).holder($0)
+            return DaemonWarning(
+                .unsupportedMember,
+                "\(who.editor) on \(who.device) runs Byline \(state.log.software(of: $0) ?? ""), "
+                    + "which is no longer supported. You still share locks. Install Byline "
+                    + "\(BylineClient.Version.current) on that machine", member: who.member)
         }
     }
 

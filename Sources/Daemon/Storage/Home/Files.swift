@@ -1,5 +1,6 @@
 internal import Glibc
 internal import PrivateFiles
+internal import SystemPackage
 
 /// File operations for the home directory, with errors that name the file.
 enum Files {
@@ -67,13 +68,8 @@ enum Files {
         defer { close(descriptor) }
         unlink(name)
         let zeros = [UInt8](repeating: 0, count: Int(StorageLimits.sharedMemoryBytes))
-        var written = 0
-        while written < zeros.count {
-            let count = pwrite(descriptor, zeros, zeros.count - written, off_t(written))
-            guard count > 0 else { return errno == EDQUOT }
-            written += count
-        }
-        return fsync(descriptor) != 0 && errno == EDQUOT
+        let isWritten = (try? FileDescriptor(rawValue: descriptor).writeAll(zeros)) != nil
+        return !(isWritten && fsync(descriptor) == 0) && errno == EDQUOT
     }
 
     /// Opens a file with close-on-exec set. The caller closes the descriptor.
@@ -89,13 +85,8 @@ enum Files {
     static func write(
         _ bytes: [UInt8], to descriptor: Int32, path: String
     ) throws(StorageError) {
-        var written = 0
-        while written < bytes.count {
-            let count = Glibc.write(descriptor, Array(bytes[written...]), bytes.count - written)
-            guard count > 0 || errno == EINTR else {
-                throw .file(path: path, operation: .write, errno: errno)
-            }
-            written += max(0, count)
+        guard (try? FileDescriptor(rawValue: descriptor).writeAll(bytes)) != nil else {
+            throw .file(path: path, operation: .write, errno: errno)
         }
         guard fsync(descriptor) == 0 else {
             throw .file(path: path, operation: .sync, errno: errno)

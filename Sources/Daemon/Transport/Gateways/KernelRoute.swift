@@ -1,4 +1,5 @@
 internal import Glibc
+internal import SystemCalls
 
 /// A unicast route of the kernel. Addresses are 4 or 16 bytes in network order.
 struct KernelRoute: Equatable {
@@ -37,13 +38,7 @@ struct KernelRoute: Equatable {
     }
 
     /// The destination in CIDR notation, such as `10.0.0.0/24`.
-    var subnet: String {
-        var text = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))
-        inet_ntop(
-            destination.count == 4 ? AF_INET : AF_INET6, destination, &text, socklen_t(text.count))
-        let address = text.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
-        return "\(String(decoding: address, as: UTF8.self))/\(prefixLength)"
-    }
+    var subnet: String { "\(destination.ipAddress)/\(prefixLength)" }
 
     func contains(_ address: [UInt8]) -> Bool {
         address.count == destination.count

@@ -1,4 +1,6 @@
 internal import Glibc
+internal import SystemCalls
+internal import SystemPackage
 
 /// A network interface that is up, as the kernel lists it.
 struct NetworkInterface: Equatable, Sendable {
@@ -22,17 +24,12 @@ struct NetworkInterface: Equatable, Sendable {
 extension NetworkInterface {
     /// Returns the interfaces that are up, sorted by index. Throws if they cannot be listed.
     static func scan() throws(TransportError) -> [NetworkInterface] {
-        var head: UnsafeMutablePointer<ifaddrs>?
-        guard getifaddrs(&head) == 0 else {
-            throw .systemCall("getifaddrs", errorCode: errno)
-        }
-        defer { freeifaddrs(head) }
         let gateways = Reach.gateways()
         var found: [String: NetworkInterface] = [:]
-        var next = head
-        while let entry = next?.pointee {
-            add(entry, to: &found, gateways: gateways)
-            next = entry.ifa_next
+        do {
+            for entry in try InterfaceAddress.all() { add(entry, to: &found, gateways: gateways) }
+        } catch {
+            throw .systemCall("getifaddrs", errorCode: error.rawValue)
         }
         return found.values.sorted { $0.index < $1.index }
     }
@@ -41,12 +38,10 @@ extension NetworkInterface {
     static func name(ofLabel label: String) -> String { String(label.prefix { $0 != ":" }) }
 
     private static func add(
-        _ entry: ifaddrs, to found: inout [String: NetworkInterface], gateways: [String: String]
+        _ entry: InterfaceAddress, to found: inout [String: NetworkInterface],
+        gateways: [String: String]
     ) {
-        let flags = Int(entry.ifa_flags)
-        guard flags & IFF_UP != 0 else { return }
-        let label = String(cString: entry.ifa_name)
-        let name = name(ofLabel: label)
+        let (name, flags) = (entry.name, entry.flags)
         // The index is zero if the interface has disappeared since it was listed.
         let index = if_nametoindex(name)
         guard index != 0 else { return }
@@ -56,24 +51,18 @@ extension NetworkInterface {
                 name: name, index: index, isLoopback: flags & IFF_LOOPBACK != 0,
                 canMulticast: flags & IFF_MULTICAST != 0, reach: Reach(name: name, flags: flags),
                 gateway: gateways[name])
-        if let address = entry.ifa_addr {
-            if interface.reach == .linkLocal, Reach.isRoutable(address) {
-                let isUplink = interface.gateway != nil || Reach.isHardware(name)
-                interface.reach = isUplink ? .uplink : .routable
-            }
-            switch CInt(address.pointee.sa_family) {
-            case AF_INET:
-                if label != name { interface.aliases[label] = numericHost(of: address) }
-                let replacesLinkLocal =
-                    interface.ipv4?.hasPrefix("169.254.") == true && Reach.isRoutable(address)
-                if interface.ipv4 == nil || replacesLinkLocal {
-                    interface.ipv4 = numericHost(of: address)
-                }
-            case AF_INET6:
-                interface.hasIPv6 = true
-            default: break
+        let isRoutable = !entry.bytes.isEmpty && !entry.bytes.isLinkLocal
+        if interface.reach == .linkLocal, isRoutable {
+            let isUplink = interface.gateway != nil || Reach.isHardware(name)
+            interface.reach = isUplink ? .uplink : .routable
+        }
+        if entry.bytes.count == 4 {
+            if entry.label != name { interface.aliases[entry.label] = entry.bytes.ipAddress }
+            if interface.ipv4.map({ $0.hasPrefix("169.254.") && isRoutable }) ?? true {
+                interface.ipv4 = entry.bytes.ipAddress
             }
         }
+        if entry.bytes.count == 16 { interface.hasIPv6 = true }
         found[name] = interface
     }
 

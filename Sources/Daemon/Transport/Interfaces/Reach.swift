@@ -45,10 +45,4 @@ extension Reach {
     static func isHardware(_ name: String) -> Bool {
         access("/sys/class/net/\(name)/device", F_OK) == 0
     }
-
-    /// Returns whether the address is an IP address that is not link-local (RFC 3927, RFC 4291).
-    static func isRoutable(_ address: UnsafePointer<sockaddr>) -> Bool {
-        guard let host = numericHost(of: address) else { return false }
-        return !host.hasPrefix("169.254.") && !host.hasPrefix("fe80:")
-    }
 }

@@ -34,9 +34,9 @@ struct FrameDecoder: ByteToMessageDecoder {
             return .needMoreData
         }
         guard length <= NewsroomLimits.frameBytes else { throw OversizedFrame(length: length) }
-        guard buffer.readableBytes >= Self.headerBytes + Int(length) else { return .needMoreData }
-        buffer.moveReaderIndex(forwardBy: Self.headerBytes)
-        guard let payload = buffer.readSlice(length: Int(length)) else { return .needMoreData }
+        guard let payload = buffer.readLengthPrefixedSlice(as: UInt32.self) else {
+            return .needMoreData
+        }
         context.fireChannelRead(wrapInboundOut(payload))
         return .continue
     }

@@ -1,5 +1,6 @@
 internal import FoundationEssentials
 internal import Glibc
+internal import SystemCalls
 
 /// A snapshot of this machine's networks, for diagnosis. It sends no packets.
 public struct NetworkMap: Sendable {
@@ -66,20 +67,23 @@ public struct NetworkMap: Sendable {
             .sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
             .prefix(TransportLimits.interfaces)
         // An interface may have given itself an address before it got its lease.
-        let all = Self.addresses()
-        let isSelfAssigned = { (text: String) in text.hasPrefix("169.254.") }
-        let addresses =
-            all.filter { !isSelfAssigned($0.text) } + all.filter { isSelfAssigned($0.text) }
+        let all = ((try? InterfaceAddress.all()) ?? []).filter { !$0.bytes.isEmpty }
+        let isSelfAssigned = { (own: InterfaceAddress) in
+            own.bytes.count == 4 && own.bytes.isLinkLocal
+        }
+        let addresses = all.filter { !isSelfAssigned($0) } + all.filter(isSelfAssigned)
         ownAddresses = addresses.map(\.bytes)
         for size in [4, 16] {
             for lan in lans {
-                for own in addresses where own.interface == lan.name && own.bytes.count == size {
+                for own in addresses where own.name == lan.name && own.bytes.count == size {
                     let range = KernelRoute(
                         destination: zip(own.bytes, own.mask).map { $0 & $1 },
                         prefixLength: own.mask.reduce(0) { $0 + $1.nonzeroBitCount },
                         interface: lan.index, gateway: nil)
+                    let zone = size == 16 && own.bytes.isLinkLocal ? "%" + lan.name : ""
                     let network = Network(
-                        interface: lan.name, address: own.text, subnet: range.subnet)
+                        interface: lan.name, address: own.bytes.ipAddress + zone,
+                        subnet: range.subnet)
                     subnets.append((network, range))
                 }
             }
@@ -140,22 +144,5 @@ public struct NetworkMap: Sendable {
         // Ethernet and Wi-Fi have the type `ARPHRD_ETHER`, and so has a VPN's tap device.
         return interface.reach == .pointToPoint || type.map { $0 != "1\n" } ?? false
             || access("\(directory)/tun_flags", F_OK) == 0
-    }
-
-    private static func addresses()
-        -> [(interface: String, text: String, bytes: [UInt8], mask: [UInt8])]
-    {
-        var head: UnsafeMutablePointer<ifaddrs>?
-        guard getifaddrs(&head) == 0, let head else { return [] }
-        defer { freeifaddrs(head) }
-        return sequence(first: head) { $0.pointee.ifa_next }.compactMap { pointer in
-            let entry = pointer.pointee
-            guard let text = entry.ifa_addr.flatMap({ numericHost(of: $0) }),
-                let mask = entry.ifa_netmask.flatMap({ numericHost(of: $0) }).flatMap(parse),
-                let own = parse(text)
-            else { return nil }
-            let name = NetworkInterface.name(ofLabel: String(cString: entry.ifa_name))
-            return (name, text, own.address, mask.address)
-        }
     }
 }

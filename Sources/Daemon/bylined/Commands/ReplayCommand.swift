@@ -31,10 +31,6 @@ struct ReplayCommand: ParsableCommand {
     @Flag(help: "Print the last actions and their states for Redux DevTools instead.")
     var devtools = false
 
-    /// Deprecated and ignored: a replay needs no home, but released scripts name one.
-    @Option(help: .hidden)
-    var home: String?
-
     func validate() throws {
         if let until, until < 1 {
             throw ValidationError("--until must be at least 1")

@@ -17,9 +17,6 @@ struct GatewayCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await runAsChild { logger in
-            guard !routes.isEmpty else {
-                throw Obstacle("the running daemon is older than its program; restart it")
-            }
             let gateway = try Gateway(
                 of: HomeLocation(home: daemon.home), allowing: daemon.allowedOrigins,
                 forwarding: routes.compactMap(ForwardedRoute.init),

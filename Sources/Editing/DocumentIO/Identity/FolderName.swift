@@ -1,5 +1,6 @@
 public import BylineClient
 internal import Crypto
+internal import FoundationEssentials
 
 /// The rules for a folder's name, and the format of `.byline`.
 public enum FolderName {
@@ -53,7 +54,8 @@ public enum FolderName {
     /// The name in a `.byline`: its first line that is neither empty nor a comment. The file may be
     /// UTF-8, or UTF-16 with a byte order mark, and have any line ending.
     package static func parse(_ bytes: [UInt8]) throws(Obstacle) -> String {
-        guard let text = decode(bytes) else {
+        let isUTF16 = bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF])
+        guard let text = String(bytes: bytes, encoding: isUTF16 ? .utf16 : .utf8) else {
             throw Obstacle("the file is not UTF-8 text; save it as UTF-8")
         }
         let lines = text.split(whereSeparator: \.isNewline).map { String($0).trimmed }
@@ -61,18 +63,5 @@ public enum FolderName {
             throw Obstacle("the file holds no name; write the folder's name on its first line")
         }
         return try validated(name)
-    }
-
-    private static func decode(_ bytes: [UInt8]) -> String? {
-        let isLittleEndian = bytes.starts(with: [0xFF, 0xFE])
-        guard isLittleEndian || bytes.starts(with: [0xFE, 0xFF]) else {
-            let hasMark = bytes.starts(with: [0xEF, 0xBB, 0xBF])
-            return String(validating: bytes.dropFirst(hasMark ? 3 : 0), as: UTF8.self)
-        }
-        let units = stride(from: 2, to: bytes.count - 1, by: 2).map { index in
-            let unit = UInt16(bytes[index]) << 8 | UInt16(bytes[index + 1])
-            return isLittleEndian ? unit.byteSwapped : unit
-        }
-        return String(validating: units, as: UTF16.self)
     }
 }

@@ -1,6 +1,7 @@
 internal import Documents
 internal import DurableFiles
 internal import Glibc
+internal import SystemPackage
 
 /// Reads and writes files with the system's own calls, which keep names byte for byte.
 package enum Files {
@@ -143,14 +144,7 @@ package enum Files {
 
     /// Writes all bytes; false with `errno` set if that fails.
     package static func write(_ bytes: UnsafeRawBufferPointer, to file: Int32) -> Bool {
-        var rest = bytes
-        while !rest.isEmpty {
-            let count = Glibc.write(file, rest.baseAddress, rest.count)
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return false }
-            rest = UnsafeRawBufferPointer(rebasing: rest[count...])
-        }
-        return true
+        (try? FileDescriptor(rawValue: file).writeAll(bytes)) != nil
     }
 
     /// Writes bytes, and waits for the disk, so that a power cut leaves no empty file. A share may

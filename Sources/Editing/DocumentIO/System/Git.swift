@@ -1,5 +1,6 @@
 internal import Documents
 internal import Glibc
+internal import SystemCalls
 
 /// Asks git about the files of a directory.
 ///
@@ -77,16 +78,10 @@ struct Git {
     }
 
     private func start(_ command: [String], output: Int32) -> pid_t? {
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO)
-        posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0)
-        let words = ["git", "-C", directory] + command
-        let arguments = words.map { strdup($0) } + [nil]
-        defer { for argument in arguments { free(argument) } }
-        var pid = pid_t(0)
-        return posix_spawnp(&pid, "git", &actions, nil, arguments, environ) == 0 ? pid : nil
+        let null = open("/dev/null", O_WRONLY | O_CLOEXEC)
+        defer { close(null) }
+        return try? spawn(
+            ["git", "-C", directory] + command, [output: STDOUT_FILENO, null: STDERR_FILENO])
     }
 
     private static func read(_ socket: Int32, bytes: Int, until end: ContinuousClock.Instant)

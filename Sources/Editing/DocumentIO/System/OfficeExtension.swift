@@ -1,3 +1,4 @@
+internal import BylineClient
 internal import Documents
 internal import FoundationEssentials
 
@@ -5,8 +6,7 @@ internal import FoundationEssentials
 package enum OfficeExtension {
     /// Whether it is installed for this user, or for all.
     package static var isInstalled: Bool {
-        let environment = ProcessInfo.processInfo.environment
-        let settings = environment["XDG_CONFIG_HOME"] ?? "\(environment["HOME"] ?? "")/.config"
+        let settings = HomeLocation.userSettings()
         let list = "\(settings)/libreoffice/4/user/uno_packages/cache/uno_packages.pmap"
         let ownExtensions = Files.text(of: list, limit: FolderLimits.settingsBytes) ?? ""
         if ownExtensions.contains("org.byline.libreoffice") { return true }

@@ -1,3 +1,4 @@
+internal import BylineClient
 package import Documents
 internal import FoundationEssentials
 internal import Glibc
@@ -34,6 +35,13 @@ public struct SyncTool: Hashable, Sendable {
             zip(ancestors, names).first { $1.contains(where: kind.marksRoot) }
                 .map { SyncTool(kind: kind, root: $0.0, directory: directory) }
         }
+    }
+
+    /// When Nextcloud last wrote its database for a directory. A backup has an older one.
+    package static func lastNextcloudSync(of directory: String) -> Duration? {
+        Path.ancestors(from: directory).flatMap { root in
+            Files.names(in: root).filter(Kind.nextcloud.marksRoot).map { Path.join(root, $0) }
+        }.compactMap { FileMetadata($0)?.modified }.max()
     }
 
     /// The file that takes its ignore rules; nil if it has none.
@@ -190,8 +198,7 @@ public struct SyncTool: Hashable, Sendable {
         let nested = Path.ancestors(from: directory).prefix { $0 != root }
             .map { Path.join($0, ".sync-exclude.lst") }
         if let nearest = nested.first(where: exists) { return [nearest] }
-        let environment = ProcessInfo.processInfo.environment
-        let settings = environment["XDG_CONFIG_HOME"] ?? "\(environment["HOME"] ?? "")/.config"
+        let settings = HomeLocation.userSettings()
         let general = [settings, "/etc"].map { "\($0)/Nextcloud/sync-exclude.lst" }
         return [Path.join(root, ".sync-exclude.lst")].filter(exists)
             + general.filter(exists).prefix(1)

@@ -38,7 +38,7 @@ package struct FolderSetup: Sendable {
         path =
             path.between("\"", "\"") ?? path.between("'", "'") ?? path.replacing("\\ ", with: " ")
         if let encoded = path.between("file://localhost", "") ?? path.between("file://", "") {
-            path = PathSegment.decode(encoded[...]) ?? encoded
+            path = PathSegment.decodeLeniently(encoded) ?? encoded
         }
         for name in ["~", "$HOME"] where path == name || path.hasPrefix(name + "/") {
             path = userHome + path.dropFirst(name.count)

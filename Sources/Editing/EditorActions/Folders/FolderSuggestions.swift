@@ -5,6 +5,8 @@ internal import Documents
 /// The directories that may be the newsroom's folders, from a bounded search of the editor's sync
 /// tools, home directory and mounted shares.
 package struct FolderSuggestions: Encodable {
+    private typealias Hit = (path: String, isNamed: Bool, synced: Duration?)
+
     /// The colleagues' folders that this machine lacks, and its own that are gone.
     let wanted: [String]
     /// The best one first.
@@ -26,21 +28,25 @@ package struct FolderSuggestions: Encodable {
         .flatMap { place in unlessHung { Self.search(place, for: wanted) } ?? [] }
         // A folder may have arrived inside a directory that was given its name.
         let arrivals = present.compactMap { entry in entry.name.map { Path.join(entry.path, $0) } }
-        func rank(_ path: String, _ isNamed: Bool) -> Int {
-            let isLive = synced.contain(path) || Mount(covering: path).isOnNetwork
-            return (isLive ? 0 : 2) + (isNamed ? 0 : 1)
+        let lastSync = found.compactMap(\.synced).max()
+        func rank(_ hit: Hit) -> Int {
+            let isLive =
+                synced.contain(hit.path) || hit.synced != nil && hit.synced == lastSync
+                || Mount(covering: hit.path).isOnNetwork
+            return (isLive ? 0 : 2) + (hit.isNamed ? 0 : 1)
         }
         var seen = Set(present.map(\.path))
         var offers: [DirectoryReport] = []
-        for path in arrivals
-            + found.sorted(by: { rank($0.path, $0.isNamed) < rank($1.path, $1.isNamed) }).map(
-                \.path)
+        for path in arrivals + found.sorted(by: { rank($0) < rank($1) }).map(\.path)
         where offers.count < ActionLimits.suggestedFolders && seen.insert(path).inserted {
             guard var report = unlessHung({ DirectoryReport(path, setup) }), report.problem == nil
             else { continue }
             let isBackup = report.replaces == nil && present.contains { $0.name == report.name }
             if isBackup || declined.contains(report.name ?? "") { continue }
-            if synced.contradict(report) { report.tool = nil }
+            let isCopy =
+                report.tool == SyncTool.Kind.nextcloud.rawValue
+                && offers.contains { $0.name == report.name && $0.tool == report.tool }
+            if isCopy || synced.contradict(report) { report.tool = nil }
             offers.append(report)
         }
         self.wanted = wanted
@@ -50,9 +56,7 @@ package struct FolderSuggestions: Encodable {
 
     /// Finds the folders with a wanted name and the directories that are called so. If none is
     /// wanted, it finds all folders, and the directories that Syncthing shares.
-    private static func search(_ place: String, for wanted: [String]) -> [(
-        path: String, isNamed: Bool
-    )] {
+    private static func search(_ place: String, for wanted: [String]) -> [Hit] {
         let end = ContinuousClock.now + ActionLimits.folderSearch
         var directories = [place]
         var index = 0
@@ -76,6 +80,6 @@ package struct FolderSuggestions: Encodable {
             }
             directories += entries.visibleDirectories(in: path).map { Path.join(path, $0) }
         }
-        return found
+        return found.map { ($0.path, $0.isNamed, SyncTool.lastNextcloudSync(of: $0.path)) }
     }
 }

@@ -2,10 +2,9 @@ internal import DocumentIO
 internal import Documents
 internal import FoundationEssentials
 
-/// The directories in the editor's settings of Syncthing and Nextcloud.
+/// The directories in the editor's settings of Syncthing.
 struct SyncedDirectories {
-    private let syncthing: [String]
-    private let nextcloud: [String]
+    let all: [String]
 
     init(_ setup: FolderSetup) {
         func text(of file: String) -> String {
@@ -14,7 +13,7 @@ struct SyncedDirectories {
         let entities = [
             ("&#39;", "'"), ("&#34;", "\""), ("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"),
         ]
-        syncthing = [".local/state", ".config"]
+        all = [".local/state", ".config"]
             .flatMap {
                 text(of: $0 + "/syncthing/config.xml").matches(of: /<folder [^>]*path="([^"]+)"/)
             }
@@ -22,11 +21,7 @@ struct SyncedDirectories {
             .filter { !$0.0.contains(#" id="""#) }
             .map { entities.reduce(String($0.1)) { $0.replacing($1.0, with: $1.1) } }
             .map(setup.directory)
-        nextcloud = text(of: ".config/Nextcloud/nextcloud.cfg").matches(of: /localPath=(\/.+)/).map
-        { Path.resolved(String($0.1)) }
     }
-
-    var all: [String] { syncthing + nextcloud }
 
     func contain(_ path: String) -> Bool {
         Path.ancestors(from: path).contains(where: all.contains)
@@ -34,10 +29,6 @@ struct SyncedDirectories {
 
     /// Whether a directory only looks synced, as a backup does that includes the tool's own files.
     func contradict(_ report: DirectoryReport) -> Bool {
-        switch report.tool.flatMap(SyncTool.Kind.init) {
-        case .syncthing: !syncthing.isEmpty && !contain(report.path)
-        case .nextcloud: !nextcloud.isEmpty && !contain(report.path)
-        default: false
-        }
+        report.tool == SyncTool.Kind.syncthing.rawValue && !all.isEmpty && !contain(report.path)
     }
 }

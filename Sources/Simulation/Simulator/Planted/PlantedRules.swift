@@ -22,7 +22,7 @@ extension PlantedBug {
                 let settlement = settle(own, contenders, node)
                 return switch (self, settlement) {
                 case (.withdrawalForgotten, .withdraw), (.restampForgotten, .claimAgain): .keep
-                case (.standingIgnored, .claimAgain(_, _, .seniorRenews)):
+                case (.standingIgnored, .claimAgain(_, .seniorRenews)):
                     .withdraw(to: AdvisoryPolicy.deciding(contenders)?.claim, .tie)
                 default: settlement
                 }

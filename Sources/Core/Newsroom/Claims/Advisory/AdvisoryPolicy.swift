@@ -55,6 +55,10 @@ public enum AdvisoryPolicy {
             }
         }
 
+        // The rules below need the rival's tenure. Renewals against a claim without one could
+        // go on for ever.
+        if winner.isHeld, winner.tenure == nil { return lost }
+
         // Successor. Bo took the article over from Ada. Before she learned that, she renewed her
         // claim against Cy, and so has the higher term. Bo keeps it.
         let isRightful = mine.isTakeover || mine.origin.established != nil
@@ -94,13 +98,12 @@ public enum AdvisoryPolicy {
         return .claimAgain(naming: [mine.id], mark: .forgottenRivalOutranked)
     }
 
-    /// An older daemon may be renewing its held claim just now, so a term is skipped. A release is
-    /// not named, because an older daemon would take that for an answer.
+    /// A release is not named: a rival that knows no tenures would take that for an answer, and
+    /// both editors could withdraw.
     private static func renew(_ mine: Claim, against winner: Claim, _ mark: RareBranch)
         -> Settlement
     {
-        guard winner.isHeld else { return .claimAgain(naming: [mine.id], mark: mark) }
-        return .claimAgain(naming: [mine.id, winner.id], skipsTerm: true, mark: mark)
+        .claimAgain(naming: winner.isHeld ? [mine.id, winner.id] : [mine.id], mark: mark)
     }
 
     /// Returns whether a beaten rival has the winner's term, or a token that is not lower. Once the
@@ -134,10 +137,6 @@ public enum AdvisoryPolicy {
     }
 
     private static func reason(_ mine: Claim, lostTo winner: Claim) -> LossReason {
-        // An older daemon's renewal does not say when its tenure began.
-        if winner.tenure == nil, winner.earliestOwnClaim != winner.id {
-            return winner.answers(mine.id) || winner.term <= mine.term.next ? .tie : .away
-        }
         if winner.tookOver(from: mine) { return .takenOver }
         if winner.hasPassed(mine) { return .away }
         let cameLater = winner.origin.term > mine.origin.term && winner.began >= mine.began
@@ -147,9 +146,6 @@ public enum AdvisoryPolicy {
 
 extension Claim {
     var wasMadeCutOff: Bool { wasCutOff == true }
-
-    /// The earliest claim of its own member that it names, or else itself.
-    var earliestOwnClaim: StampID { supersedes.filter { $0.member == member }.min() ?? id }
 
     /// The rank of its tenure, which no renewal changes. The lower value is the better one.
     fileprivate var standing: (established: UInt64, mark: Int, term: Term, first: StampID) {

@@ -103,17 +103,9 @@ extension ClaimLayer {
     }
 
     /// Replaces this member's claim with one at a higher term and with a new stamp.
-    mutating func claimAgain(
-        _ mine: Claim, naming named: [StampID], skipsTerm: Bool = false, _ out: inout Outbox
-    ) {
-        let article = mine.article
-        var named = named
-        // An older daemon may answer any claim of this tenure, however many have followed it.
-        if mine.wasMadeCutOff, !named.contains(mine.earliestOwnClaim) {
-            named.append(mine.earliestOwnClaim)
-        }
+    mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
         var again = makeClaim(
-            article, ClaimDetails(of: mine), naming: named, since: mine.since, skipsTerm: skipsTerm)
+            mine.article, ClaimDetails(of: mine), naming: named, since: mine.since)
         // A rival whose save this one has replaced may learn of that only from the new claim.
         if mine.carriesOwnSave { again.revision = mine.revision }
         again.changes = mine.changes

@@ -5,8 +5,7 @@ extension ClaimLayer {
     /// Returns the next claim of an article, with a new stamp and a term above every known or
     /// promised term.
     mutating func makeClaim(
-        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime,
-        skipsTerm: Bool = false
+        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime
     ) -> Claim {
         let known = max(
             lockTable.contests[article]?.highestTerm ?? .zero,
@@ -17,12 +16,7 @@ extension ClaimLayer {
         let past = pastToKeep(article)
         if past != nil { node.mark(.pastCertificateCarried) }
         let attempted = rounds.attempt(for: article)?.term ?? .zero
-        var term = max(known, promised, attempted, forgottenTerm, handedOn).next
-        if skipsTerm {
-            term = term.next
-            // No term may exceed its claim's stamp.
-            _ = node.clock.tick()
-        }
+        let term = max(known, promised, attempted, forgottenTerm, handedOn).next
         var claim = Claim(
             article: article, id: stampClaim(), term: term,
             supersedes: Array(named.prefix(NewsroomLimits.supersedes)),

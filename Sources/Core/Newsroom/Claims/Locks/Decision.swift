@@ -56,9 +56,7 @@ extension ClaimLayer {
         let rival = losers.first {
             $0.origin.term >= lock.origin.term || $0.loss?.reason == .tie
         }
-        // An older daemon's renewal does not say how its tenure began, but names its earlier claim.
-        let isOldRenewal = lock.tenure == nil && rival?.term ?? lock.term < lock.term
-        let winner = isOldRenewal ? lock.earliestOwnClaim : lock.firstID
+        let winner = lock.firstID
         let overlapping = colleagues(overlapping: lock, in: contest).filter { other in
             !losers.contains { $0.member == other }
         }

@@ -8,7 +8,7 @@ package enum Settlement: Hashable, Sendable {
     /// Release the claim, and notify the editor of the winner, if there is one.
     case withdraw(to: Claim?, LossReason)
     /// The claim is still valid, but a rival claim conflicts with it. Claim again at a higher term.
-    case claimAgain(naming: [StampID], skipsTerm: Bool = false, mark: RareBranch? = nil)
+    case claimAgain(naming: [StampID], mark: RareBranch? = nil)
 }
 
 /// What a node knows about one of its held claims, besides the claims of that article.
@@ -54,9 +54,9 @@ extension ClaimLayer {
         switch rules.settle(own, contenders, knowledge(of: mine, in: contest)) {
         case .keep: if wasContested { establish([article], &out) }
         case .withdraw(let winner, let reason): return lose(mine, to: winner, reason, &out)
-        case .claimAgain(let names, let skipsTerm, let mark):
+        case .claimAgain(let names, let mark):
             if let mark { node.mark(mark) }
-            claimAgain(mine, naming: names, skipsTerm: skipsTerm, &out)
+            claimAgain(mine, naming: names, &out)
         }
         reportOverlaps(with: mine, &out)
     }

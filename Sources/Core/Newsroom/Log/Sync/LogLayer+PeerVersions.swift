@@ -1,17 +1,21 @@
 public import Replication
 
 /// Support for daemons of different versions in one newsroom.
-///
-/// The oldest daemons drop a whole message that has an unknown enum value in an answer, an unknown
-/// body under a known key, or an unknown field in an ack, a withdrawn wait request or an expired
-/// action. They accept other unknown fields, and new kinds of keys and facts. Prefer those, or
-/// first check each member's version with `software(of:)`.
 extension LogLayer {
     /// Returns the version of a member's daemon, or nil if this run has no information about it.
     public func software(of other: MemberID) -> String? {
         if peers.isTooOld(other) { return Self.unannouncedVersion }
         guard let presence = replica.entry(other, .presence)?.payload.presence else { return nil }
         return presence.software?.description ?? Self.unannouncedVersion
+    }
+
+    /// Returns whether a member runs a release that is no longer supported. Other text than a
+    /// release's number, which another implementation may report, does not count.
+    public func isUnsupported(_ other: MemberID) -> Bool {
+        guard let parts = software(of: other)?.split(separator: ".") else { return false }
+        let numbers = parts.compactMap { Int($0) }
+        return numbers.count == parts.count
+            && numbers.lexicographicallyPrecedes(NewsroomLimits.oldestSupportedRelease)
     }
 
     /// Returns whether a member's daemon releases its claims that a removal lists as ended.

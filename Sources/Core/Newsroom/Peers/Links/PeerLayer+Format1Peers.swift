@@ -13,20 +13,8 @@ extension PeerLayer {
 
     /// Returns whether a newcomer is refused because it cannot read this newsroom's format 1 facts.
     /// It would know only some of the members, and claim articles that the others hold.
-    mutating func turnsAway(_ hello: Hello, on link: Link) -> Bool {
-        guard hello.proof != nil, hello.readsFormat1 != true, facts.format1ID != nil else {
-            return false
-        }
-        turnedAway = link
-        return true
-    }
-
-    /// The address of a newcomer that was recently refused as too old and has not joined since.
-    public var outdatedNewcomer: Endpoint? {
-        guard let link = turnedAway, !roster.includes(link.member),
-            moment - link.since < NewsroomLimits.outdatedNewcomerShown
-        else { return nil }
-        return link.endpoint
+    func turnsAway(_ hello: Hello) -> Bool {
+        hello.proof != nil && hello.readsFormat1 != true && facts.format1ID != nil
     }
 
     /// Returns whether a member's daemon is known to be too old to work with this one.

@@ -127,7 +127,7 @@ extension PeerLayer {
             if hello.factsDigest == facts.digest { refuse(id, .removed, &out) }
             return false
         }
-        if turnsAway(hello, on: link) {
+        if turnsAway(hello) {
             refuse(id, .notAMember, &out)
             return false
         }

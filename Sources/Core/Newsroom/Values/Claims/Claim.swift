@@ -126,14 +126,6 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// When the claimant got the article, by its wall clock as it is now.
     public var began: WallTime { clockCorrection.map(since.deadline) ?? since }
 
-    /// The same for ``changes``, which older daemons do not correct. They cannot have begun before
-    /// the tenure, so an earlier time was read before the clock was set.
-    public var correctedChanges: Changes? {
-        guard var changes, let clockCorrection, changes.since < began else { return changes }
-        changes.since = changes.since.deadline(after: clockCorrection)
-        return changes
-    }
-
     /// The claimant.
     public var member: MemberID { id.member }
 

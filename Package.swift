@@ -306,7 +306,7 @@ let testTargets: [Target] = [
         on: [
             "BylineClient", "LocalAPI", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
             "bylined", argumentParser,
-        ]),
+        ], exclude: ["wording.txt"]),
     tests(
         "ReleaseTests",
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),

@@ -6,6 +6,7 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"))
 
+from byline_comparison.failure import Failure
 from byline_comparison.office.copies import as_utf8, like_original
 
 
@@ -18,3 +19,11 @@ class PlainTextTests(unittest.TestCase):
 
     def test_a_new_line_gets_the_usual_end(self):
         self.assertEqual(like_original(b"new\na\nb\nc\n\n", b"a\r\nb\nc\r\n"), b"new\r\na\r\nb\nc\r\n")
+
+    def test_a_pasted_windows_line_leaves_the_other_umlauts_alone(self):
+        copy = as_utf8("Fähre\n".encode() + "Köln\n".encode("cp1252"))
+        self.assertEqual(copy.decode("utf-8-sig"), "Fähre\nK\\xf6ln\n\n")
+
+    def test_utf_16_without_a_mark_is_refused(self):
+        with self.assertRaisesRegex(Failure, "UTF-16 without a byte order mark"):
+            as_utf8("Fähre".encode("utf-16-le"))

@@ -180,9 +180,10 @@ class PlainTextTests(MergeTestCase):
         self.assertEqual(self.merged("a\nb\n", "A\nb\n", "a\r\nB".encode("utf-16")), b"A\nB\n")
         self.assertEqual(self.merged("a\nb\nc\n", "A\r\nb\nc\r\n", "a\nb\nc\nd\n"), b"A\r\nb\nc\r\nd\r\n")
 
-    def test_a_guessed_encoding_is_refused(self):
-        for content in ("é\nb\n".encode("cp1252"), "A\nb\n".encode("utf-16-le")):
-            self.assert_refused("a\nb\n", content, "a\nB\n", "encoding of .* text can only be guessed")
+    def test_other_encodings_are_refused(self):
+        base, other = "a\nb\n", "A\nb\n"
+        self.assert_refused(base, "a\né\n".encode("cp1252"), other, "line 2 of .* text is not UTF-8")
+        self.assert_refused(base, base.encode("utf-16-le"), other, "UTF-16 without a byte order mark")
 
     def test_random_edits_merge_rightly_or_not_at_all(self):
         outcomes = []
@@ -375,6 +376,14 @@ class ProgramTests(MergeTestCase):
         ):
             self.assertRegex(self.merge(content, content, content).reason, reason)
         self.assert_refused("a", odt("a"), "b", "same format")
+
+    def test_a_manifest_may_have_a_document_type_but_no_entities(self):
+        def texts(doctype):
+            manifest = {"META-INF/manifest.xml": doctype + member(odt(), "META-INF/manifest.xml")}
+            return [odt(*blocks, members=manifest) for blocks in ("ab", "Ab", "aB")]
+
+        self.assertRegex(member(self.merged(*texts('<!DOCTYPE m SYSTEM "Manifest.dtd">'))), ">A<.*>B<")
+        self.assert_refused(*texts('<!DOCTYPE m [<!ENTITY a "b">]>'), "damaged")
 
     def test_a_slow_merge_ends(self):
         with mock.patch.object(merge, "merge_texts", merge.time_out):

@@ -12,9 +12,6 @@ import unittest
 import zipfile
 
 PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"
-sys.path.insert(0, str(PROGRAM))
-
-from byline_comparison.formats.texts import plain_encoding  # noqa: E402
 
 ODT = "application/vnd.oasis.opendocument.text"
 
@@ -90,33 +87,35 @@ class WordDiffTests(unittest.TestCase):
         self.assert_changes("w " * 99, "w " * 99 + "x", f"1: {'w ' * 20}[...] {'w ' * 20}{{+x+}}")
 
     def test_encodings_and_line_breaks_are_named_but_change_no_word(self):
-        for encoding in ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"):
+        for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
             with self.subTest(encoding):
-                self.assert_others("Café au\nlait", "Café au\nlait".encode(encoding), "the encoding")
+                self.assert_others("Café au\nlait", "\ufeffCafé au\nlait".encode(encoding), "the encoding")
         self.assert_others("a\nb\n", "a\r\nb\r\n", "line ends")
         self.assert_others("Café au\nlait", "Café\nau  lait", "spaces or line breaks")
         self.assert_same("Café", "Cafe\u0301")
 
     def test_undecodable_bytes_still_differ(self):
-        self.assertIn("1: [-<U+DC81>-]{+<U+DC8D>+}", diff(b"\x81", b"\x8d").stdout)
+        self.assertIn(r"1: [-\x81-]{+\x8d+}", diff(b"\x81", b"\x8d").stdout)
 
-    def test_a_stray_byte_leaves_utf_8_readable(self):
-        output = diff("Grüße aus Köln", "Grüße aus Köln ".encode() + b"\xff").stdout
-        self.assertIn("1: Grüße aus Köln {+<U+DCFF>+}", output)
+    def test_a_pasted_windows_line_is_named_and_leaves_utf_8_readable(self):
+        for mark, end in (("", "\n"), ("\ufeff", "\r\n"), ("", "\r")):
+            old = f"{mark}Fähre{end}{end}Köln".encode()
+            output = diff(old, old + f" Grüße{end}Öl".encode("cp1252")).stdout
+            self.assertIn(r"3: Köln {+Gr\xfc\xdfe+}", output)
+            self.assertRegex(output, "Line 3 of Grace's text .* not UTF-8.* Save the file as UTF-8")
+            self.assertNotIn("of Ada's text", output)
 
-    def test_a_guess_is_called_a_guess(self):
-        texts = "Café", "Café".encode("cp1252")
-        self.assertIn("The encoding of Grace's text is a guess: Windows-1252.", diff(*texts).stdout)
-        report = json.loads(diff(*texts, "--json").stdout)
-        self.assertEqual(report["guessedEncodings"], {"old": None, "new": "Windows-1252"})
+    def test_no_encoding_is_guessed(self):
+        report = json.loads(diff("Café", "Café".encode("cp1252"), "--json").stdout)
+        self.assertEqual([run["text"] for run in report["paragraphs"][0]["runs"]], ["Café", r"Caf\xe9"])
+        self.assertEqual(report["otherDifferences"], ["the encoding"])
+        self.assertEqual(report["guessedEncodings"], {"old": None, "new": None})
 
-    def test_only_a_certain_encoding_is_offered_for_writing(self):
-        for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
-            data = "\ufeffCafé\r\n".encode(encoding)
-            self.assertEqual(data.decode(plain_encoding(data)).encode(plain_encoding(data)), data)
-        self.assertEqual(plain_encoding("Café".encode()), "utf-8")
-        for data in (b"Caf\xe9", "Cafe".encode("utf-16-le"), b"{\\rtf1}", b"%PDF-1.7", odt("")):
-            self.assertIsNone(plain_encoding(data))
+    def test_the_refusal_of_nul_bytes_names_utf_16_without_a_mark(self):
+        for content in (b"\x89PNG\r\n\x1a\n\0\0\0", "Café".encode("utf-16-le"), "Café".encode("utf-16-be")):
+            result = diff(content, "Café")
+            self.assertEqual(result.returncode, 1)
+            self.assertRegex(result.stdout, "NUL bytes.* UTF-16 without a byte order mark; .* as UTF-8")
 
     def test_scripts_without_spaces_are_marked_by_character(self):
         self.assert_changes("同意 plan A。", "不同意 plan B。", "1: {+不+}同意 plan [-A-]{+B+}。")
@@ -239,6 +238,7 @@ class WordDiffTests(unittest.TestCase):
         entities = archive({"mimetype": ODT, "content.xml": '<!DOCTYPE p [<!ENTITY a "b">]><p>&a;</p>'})
         for content in (odt("")[:-30], odt("<text:p>"), archive({"mimetype": ODT}), entities):
             self.assert_refused(content, "damaged")
+        self.assert_refused("Café".encode("utf-16")[:-1], "damaged")
 
     def test_encrypted_files_are_never_equal(self):
         manifest = {"mimetype": ODT, "META-INF/manifest.xml": "<manifest:encryption-data/>"}
@@ -254,7 +254,7 @@ class WordDiffTests(unittest.TestCase):
         self.assert_refused(bomb, "damaged")
 
     def test_other_formats_are_refused(self):
-        for content in (b"\x89PNG\r\n\x1a\n\0\0\0", b"%PDF-1.7", bytes(64), archive({"xl/workbook.xml": ""})):
+        for content in (b"%PDF-1.7\0", archive({"xl/workbook.xml": ""})):
             self.assert_refused(content, "not plain text")
 
     def test_rtf_and_doc_are_sent_to_writer(self):

@@ -276,7 +276,8 @@ class OfficeCompareTests(unittest.TestCase):
         self.sees_bar(reason)
         self.assertNotRegex(self.visit(), "Use this text|Macros disabled")
         self.assert_fails(self.compare(odt("<text:p>"), b"text"), "cannot open Ada's text")
-        self.assertIn("only a guess", self.opens("Café".encode("cp1252"), b"b", MAY_USE)[0])
+        advice = " ".join(self.opens("Fähre\n".encode() + "Café".encode("cp1252"), b"b", MAY_USE))
+        self.assertRegex(advice, "Line 2 of Ada's text .* Save the file as UTF-8.* cannot replace")
         self.assertIn("Neither file changes", self.opens(odt(paragraphs("a"), MACRO), b"b")[-1])
         self.sees_nothing_left()
 

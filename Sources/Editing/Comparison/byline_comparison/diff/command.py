@@ -7,7 +7,7 @@ extension. Tracked changes count as accepted. Exits with 1 if a file cannot be c
 - `paragraphs` has the changed ones, as {part, number, runs: [{change, text, joined}]}. `change` is "same",
   "removed" or "added". `joined` is true if no space precedes the run, as in Chinese.
 - `otherDifferences` names what else differs. `same` is true if both lists are empty.
-- `guessedEncodings` is {old, new}, each with the name of the guessed encoding, or null.
+- `guessedEncodings` is {old, new}, and both are always null.
 """
 
 import argparse
@@ -53,7 +53,7 @@ def print_differences(options: argparse.Namespace) -> None:
             report = {
                 "old": old.label, "new": new.label, "same": not (paragraphs or others),
                 "paragraphs": paragraphs, "otherDifferences": others,
-                "guessedEncodings": {"old": old.guess, "new": new.guess},
+                "guessedEncodings": {"old": None, "new": None},
             }
             print(json.dumps(report, default=asdict, ensure_ascii=False), file=output)
         else:

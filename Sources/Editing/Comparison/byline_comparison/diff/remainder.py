@@ -6,7 +6,6 @@ around changed words, and the formatting that they share with their neighbors, c
 
 import functools
 import itertools
-import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import NamedTuple
@@ -23,15 +22,7 @@ from byline_comparison.formats.marks import (
     describe,
     loosen,
 )
-from byline_comparison.formats.texts import (
-    PARTS,
-    Text,
-    decode,
-    detect_encoding,
-    plain_encoding,
-    read,
-    reading,
-)
+from byline_comparison.formats.texts import LINE_END, PARTS, Text, decode, encoding_of, read, reading
 from byline_comparison.languages import t
 
 
@@ -144,10 +135,10 @@ def story_changes(old: list[Line], new: list[Line], has_same_words: bool) -> Ite
 
 
 def plain_changes(old: Text, new: Text) -> Iterator[str]:
-    before, after = (re.findall("\r\n|\r|\n", decode(text.data)) for text in (old, new))
+    before, after = (LINE_END.findall(decode(text.data)) for text in (old, new))
     if before and after and (before != after if len(before) == len(after) else set(before) != set(after)):
         yield t("line ends")
-    if len({(plain_encoding(text.data) or "utf-8", detect_encoding(text.data)) for text in (old, new)}) > 1:
+    if len({(encoding_of(text.data), text.escaped_line is None) for text in (old, new)}) > 1:
         yield t("the encoding")
 
 

@@ -48,6 +48,6 @@ def render_report(
         yield from (f"- {name}\n" for name in others)
         yield "Open both texts before you delete either.\n"
     for text in (old, new):
-        if text.guess:
-            yield f"\nThe encoding of {text.label} is a guess: {text.guess}. "
-            yield "If letters look wrong, save it as UTF-8 and compare again.\n"
+        if text.escaped_line:
+            yield f"\nLine {text.escaped_line} of {text.label} is the first with bytes that are not UTF-8. "
+            yield "They are shown as codes such as \\xe4. Save the file as UTF-8, and compare again.\n"

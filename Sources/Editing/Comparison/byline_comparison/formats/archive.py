@@ -20,6 +20,7 @@ from byline_comparison.formats.texts import (
     MAX_XML_BYTES,
     check_depth,
     check_size,
+    parse_xml,
     unpack,
 )
 
@@ -57,10 +58,6 @@ TWIPS_PER_MILLIMETER = 56.7
 Properties = dict[str, str]
 
 
-def reject_entities(*_: object) -> None:
-    raise expat.error
-
-
 def parse(markup: bytes) -> Element:
     builder = TreeBuilder()
     open_elements: list[Element] = []
@@ -69,13 +66,7 @@ def parse(markup: bytes) -> Element:
         open_elements.append(builder.start(tag, attributes))
         check_depth(len(open_elements))
 
-    parser = expat.ParserCreate()
-    parser.buffer_text = True
-    parser.StartDoctypeDeclHandler = reject_entities
-    parser.StartElementHandler = start
-    parser.EndElementHandler = lambda _: builder.end(open_elements.pop().tag)
-    parser.CharacterDataHandler = builder.data
-    parser.Parse(markup, True)
+    parse_xml(markup, start, lambda _: builder.end(open_elements.pop().tag), builder.data)
     return builder.close()
 
 

@@ -27,6 +27,7 @@ from byline_comparison.formats.texts import (
     CHARACTERS,
     DOCX_MEMBERS,
     HIDDEN,
+    LINE_END,
     ODT_MEMBERS,
     PART_OF_ELEMENT,
     ZIP_SIGNATURE,
@@ -330,7 +331,7 @@ def describe(data: bytes) -> Description:
     """Describes a file that `texts` has read without a failure."""
     if not data.startswith(ZIP_SIGNATURE):
         lines: list[Line] = [[]]
-        for text in re.split("\r\n|\r|\n", unicodedata.normalize("NFC", decode(data))):
+        for text in LINE_END.split(unicodedata.normalize("NFC", decode(data))):
             lines[-1] += [PARAGRAPH, Span(text, frozenset())]
             if text.strip():
                 lines.append([])

@@ -14,15 +14,14 @@ from byline_comparison.formats.markup import (
 )
 from byline_comparison.formats.outline import WRAPPED_LENGTHS, Outline, Paragraph
 from byline_comparison.formats.sentences import ENDING, FINAL_STOP, looks_abbreviated, word_before
+from byline_comparison.formats.texts import LINE_END
 
-BOM = "\ufeff"
-LINE_END = re.compile("\r\n|\r|\n")
 # A wrapped line and the next word fill at least this share of the width.
 FULL_LINE = 0.9
 
 
 def split_lines(text: str) -> list[str]:
-    lines = LINE_END.split(text.removeprefix(BOM))
+    lines = LINE_END.split(text)
     return lines if lines[-1] else lines[:-1]
 
 

@@ -4,7 +4,6 @@ Formats are recognized by content, because a kept version has no extension. Trac
 accepted.
 """
 
-import codecs
 import contextlib
 import io
 import itertools
@@ -13,7 +12,7 @@ import stat
 import unicodedata
 import zipfile
 import zlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 from xml.parsers import expat
@@ -35,7 +34,12 @@ ENCRYPTED = t("it is encrypted"), t("save a copy without a password, and compare
 UNSUPPORTED = t("it is not plain text, ODT or DOCX"), "", "for a spreadsheet, use `byline compare`"
 OLD_FORMAT = t("it is not plain text, ODT or DOCX, but an older format such as .doc"), "", USE_COMPARE
 RTF = t("it is not plain text, ODT or DOCX, but RTF"), "", USE_COMPARE
+NUL_BYTES = (
+    t("it has NUL bytes, so it is a binary file, or UTF-16 without a byte order mark"),
+    t("if it is text, save it as UTF-8"))
 
+BOM = "\ufeff"
+LINE_END = re.compile("\r\n|\r|\n")
 ZIP_SIGNATURE = b"PK\x03\x04"
 BODY = "Text"
 PARTS = (BODY, "Footnotes and endnotes", "Headers", "Footers", "Comments")
@@ -51,7 +55,7 @@ HIDDEN = {"tracked-changes", "del", "moveFrom", "Fallback", "binary-data"}
 CHARACTERS = {**dict.fromkeys(("s", "tab", "ptab", "line-break", "br", "cr"), " "), "noBreakHyphen": "\u2011"}
 ODT_MEMBERS = re.compile(r"(content|styles)\.xml")
 DOCX_MEMBERS = re.compile(r"word/(document|footnotes|endnotes|header|footer|comments)\d*\.xml")
-# Controls, overrides of the writing direction, and bytes that could not be decoded.
+# Controls, overrides of the writing direction, and undecodable bytes in a file's name.
 UNPRINTABLE = re.compile("[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff]")
 
 # The paragraphs of each part of a document.
@@ -76,6 +80,23 @@ def check_depth(depth: int) -> None:
         raise Failure(cause, t("compare it in LibreOffice"))
 
 
+def reject_declaration(*_: object) -> None:
+    raise expat.error("the XML declares a document type or an entity")
+
+
+def parse_xml(
+    markup: bytes, start: Callable[[str, dict[str, str]], object], end: Callable[[str], object],
+    text: Callable[[str], object], *, allows_doctype: bool = False,
+) -> None:
+    """Passes adjacent characters to `text` in one call. Entities are refused: they can exhaust memory."""
+    parser = expat.ParserCreate()
+    parser.buffer_text, parser.buffer_size = True, len(markup) + 1
+    parser.StartElementHandler, parser.EndElementHandler, parser.CharacterDataHandler = start, end, text
+    parser.EntityDeclHandler = reject_declaration
+    parser.StartDoctypeDeclHandler = None if allows_doctype else reject_declaration
+    parser.Parse(markup, True)
+
+
 class Scope(NamedTuple):
     """Where the text inside an XML element goes."""
 
@@ -96,16 +117,7 @@ class MarkupReader:
         self.elements = 0
 
     def read(self, markup: bytes) -> None:
-        parser = expat.ParserCreate()
-        parser.buffer_text = True
-        parser.StartDoctypeDeclHandler = self.reject_entities
-        parser.StartElementHandler = self.start
-        parser.EndElementHandler = lambda _: self.scopes.pop()
-        parser.CharacterDataHandler = self.text
-        parser.Parse(markup, True)
-
-    def reject_entities(self, *_: object) -> None:
-        raise Failure(*DAMAGED)
+        parse_xml(markup, self.start, lambda _: self.scopes.pop(), self.text)
 
     def start(self, qualified_name: str, _: dict[str, str]) -> None:
         self.elements += 1
@@ -169,40 +181,29 @@ def read_archive(archive: zipfile.ZipFile) -> Document:
     return {part: list(filter(str.strip, map("".join, found))) for part, found in reader.parts.items()}
 
 
-def detect_encoding(data: bytes) -> str:
-    """Returns UTF-16, UTF-8 if most of what is not ASCII fits it, or else Windows-1252."""
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return "UTF-16"
-    # Without a BOM, UTF-16 in Latin script shows by its zero bytes.
-    for encoding, high_bytes in (("UTF-16LE", data[1::2]), ("UTF-16BE", data[::2])):
-        if len(data) % 2 == 0 and high_bytes.count(0) > len(high_bytes) / 2:
-            return encoding
-    valid = data.decode("utf-8", "ignore")
-    stray_bytes = len(data) - len(valid.encode())
-    fitting_bytes = len(valid.encode()) - len(valid.encode("ascii", "ignore"))
-    return "UTF-8" if fitting_bytes >= stray_bytes or data.startswith(codecs.BOM_UTF8) else "Windows-1252"
+def encoding_of(data: bytes) -> tuple[str, bool]:
+    """Returns the codec, and whether there is a BOM. Plain text without a BOM is UTF-8."""
+    marked = (codec for codec in ("utf-8", "utf-16-le", "utf-16-be") if data.startswith(BOM.encode(codec)))
+    codec = next(marked, None)
+    return codec or "utf-8", codec is not None
 
 
 def decode(data: bytes) -> str:
-    """Drops the BOM. A byte that does not fit the encoding becomes a surrogate, so that it still differs."""
-    encoding = detect_encoding(data)
-    errors = "strict" if encoding.startswith("UTF-16") else "surrogateescape"
-    return data.decode("utf-8-sig" if encoding == "UTF-8" else encoding, errors)
+    r"""Returns plain text without its BOM. A byte that is not UTF-8 is escaped, as in \xe4."""
+    codec, _ = encoding_of(data)
+    # This comes first, because the escapes of a large binary file would take gigabytes.
+    if "\0" in data.decode(codec, "ignore"):
+        raise Failure(*NUL_BYTES)
+    return data.decode(codec, "backslashreplace" if codec == "utf-8" else "strict").removeprefix(BOM)
 
 
-def plain_encoding(data: bytes) -> str | None:
-    """Returns the codec that reproduces these bytes, or None if it is a guess or they are not plain text.
-
-    Only "utf-16-be" leaves the BOM in the decoded text, because Python has no codec that restores it.
-    """
-    marks = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16-be"}
-    encoding = next((name for mark, name in marks.items() if data.startswith(mark)), "utf-8")
+def first_escaped_line(data: bytes) -> int | None:
+    """Returns the number of the first line in which `decode` escapes a byte."""
     try:
-        text = data.decode(encoding)
-    except UnicodeDecodeError:
-        return None
-    is_plain = "\0" not in text and not text.startswith(("%PDF-", "{\\rtf"))
-    return encoding if is_plain and text.encode(encoding) == data else None
+        data.decode(encoding_of(data)[0])
+    except UnicodeDecodeError as error:
+        return len(LINE_END.split(decode(data[:error.start])))
+    return None
 
 
 def read_bytes(path: Path) -> bytes:
@@ -224,11 +225,11 @@ def read_document(data: bytes, suffix: str) -> Document:
         raise Failure(*RTF)
     if suffix.lower() in (".odt", ".docx"):
         raise Failure(*DAMAGED)
-    text = decode(data)
-    if "\0" in text or text.startswith("%PDF-"):
+    if data.startswith(b"%PDF-"):
         raise Failure(*UNSUPPORTED)
+    text = decode(data)
     check_size(len(text), MAX_CHARACTERS, "characters")
-    return {BODY: re.split("\r\n|\r|\n", text)}
+    return {BODY: LINE_END.split(text)}
 
 
 @contextlib.contextmanager
@@ -245,12 +246,12 @@ def reading(label: str) -> Iterator[None]:
 
 
 class Text(NamedTuple):
-    """A file as it was at one moment. `guess` is its encoding, if that had to be guessed."""
+    """A file as it was at one moment. `escaped_line` is the first line of plain text that is not UTF-8."""
 
     label: str
     data: bytes
     document: Document
-    guess: str | None
+    escaped_line: int | None
 
 
 def read(path: Path, label: str) -> Text:
@@ -267,8 +268,7 @@ def text_of(data: bytes, label: str, suffix: str = "") -> Text:
         part: [" ".join(unicodedata.normalize("NFC", text).split()) for text in found.get(part, [])]
         for part in PARTS
     }
-    is_certain = data.startswith(ZIP_SIGNATURE) or plain_encoding(data)
-    return Text(label, data, document, None if is_certain else detect_encoding(data))
+    return Text(label, data, document, None if data.startswith(ZIP_SIGNATURE) else first_escaped_line(data))
 
 
 def load(path: Path, label: str) -> Document:

@@ -1,17 +1,17 @@
 """Merges plain text by line, and a line that both sides revised by cell or by sentence."""
 
 import functools
-from collections import Counter
 from collections.abc import Sequence
 
 from byline_comparison.failure import Failure
 from byline_comparison.formats.delimited import Tables, split_row
-from byline_comparison.formats.plain import BOM, LINE_END, plain_outline, split_blocks, split_lines
+from byline_comparison.formats.plain import plain_outline, split_blocks, split_lines
 from byline_comparison.formats.sentences import words
-from byline_comparison.formats.texts import Text, plain_encoding
+from byline_comparison.formats.texts import Text, decode
 from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import Overlap, combine
-from byline_comparison.merge.edits import applied, edits_in_place, find_edits, shortest_edits
+from byline_comparison.merge.edits import applied, edits_in_place, find_edits
+from byline_comparison.merge.form import in_form_of
 from byline_comparison.merge.rules.checks import check_rules
 from byline_comparison.merge.sentences import merge_sentences
 from byline_comparison.merge.verify import TOKEN, shared_edits, verify
@@ -34,19 +34,6 @@ def merge_line(tables: list[Tables], *versions: str) -> str:
     return "".join(combine(base, file, other, str, merge_prose))
 
 
-def in_form_of(file: str, lines: list[str]) -> str:
-    """Joins lines with the file's BOM, line ends and final newline. A new line gets the commonest end."""
-    old, ends = split_lines(file), LINE_END.findall(file)
-    usual = Counter(ends or ["\n"]).most_common(1)[0][0]
-    is_open = len(ends) < len(old)
-    ends += [usual] * is_open
-    for start, stop, units, *_ in reversed(shortest_edits(old, lines)):
-        ends[start:stop] = (ends[start:stop] + [usual] * len(units))[:len(units)]
-    if is_open and lines and lines[-1]:
-        ends[-1] = ""
-    return BOM * file.startswith(BOM) + "".join(line + end for line, end in zip(lines, ends, strict=True))
-
-
 def normalized(text: str) -> str:
     return "".join(f"{line}\n" for line in split_lines(text))
 
@@ -58,18 +45,18 @@ def with_shared_edits(base: str, file: str, other: str) -> str:
 
 def merge_plain(texts: Sequence[Text]) -> bytes:
     """Merges and verifies the base, the file and the other text."""
-    encodings = []
     for text in texts:
-        if not (encoding := plain_encoding(text.data)):
-            raise Failure(t("the encoding of {label} can only be guessed", {"label": text.label}))
-        encodings.append(encoding)
-    decoded = [text.data.decode(encoding) for text, encoding in zip(texts, encodings, strict=True)]
-    original, *sides = with_shared_wrapping(*map(normalized, decoded))
+        if text.escaped_line:
+            raise Failure(t(
+                "line {line} of {label} is not UTF-8, so that text must first be saved as UTF-8",
+                {"line": text.escaped_line, "label": text.label}))
+    original, *sides = with_shared_wrapping(*(normalized(decode(text.data)) for text in texts))
     versions = [with_shared_edits(original, *sides), *sides]
     base, *side_lines = map(split_lines, versions)
     file, other = (list(find_edits(base, lines, words)) for lines in side_lines)
     tables = [Tables(split_blocks(lines)) for lines in (base, *side_lines)]
-    merged = in_form_of(decoded[1], combine(base, file, other, str, functools.partial(merge_line, tables)))
+    data = in_form_of(texts[1].data, combine(base, file, other, str, functools.partial(merge_line, tables)))
+    merged = decode(data)
     verify(*map(TOKEN.findall, (original, *sides, normalized(merged))))
     check_rules(plain_outline(original), [plain_outline(version) for version in (*versions, merged)])
-    return merged.encode(encodings[1])
+    return data

@@ -1,26 +1,23 @@
 """Recognizes a file's format, and makes the private copy that LibreOffice opens."""
 
-import codecs
-import collections
-import difflib
 import io
 import re
 import stat
 import zipfile
 from pathlib import Path
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from byline_comparison.failure import Failure
-from byline_comparison.formats.texts import DAMAGED, ENCRYPTED, MIB, plain_encoding, reading
+from byline_comparison.formats.plain import split_lines
+from byline_comparison.formats.texts import DAMAGED, ENCRYPTED, MIB, decode, reading
 from byline_comparison.languages import t
+from byline_comparison.merge.form import in_form_of
 
 # Packed or unpacked. A larger document could exhaust the LibreOffice that holds the editor's other work.
 MAX_BYTES = 512 * MIB
 
 OVERSIZED = t("it is larger than {limit} MiB", {"limit": MAX_BYTES // MIB}), t("open both files side by side")
 UNSUPPORTED = t("it is not a text document or a spreadsheet"), t("open both files side by side")
-LINE_END = re.compile("\r\n|\r|\n")
-BOM = "\ufeff"
 
 
 class Format(NamedTuple):
@@ -29,8 +26,8 @@ class Format(NamedTuple):
     program: str
     filter: str
     options: str = ""
-    # Why a merged text cannot be stored in this format.
-    obstacle: Literal["variant", "encoding", ""] = ""
+    # Whether it is a template or has macros, so that a merged text cannot be stored in it.
+    is_variant: bool = False
 
 
 TEXT = Format("Writer", "Text (encoded)", "UTF8,LF")
@@ -73,14 +70,13 @@ def archive_format(archive: zipfile.ZipFile) -> Format:
         raise Failure(*ENCRYPTED)
     # These are opened with the filter of an ordinary document, which would store them as one.
     types = beginning("mimetype") + beginning("[Content_Types].xml")
-    is_variant = re.search(rb"-(template|master|web)$|(template|macroEnabled\w*)\.main", types)
-    obstacle: Literal["variant", ""] = "variant" if is_variant else ""
+    is_variant = bool(re.search(rb"-(template|master|web)$|(template|macroEnabled\w*)\.main", types))
     for media_type, found in ODF_TYPES.items():
         if media_type in beginning("mimetype"):
-            return found._replace(obstacle=obstacle)
+            return found._replace(is_variant=is_variant)
     for directory, found in OOXML_DIRECTORIES.items():
         if any(name.startswith(directory) for name in names):
-            return found._replace(obstacle=obstacle)
+            return found._replace(is_variant=is_variant)
     raise Failure(*UNSUPPORTED)
 
 
@@ -96,38 +92,21 @@ def detect_format(data: bytes) -> Format:
                 return found
     if data.startswith(b"{\\rtf"):
         return Format("Writer", "Rich Text Format")
-    return TEXT if plain_encoding(data) else TEXT._replace(obstacle="encoding")
+    return TEXT
 
 
 def as_utf8(data: bytes) -> bytes:
     """Returns plain text with a BOM and LF. Every line ends, so that Writer can mark the last one whole."""
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    try:
-        text = data.decode("utf-16" if is_utf16 else "utf-8-sig")
-    except UnicodeDecodeError:
-        text = data.decode("cp1252", "replace")
-    if "\0" in text or text.startswith("%PDF-"):
+    if data.startswith(b"%PDF-"):
         raise Failure(*UNSUPPORTED)
+    text = "".join(f"{line}\n" for line in split_lines(decode(data)))
     # Writer makes no paragraph of the last line end.
-    return (LINE_END.sub("\n", text).removesuffix("\n") + "\n\n").encode("utf-8-sig")
+    return f"{text}\n".encode("utf-8-sig")
 
 
 def like_original(exported: bytes, original: bytes) -> bytes:
-    """Gives Writer's plain text the original's encoding, BOM, line ends and final newline."""
-    encoding = plain_encoding(original) or "utf-8"
-    old = original.decode(encoding)
-    old_lines, old_ends = LINE_END.split(old.removeprefix(BOM)), LINE_END.findall(old)
-    lines = exported.decode("utf-8-sig").removesuffix("\n").removesuffix("\n").split("\n")
-    usual_end = collections.Counter(old_ends or "\n").most_common(1)[0][0]
-    ends = [usual_end] * len(lines)
-    if len(set(old_ends)) > 1:
-        matcher = difflib.SequenceMatcher(None, old_lines[:-1], lines, autojunk=False)
-        for old_start, start, count in matcher.get_matching_blocks():
-            ends[start:start + count] = old_ends[old_start:old_start + count]
-    if old_lines[-1] or not old_ends:
-        ends[-1] = ""
-    text = "".join(line + end for line, end in zip(lines, ends, strict=True))
-    return (BOM * old.startswith(BOM) + text).encode(encoding)
+    """Reverses `as_utf8` for the plain text that Writer has exported."""
+    return in_form_of(original, split_lines(decode(exported).removesuffix("\n")))
 
 
 def make_copy(source: Path, label: str, target: Path) -> Copy:

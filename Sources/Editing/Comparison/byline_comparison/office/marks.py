@@ -3,6 +3,7 @@
 import time
 
 from byline_comparison.failure import USE_DIFF, Failure
+from byline_comparison.formats.texts import first_escaped_line
 from byline_comparison.languages import t
 from byline_comparison.office.connection import Office, UnoObject, constant, struct
 from byline_comparison.office.content import BODY, TABLES, Content
@@ -79,14 +80,18 @@ class Comparison:
 
     def inspect(self, document: UnoObject, copy: Copy) -> tuple[Content, Content]:
         """Returns the content before and after accepting its tracked changes, as a comparison does."""
-        if copy.format.obstacle == "variant":
+        if copy.format.is_variant:
             self.obstacles.append(t(
                 "This window cannot replace the article, because "
                 "{label} is a template or has macros.", {"label": copy.label}))
-        elif copy.format.obstacle == "encoding":
+        elif copy.is_plain and (line := first_escaped_line(copy.original)):
+            self.warnings.append(t(
+                "Line {line} of {label} is the first with bytes that are not UTF-8. They are shown as codes "
+                "such as {code}. Save the file as UTF-8, and compare again.",
+                {"line": line, "label": copy.label, "code": r"\xe4"}))
             self.obstacles.append(t(
                 "This window cannot replace the article, because "
-                "{label} has an encoding that is only a guess.", {"label": copy.label}))
+                "{label} is not UTF-8.", {"label": copy.label}))
         elif copy.is_plain:
             exported = store(document, copy.path.with_name("plain"), TEXT).read_bytes()
             if like_original(exported, copy.original) != copy.original:

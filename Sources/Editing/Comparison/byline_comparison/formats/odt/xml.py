@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from xml.parsers import expat
 
-from byline_comparison.formats.texts import MAX_ELEMENTS, check_depth, check_size
+from byline_comparison.formats.texts import MAX_ELEMENTS, check_depth, check_size, parse_xml
 
 PARAGRAPHS = ("text:p", "text:h")
 WRAPPERS = ("text:span", "text:a")
@@ -86,15 +86,8 @@ def parse(markup: bytes) -> Node:
             children = [child for child in children if isinstance(child, Node) or child.strip(" \t\r\n")]
         open_elements[-1].append(Node(tag, heads.pop(), tuple(children)))
 
-    def reject_entities(*_: object) -> None:
-        raise ValueError("ODF declares no entities")
-
-    parser = expat.ParserCreate()
-    parser.buffer_text, parser.buffer_size = True, len(markup) + 1
-    parser.StartElementHandler, parser.EndElementHandler = start, end
-    parser.CharacterDataHandler = lambda text: open_elements[-1].append(text)
-    parser.EntityDeclHandler = reject_entities
-    parser.Parse(markup, True)
+    # The manifest of an old OpenOffice file has a document type.
+    parse_xml(markup, start, end, lambda text: open_elements[-1].append(text), allows_doctype=True)
     check_namespaces(markup)
     return Node("", children=tuple(open_elements[0])).elements()[0]
 

@@ -73,7 +73,7 @@ class Machine {
     open.delete(this);
   }
 
-  /** Opens a new page, with the slices that the last one has persisted. An older daemon repeats expired actions. */
+  /** Opens a new page, with the slices that the last one has persisted. The model can repeat expired actions. */
   async load(repeatsExpired) {
     this.close();
     open.add(this);

@@ -8,10 +8,4 @@ export const reasons = {
 };
 
 /** By release, and then by "FILE: NAME", or by the name of a file that cannot be loaded. */
-export const excuses = {
-  "0.15.0": {
-    "form-model.test.mjs: F1 fails if the server ignores the sequence": reasons.noFields,
-    "form-model.test.mjs: F2 holds with the manual's rule": reasons.noFields,
-    "server-check.test.mjs: she can save after Back to the revision that her form has reported": reasons.noFields,
-  },
-};
+export const excuses = {};

@@ -8,8 +8,8 @@
  * Which actions have left the log for the base.
  * @typedef {object} Folded
  * @property {Record<string, number>} stamps the highest one of each member
- * @property {LogPosition & {time: number}} [unrecorded] older modules kept no stamps, and folded the actions
- *   before both this position and this time
+ * @property {LogPosition & {time: number}} [unrecorded] for a slice that was persisted without stamps: it has
+ *   folded the actions before both this position and this time
  */
 
 /** Members keep actions for 24 hours, so none arrives later than this. */
@@ -83,7 +83,7 @@ export function addToFolded(folded, actions) {
 }
 
 /**
- * The record for a slice that has none: a new slice, or one that an older module has persisted.
+ * The record for a slice that has none: a new slice, or one that was persisted without it.
  * @param {{base: unknown, log: EmittedAction[]}} slice
  * @param {() => unknown} initial the reducer's initial state
  * @returns {Folded}

@@ -30,7 +30,7 @@ export class DaemonClock {
 
   /**
    * Corrects the estimate only as far as the response contradicts it, so a slow response does no harm.
-   * @param {Response} response an older daemon sends no Date header
+   * @param {Response} response one of testing.js has no Date header
    * @param {number} sent the browser's time before the request
    */
   observe(response, sent) {

@@ -1,5 +1,5 @@
-// How an app's actions travel. The daemon carries only the fields of a Flux Standard Action, and older
-// modules read only a start's type and payload, so all other fields travel beside them.
+// How an app's actions travel. The daemon carries only the fields of a Flux Standard Action, and a start's
+// context has a type and a payload, so all other fields travel beside them.
 
 import { withoutCredentials } from "./credentials.js";
 import { asJSON, fitContext, isObject } from "./details.js";

@@ -85,7 +85,7 @@ const isListening = (url) =>
     .then(() => true, () => false);
 
 /**
- * Only an allowed page can read the board's script for this, which daemons before 0.12.0 lack.
+ * Reading the board's script verifies that the daemon allows this page's origin.
  * @param {string} url
  */
 async function mayVisitBoard(url) {

@@ -10,7 +10,7 @@ import { bodyOf } from "./http.js";
 /** Milliseconds for which a heartbeat counts as evidence that a tab's state is current. */
 export const freshFor = 3500;
 
-/** The same for daemons before 0.4.0, which send a heartbeat only every 15 s. */
+/** The same for a stream that does not announce a heartbeat each second, such as one of testing.js. */
 const freshForSlowHeartbeat = 40_000;
 
 /** The daemon dropped a reader that fell behind. A new stream delivers what was missed. */

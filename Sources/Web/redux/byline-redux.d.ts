@@ -186,28 +186,20 @@ export interface EventCreator {
   type: string;
   match(action: unknown): action is PayloadAction<NewsroomEvent>;
 }
+/** `overlapped` is the notice that the colleague `by` also worked on an article which this editor keeps. */
 export const events: Record<
   "synced" | "articleLocked" | "articleReleased" | "articleOffered" | "articleGiven" | "articleTaken"
   | "articleLost" | "articleOrphaned" | "articleRestored" | "articleMoved" | "articleUnverified"
   | "articleVerified" | "claimPending" | "claimWithdrawn" | "lineChanged" | "questionAsked"
   | "questionAnswered" | "noticesSeen" | "caughtUp" | "memberHere" | "memberGone"
   | "connectionChanged" | "editingChanged" | "stateRestored" | "emitConfirmed" | "emitDelayed"
-  | "emitFailed" | "yieldRequested" | "waitBlocked", EventCreator> & {
-  /**
-   * An `EventCreator` for the notice that the colleague `by` also worked on an article which this editor keeps.
-   * It is always there, and is an optional `any` for the same reason as `matchers.isByline`.
-   */
-  overlapped?: any;
-};
+  | "emitFailed" | "yieldRequested" | "waitBlocked" | "overlapped", EventCreator>;
 export const matchers: {
   isEmitted(action: unknown): action is EmittedAction;
   isOwn(action: unknown): action is EmittedAction;
   isFromWindow(action: unknown): action is EmittedAction;
-  /**
-   * `(action: unknown) => boolean`: whether Byline dispatches or carries the action, so that tabs must not mirror it.
-   * It is always there. Only an optional `any` can be both called by an app and left out by a mock.
-   */
-  isByline?: any;
+  /** Whether Byline dispatches or carries the action, so that tabs must not mirror it. */
+  isByline(action: unknown): boolean;
   isAbout(article: string): (action: unknown) => action is PayloadAction<NewsroomEvent>;
 };
 
@@ -305,10 +297,7 @@ export interface EditingDetails {
   /** Takes back an article that was lost in the last ten minutes. */
   undo?: boolean;
 }
-/** Declared twice, because TypeScript ignores the type parameters of overloads when it checks a mock. */
 export interface RequestCreator<Details> {
-  <Returned extends Partial<Action> = {}>(article: string, details?: Details):
-    RequestAction<{ article: string } & Details, Returned>;
   <Returned extends Partial<Action> = {}>(article: string, details?: Details):
     RequestAction<{ article: string } & Details, Returned>;
 }
@@ -448,7 +437,7 @@ export interface Byline<Root = any> {
    * - `notOpen`: this tab has not started the article. Save a new article directly, and start it once it has an id.
    *   If its start was refused and a colleague has the article, `text` names her, and `lock` is hers.
    */
-  save(article: string, callback: SaveCallback): Promise<Answer>;
+  save(article: string, callback: SaveCallback): Promise<ExplainedAnswer>;
   /**
    * Reports a change, or with false that there is none. It may be called on every keystroke.
    * A save clears the change, unless the editor typed while it ran.
@@ -468,21 +457,15 @@ export interface Byline<Root = any> {
    */
   now(): number;
 }
-/** What `createByline` returns. Apps mock it, so a new member must be optional. */
+/** What `createByline` returns. */
 export interface BylineClient<Root = any> extends Byline<Root> {
-  // Declared twice like `RequestCreator`, so that callers get `text`, and a mock need not give it.
-  save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
-  save<Result extends ExplainedAnswer>(article: string, callback: SaveCallback): Promise<Result>;
   /**
    * At once and without asking the daemon; null unless this tab may save. Without `serverChecksBase`, it
    * outdates the text in other tabs. It is also null right after a long `confirm()`, where `save` works.
    */
   permit(article: string | number): Permit | null;
-  /**
-   * `(article: string | number, revision: Revision) => ExplainedAnswer`: reports a save that was made with `permit`.
-   * It is always there, and typed like `matchers.isByline`.
-   */
-  saved?: any;
+  /** Reports a save that was made with `permit`. */
+  saved(article: string | number, revision: Revision): ExplainedAnswer;
   /** Defines `<byline-lock>` and `<byline-holder>` for this page. */
   defineElements(): void;
 }
@@ -495,8 +478,6 @@ export interface SetUpOptions extends Options, SignInOptions {
 }
 export interface SetUpClient extends BylineClient {
   store: ReturnType<Byline["createStore"]>;
-  /** Reports a save that was made with `permit`. */
-  saved(article: string | number, revision: Revision): ExplainedAnswer;
 }
 /** Signs in as `signIn` does, creates a client and its store, defines the elements, and starts. Call it once. */
 export function setUpByline(options?: SetUpOptions): Promise<SetUpClient>;
@@ -576,21 +557,3 @@ export interface SignInOptions {
  * Rejects only if a code is refused. If the browser blocks the exchange, the client tries again until the code expires.
  */
 export function signIn(options?: SignInOptions): Promise<Credentials>;
-
-// The types of some releases contradict each other in a few places. These forms need a change.
-//
-// Written for 0.11.0:
-// - A literal typed as the result of a creator, such as `ReturnType<typeof stopEditingArticle>`:
-//   type it as a `StandardAction`, or call the creator.
-// - An async function that returns a start or a stop from a variable, or has no return type: type
-//   the variable as a `StandardAction`, or the result as a `Promise<StandardAction>`.
-// - A mock typed as the result of `createByline`: type it as `Byline`, or add `permit` and
-//   `defineElements`.
-// - An answer whose type is derived from the client's `save`, as a spy's is: add `text`.
-//
-// Written for 0.12.0:
-// - `matchers` assigned to a type of your own that requires `isByline`: use `typeof matchers`.
-//
-// Written for 0.14.0:
-// - `events[name].match(action)` with any key of `events`: assign `events[name]` to an
-//   `EventCreator` first.

@@ -30,35 +30,53 @@ export interface SocketOptions extends Omit<Options, "locking" | "optimistic" | 
 }
 
 /**
- * More members that work as socket.io's do, except that `auth`, `compress`, `binary` and `recovered` have no effect.
- * They are always there. Only an optional `any` can be both called by an app and left out by a mock.
- */
-type MoreMembers = Partial<Record<
-  "open" | "close" | "send" | "volatile" | "compress" | "binary" | "auth" | "active" | "recovered" | "nsp"
-  | "addEventListener" | "removeListener" | "removeEventListener" | "removeAllListeners" | "listeners" | "hasListeners"
-  | "onAny" | "prependAny" | "offAny" | "listenersAny"
-  | "onAnyOutgoing" | "prependAnyOutgoing" | "offAnyOutgoing" | "listenersAnyOutgoing", any>>;
-
-/**
- * Its own events are:
+ * Its members work as socket.io's do, unless a comment says otherwise. Its own events are:
  * - `connect`. After an outage, `reconnect` follows, and missed events arrive too. Attempts and pings have no events.
  * - `disconnect`, with the reason `io client disconnect` or `transport close`.
  * - `connect_error`, once for each cause, which is its `message`. For a missing sign-in, `data.code` is `unauthorized`.
  * - `error`, if an event was not sent or has waited too long, or if some of a colleague's did not arrive.
  */
-export interface Socket extends MoreMembers {
+export interface Socket {
   /** Undefined while it is not connected, and the same after a reconnection. */
   readonly id?: string;
   readonly connected: boolean;
   readonly disconnected: boolean;
+  readonly active: boolean;
+  readonly nsp: string;
+  readonly volatile: Socket;
   /** Throws for binary data and for an acknowledgement's callback. */
   emit(event: string, ...values: any[]): Socket;
+  send(...values: any[]): Socket;
   on(event: string, listener: Listener): Socket;
   once(event: string, listener: Listener): Socket;
   off(event?: string, listener?: Listener): Socket;
+  listeners(event: string): Listener[];
+  hasListeners(event: string): boolean;
   connect(): Socket;
   /** The tab's locks end after ten seconds, unless `connect` follows. A new socket has no listeners or starts. */
   disconnect(): Socket;
+
+  open: Socket["connect"];
+  close: Socket["disconnect"];
+  addEventListener: Socket["on"];
+  removeListener: Socket["off"];
+  removeEventListener: Socket["off"];
+  removeAllListeners: Socket["off"];
+
+  onAny(listener: Listener): Socket;
+  prependAny(listener: Listener): Socket;
+  offAny(listener?: Listener): Socket;
+  listenersAny(): Listener[];
+  onAnyOutgoing(listener: Listener): Socket;
+  prependAnyOutgoing(listener: Listener): Socket;
+  offAnyOutgoing(listener?: Listener): Socket;
+  listenersAnyOutgoing(): Listener[];
+
+  // These have no effect.
+  auth: Record<string, any>;
+  readonly recovered: boolean;
+  compress(isCompressed?: boolean): Socket;
+  binary(isBinary?: boolean): Socket;
 }
 /** For `instanceof`. */
 export const Socket: new () => Socket;

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs `scripts/check-surface`: what a release offered to programs is still there.
+/// Runs `scripts/check-surface`: what the last release offered to programs is still there.
 @Suite(.long, .timeLimit(.minutes(5))) struct ReleasedSurfaceTests {
     private static let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("../../scripts/check-surface").standardized.path
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: parts)
-    func `the surface of every frozen release still exists`(part: String) async throws {
+    func `the surface of the last release still exists`(part: String) async throws {
         try await expectUnchanged(part)
     }
 

@@ -12,7 +12,7 @@ import Testing
     ]
     private static let databases = current.keys.sorted()
 
-    @Test("released migrations are unchanged", arguments: Release.withFrozenFormats, databases)
+    @Test("released migrations are unchanged", arguments: Release.withMigrations, databases)
     func unchanged(release: Release, database: String) throws {
         let current = try #require(Self.current[database])
         #expect(Self.violations(of: try frozen(release, database), in: current) == [])
@@ -20,7 +20,7 @@ import Testing
 
     @Test(
         "the frozen migrations build the schema that the release's daemons built",
-        arguments: Release.withFrozenFormats, databases)
+        arguments: Release.withMigrations, databases)
     func matchTheHomes(release: Release, database: String) throws {
         let homes = try release.unpack("quorum")
         defer { try? FileManager.default.removeItem(at: homes) }

@@ -4,7 +4,7 @@ import Testing
 
 /// A released field number or enum number keeps its meaning, or is reserved.
 @Suite struct ReleasedProtobufTests {
-    @Test("released numbers keep their meaning", arguments: Release.withFrozenFormats)
+    @Test("released numbers keep their meaning", arguments: Release.withProtobuf)
     func unchanged(release: Release) throws {
         let current = try ProtobufNumbers(in: Checkout.url("Sources/Daemon/Wire"))
         #expect(try ProtobufNumbers(in: release.directory).violations(in: current) == [])

@@ -8,7 +8,7 @@ import Wire
 @Suite(.long) struct ReleasedTrafficTests {
     @Test(
         "a store that receives the traffic shows the members and locks that the release showed",
-        arguments: Release.withFrozenFormats, Release.policies)
+        arguments: Release.withTraffic, Release.policies)
     func replay(release: Release, policy: String) throws {
         let traffic = try RecordedTraffic(release, policy: policy)
         let state = try ReplayedNode(traffic).state
@@ -30,7 +30,7 @@ import Wire
 
     @Test(
         "every packet and frame is decoded whole, and encoded to the same bytes",
-        arguments: Release.withFrozenFormats, Release.policies)
+        arguments: Release.withTraffic, Release.policies)
     func roundTrip(release: Release, policy: String) throws {
         let traffic = try RecordedTraffic(release, policy: policy)
         let keys = try ReplayedNode(traffic).keys.values.sorted { $0.generation < $1.generation }

@@ -1,6 +1,6 @@
 """What real programs show to scripts: exit codes, JSON keys, events, hooks and socket paths.
 
-Two daemons on loopback play one fixed scenario. Step names are the subjects in the frozen files, so
+Two daemons on loopback play one fixed scenario. Step names are the subjects in the frozen file, so
 add steps but never rename or remove one.
 """
 
@@ -104,8 +104,7 @@ class Scenario:
         """Lets Grace join, and returns the address of Ada's daemon."""
         address = self.ada.address()
         code = self.command("invite", self.ada, "invite")["code"]
-        takes_peer = "--peer" in self.grace.run("join", "--help").stdout
-        options = ["--interface", "lo", "--peer", address] if takes_peer else []
+        options = ["--interface", "lo", "--peer", address]
         self.command("join", self.grace, "join", code, "--name", "Grace", "--device", "laptop", *options)
         return address
 

@@ -15,12 +15,8 @@ process.exit();
 
 
 def surface(tree: Path) -> Facts:
-    # Older trees have the module in another folder, or not at all.
-    manifest = next((tree / "Sources").rglob("redux/package.json"), None)
-    if not manifest:
-        return set()
-    folder = manifest.parent
-    package = json.loads(manifest.read_text())
+    folder = tree / "Sources/Web/redux"
+    package = json.loads((folder / "package.json").read_text())
     reader = Path(__file__).resolve().with_name("exports.mjs")
     facts: Facts = set()
     for entry, files in package["exports"].items():

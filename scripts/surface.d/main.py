@@ -4,7 +4,6 @@ scripts/freeze-surface and scripts/check-surface run this file, and describe its
 """
 
 import argparse
-import functools
 import shutil
 import subprocess
 import sys
@@ -27,17 +26,12 @@ FILES = {
     "swift": "swift.txt",
 }
 EXCEPTIONS = "exceptions.txt"
+OPENAPI = "Sources/Daemon/LocalAPI/openapi.yaml"
 
 
-def openapi(tree: Path) -> Path:
-    """Finds the description of the API, which older trees have in another folder."""
-    return next((tree / "Sources").rglob("openapi.yaml"))
-
-
-@functools.cache
 def current(part: str, tree: Path, build: Path) -> facts.Facts:
     if part == "api":
-        return api.surface(openapi(tree))
+        return api.surface(tree / OPENAPI)
     if part == "javascript":
         return javascript.surface(tree)
     return commands.surface(build) if part == "commands" else behavior.surface(build)
@@ -45,11 +39,10 @@ def current(part: str, tree: Path, build: Path) -> facts.Facts:
 
 def freeze(release: Path, tree: Path, build: Path) -> None:
     release.mkdir(parents=True, exist_ok=True)
-    shutil.copyfile(openapi(tree), release / FILES["api"])
+    shutil.copyfile(tree / OPENAPI, release / FILES["api"])
     swift.freeze(build, release / FILES["swift"])
     for part in ("commands", "behavior", "javascript"):
-        if found := current(part, tree, build):
-            facts.write(found, release / FILES[part])
+        facts.write(current(part, tree, build), release / FILES[part])
 
 
 def missing(part: str, file: Path, tree: Path, build: Path) -> set[str]:

@@ -1,7 +1,7 @@
 """Turns a declaration of a Swift symbol graph into probes.
 
 A probe is one line of Swift that uses the declaration with its released types. It compiles for as
-long as such a use compiles, even if the declaration has become an alias or a deprecated wrapper.
+long as such a use compiles, even if the declaration has changed.
 """
 
 import re

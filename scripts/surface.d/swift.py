@@ -62,13 +62,9 @@ def probes_of_graph(file: Path) -> set[tuple[str, str]]:
     return found
 
 
-# Most probes are the same in every release, and need compiling only once for a build.
-compiled: set[tuple[Path, str]] = set()
-
-
 def missing(file: Path, build: Path) -> list[str]:
     """The names of the probes in `file` that do not compile against the build."""
-    rows = [row for row in facts.rows(file) if (build, row[1]) not in compiled]
+    rows = facts.rows(file)
     lines = [probe.replace(probes.NAME, f"probe{number}") for number, (_, probe) in enumerate(rows)]
     with tempfile.TemporaryDirectory() as folder:
         source = Path(folder, "Probes.swift")
@@ -82,6 +78,4 @@ def missing(file: Path, build: Path) -> list[str]:
     failed = {int(line) for line in re.findall(r"Probes\.swift:(\d+):\d+: error:", result.stderr)}
     if result.returncode != 0 and (not failed or max(failed) > len(rows)):
         raise facts.SurfaceError(f"the modules in {build} do not load; build them again:\n{result.stderr}")
-    if not failed:
-        compiled.update((build, probe) for _, probe in rows)
     return sorted({rows[line - 1][0] for line in failed})

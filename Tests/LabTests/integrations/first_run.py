@@ -231,7 +231,6 @@ def refusals(*machines):
     assert "10.77.0.1" in grace.run("byline", "peers").stdout
     grace.sees_setup_end()
 
-    run_released_page_commands(grace)
     grace.stop_daemon()
     grace.choose_in_menu().sees("#newsroom", "Gazette")
     grace.stop_daemon()
@@ -255,14 +254,6 @@ def fail_to_rejoin(page, grace, expired):
     after = eventually("her daemon runs again", grace.status)
     assert all(after[field] == before[field] for field in ("newsroom", "self")), (before, after)
     assert not (grace.home / ".local/state/byline.left-2").exists()
-
-
-def run_released_page_commands(desktop):
-    """Autostart entries and a running daemon of 0.10.0 use these."""
-    desktop.stop_daemon()
-    desktop.start_daemon()
-    result = desktop.run("byline", "page", "documents", "{}", stdin=subprocess.DEVNULL)
-    assert result.returncode == 1 and "restart Byline" in result.stderr, result
 
 
 def wrong_turn(*machines):

@@ -124,11 +124,10 @@ class Newsroom:
     def conflict(self, insider: Machine, outsider: Machine) -> None:
         """A majority acknowledges the insider, while the outsider claims out of reach.
 
-        The outsider claims one article at once, and one after her daemon has noticed the cut. Either
-        editor may win, because daemons before 0.15.0 can displace an acknowledged claim.
+        The outsider claims one article at once, and one after her daemon has noticed the cut.
+        The insider must keep both.
         """
         early, late = (f"{when}-conflict-of-{insider.editor.lower()}" for when in ("early", "late"))
-        rivals = (insider, outsider)
         time.sleep(INFORMED_SECONDS)
         with separated(outsider, [host for host in self.members if host != outsider]):
             insider.output("claim", early, late)
@@ -138,13 +137,13 @@ class Newsroom:
             outsider.output("claim", late)
             expect(f"a majority acknowledges {insider}",
                    lambda: all(lock(insider, one)["established"] for one in (early, late)), True)
-            tokens = {one: {host: lock(host, one)["token"] for host in rivals} for one in (early, late)}
+            tokens = {one: lock(outsider, one)["token"] for one in (early, late)}
         self.expect_membership()
         expect("all members show the same locks, and keep them", self.is_calm, True)
         for article in (early, late):
-            winner = self.expect_one_winner(article, tokens[article])
-            report(f"{insider} with a majority and {outsider} both claim {article}, and {winner} wins")
-            self.release(winner, article)
+            self.expect_winner(article, insider, outsider, tokens[article])
+            report(f"{insider} with a majority and {outsider} both claim {article}, and {insider} wins")
+            self.release(insider, article)
 
     def is_calm(self) -> bool:
         def views() -> set[frozenset[str]]:
@@ -156,19 +155,15 @@ class Newsroom:
         time.sleep(CALM_SECONDS)
         return views() == before
 
-    def expect_one_winner(self, article: str, tokens: dict[Machine, int]) -> Machine:
-        """Returns the winner of a settled conflict, given the two rivals' tokens during the cut."""
+    def expect_winner(self, article: str, winner: Machine, loser: Machine, lost_token: int) -> None:
         told = [host for host in self.members for notice in host.byline("notices", "--keep")
                 if notice["event"] == "lost" and notice["article"] == article]
-        if len(told) != 1 or told[0] not in tokens:
-            raise Failure(f"one rival must be told once that she lost {article}, not {list(map(str, told))}")
-        loser = told[0]
-        (winner,) = tokens.keys() - {loser}
+        if told != [loser]:
+            raise Failure(f"only {loser} must be told once that she lost {article}: {list(map(str, told))}")
         self.expect_holder(article, winner)
         loser.output("check", article, status=REFUSED)
-        if (token := lock(winner, article)["token"]) <= tokens[loser]:
-            raise Failure(f"{winner} holds {article} with token {token}, but {loser} had {tokens[loser]}")
-        return winner
+        if (token := lock(winner, article)["token"]) <= lost_token:
+            raise Failure(f"{winner} holds {article} with token {token}, but {loser} had {lost_token}")
 
     def release(self, holder: Machine, article: str) -> None:
         holder.output("release", article)

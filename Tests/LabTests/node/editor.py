@@ -58,12 +58,9 @@ class Editor(Node):
         self.store.save()
         self.write(b"c" + claim.article.encode(), claim=claim)
 
-    def _claim_anew(self, details: pb.Claim, claims: policy.Claims, skips_term: bool = False) -> None:
+    def _claim_anew(self, details: pb.Claim, claims: policy.Claims) -> None:
         promised = self.store.promises.get(details.article, (0,))[0]
         term = policy.next_term(claims, promised, self.replica.forgotten())
-        if skips_term:
-            term += 1
-            self.store.stamp()
         self.store.observe(term - 1)
         claim = changed(details, term=term, lamport=self.store.stamp(), established=False)
         if not claim.HasField("tenure"):
@@ -124,7 +121,7 @@ class Editor(Node):
             case "renew":
                 del mine.supersedes[:]
                 mine.supersedes.extend(conflict.renewal_names())
-                self._claim_anew(mine, claims, skips_term=conflict.is_outranked_by_holder())
+                self._claim_anew(mine, claims)
             case "keep" if has_majority and not mine.established and not contested:
                 mine.established = True
                 mine.tenure.established = mine.tenure.established or mine.term

@@ -99,24 +99,18 @@ class Conflict:
             return "renew" if node.forgotten_rival or any(map(self._threatens, self.rivals)) else "keep"
         if any(passer.claim.takeover for passer in self.passers):
             return "lose"
+        if not self.decider.claim.released and not self.decider.has_tenure():
+            return "lose"
         return "renew" if self._is_vacant(node) or self._is_successor() or self._is_senior(node) else "lose"
-
-    def is_outranked_by_holder(self) -> bool:
-        """Returns whether a renewal must name the deciding claim, and skip a term."""
-        return self.decider is not self.mine and not self.decider.claim.released
 
     def renewal_names(self) -> list[pb.ClaimId]:
         names = [self.mine.id]
-        if self.is_outranked_by_holder():
+        if self.decider is not self.mine and not self.decider.claim.released:
             names.append(self.decider.id)
-        if self.mine.claim.cut_off and self.mine.own_names:
-            names.append(min(self.mine.own_names, key=lambda name: name.lamport))
         return names
 
     def loss_reason(self) -> str:
         mine, winner = self.mine, self.decider
-        if winner.own_names and not winner.has_tenure():
-            return "tie" if winner.answers(mine) or winner.claim.term <= mine.claim.term + 1 else "away"
         if winner.passed(mine):
             return "takenOver" if winner.claim.takeover and mine.includes(winner.tenure.passed[0]) else "away"
         return "away" if winner.tenure.term > mine.tenure.term and winner.began >= mine.began else "tie"

@@ -4,6 +4,7 @@ scripts/freeze-surface and scripts/check-surface run this file, and describe its
 """
 
 import argparse
+import re
 import shutil
 import subprocess
 import sys
@@ -58,6 +59,11 @@ def exceptions(release: Path, part: str) -> set[str]:
     return {line.removeprefix(f"{part}: ") for line in lines if line.startswith(f"{part}: ")}
 
 
+def covers(exception: str, fact: str) -> bool:
+    """`Loss` also covers `Loss.article` and `Loss is Hashable`, but not `LossReason`."""
+    return re.match(re.escape(exception) + r"($|[ .:])", fact) is not None
+
+
 def check(releases: Path, parts: list[str], tree: Path, build: Path) -> bool:
     """Prints the result for each part of each release. Returns whether all of them are kept."""
     files = [(part, file) for part in parts for file in sorted(releases.glob(f"*/{FILES[part]}"))]
@@ -66,8 +72,10 @@ def check(releases: Path, parts: list[str], tree: Path, build: Path) -> bool:
     is_kept = True
     for part, file in files:
         gone, excused = missing(part, file, tree, build), exceptions(file.parent, part)
-        problems = [f"is gone; restore it: {part}: {fact}" for fact in sorted(gone - excused)]
-        problems += [f"works; remove it from {EXCEPTIONS}: {part}: {fact}" for fact in sorted(excused - gone)]
+        unexcused = [fact for fact in sorted(gone) if not any(covers(each, fact) for each in excused)]
+        unneeded = [each for each in sorted(excused) if not any(covers(each, fact) for fact in gone)]
+        problems = [f"is gone; restore it: {part}: {fact}" for fact in unexcused]
+        problems += [f"works; remove it from {EXCEPTIONS}: {part}: {each}" for each in unneeded]
         for line in problems or [f"{part}: kept"]:
             print(f"{file.parent.name}: {line}")
         is_kept = is_kept and not problems

@@ -666,7 +666,7 @@ paths:
         - { name: until, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that began before this time. Since 0.13.0 }
         - { name: limit, in: query, schema: { type: integer, format: int64, minimum: 1, default: 1000 }, description: 'Without `page`: how many of the newest tenures to return; more than 1,000 count as 1,000. Since 0.13.0' }
         - { name: evidence, in: query, schema: { type: boolean, default: false }, description: Whether to include the signed changes of each tenure }
-        - { name: page, in: query, schema: { type: string, pattern: '^(first|after:.*|after-([0-9a-f]{2})*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`. Since 0.12.0' }
+        - { name: page, in: query, schema: { type: string, pattern: '^(first|after-([0-9a-f]{2})*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`. Since 0.12.0' }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The tenures, content: { application/json: { schema: { $ref: '#/components/schemas/History' } } } }
@@ -986,7 +986,6 @@ paths:
     get:
       tags: [The daemon and the board]
       summary: Returns the daemon's metrics in the Prometheus text format. On loopback it needs a token.
-      description: Unlike the metrics port, it adds the series `clock.advance.MEMBER` to `byline_count`, which identify members.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The metrics, content: { text/plain: { schema: { type: string } } } }
@@ -1205,7 +1204,7 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, colleaguesMoved, moveAnnounced, folderUnnamed, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, examples: [outdatedMember, unsupportedMember, cutOff, unknownNetwork, colleaguesMoved, moveAnnounced, folderUnnamed, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
@@ -1542,7 +1541,6 @@ components:
         textTime: { $ref: '#/components/schemas/TextTime' }
         text: { type: string, description: 'The result and, after a refusal, the available options' }
         editorText: { $ref: '#/components/schemas/EditorText' }
-        message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock' }
         place: { type: integer, minimum: 1, description: 'waiting: the place in line' }
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: the next holder; answered: the member who asked; refused: the member for whom the article is reserved' }
@@ -1563,7 +1561,6 @@ components:
       properties:
         outcome: { type: string, examples: [current, stale, staleCopy, orphaned, free, pending, unverified] }
         text: { type: string, description: 'What the outcome means, and what to do before saving' }
-        message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock, or the pending claim' }
         connectivity: { $ref: '#/components/schemas/Connectivity' }
         lastContact: { $ref: '#/components/schemas/Time', description: 'The time of the last contact with a colleague; absent while connected, or if there has never been contact' }
@@ -1897,12 +1894,11 @@ components:
     Error:
       description: A problem document (RFC 9457)
       type: object
-      required: [error, status, detail, message]
+      required: [error, status, detail]
       properties:
         error: { type: string, examples: [badRequest, badArticle, unauthorized, forbidden, free, noSession, noEditor, noDesk, noInvite, noRoute, wrongMethod, failed, tooLarge, notJSON, misdirected, limit, internal, unavailable] }
         status: { type: integer, description: The HTTP status }
         detail: { type: string, description: 'The subject of the error, its cause or the exceeded limit, and what to do next' }
-        message: { type: string, deprecated: true, description: 'The same as `detail`' }
         field: { type: string, description: 'The invalid field of the request body, if the error concerns one' }
         cause: { type: string, examples: [notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare, outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen, noVersion, severalVersions, nothingToCompare, noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged, modeNeeded, nameNeeded, hasOtherName, replacesFolder, noPython, otherVersion, notHeld, pending, invalid, failed], description: 'Under /v1/documents and /v1/machine: a more specific code. Since 0.11.0' }
         subject: { type: string, description: 'The article or path that `cause` is about. Since 0.11.0' }

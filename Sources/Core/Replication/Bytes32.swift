@@ -6,10 +6,8 @@ public struct Bytes32: Hashable, Comparable, Sendable {
     /// The bytes as four big-endian words.
     package let words: (UInt64, UInt64, UInt64, UInt64)
 
-    /// The number of bytes.
     public static let count = 32
 
-    /// All bytes zero.
     public static let zero = Bytes32(words: (0, 0, 0, 0))
 
     private init(words: (UInt64, UInt64, UInt64, UInt64)) { self.words = words }
@@ -56,7 +54,6 @@ public struct Bytes32: Hashable, Comparable, Sendable {
     /// 64 lower-case hexadecimal digits.
     public var hex: String { bytes.hex }
 
-    /// Returns whether all bytes are equal.
     public static func == (left: Bytes32, right: Bytes32) -> Bool { left.words == right.words }
 
     /// Byte-wise lexicographic order.

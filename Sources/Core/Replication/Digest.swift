@@ -53,7 +53,6 @@ public struct Digest: Hashable, Sendable, Codable {
     /// The progress for each member that the node holds entries of.
     public var members: [MemberID: Progress]
 
-    /// Creates a digest.
     public init(_ members: [MemberID: Progress] = [:]) {
         self.members = members
     }

@@ -1,13 +1,11 @@
 /// The sequence number of a write within one instance of a member, starting at 1. Zero means no
 /// write yet.
 public struct Version: Hashable, Comparable, Sendable, Codable {
-    /// The number.
     public let number: UInt64
 
     /// The version before the first write.
     public static let zero = Version(0)
 
-    /// Creates the version with this number.
     public init(_ number: UInt64) {
         self.number = number
     }
@@ -22,12 +20,10 @@ public struct Version: Hashable, Comparable, Sendable, Codable {
         number == .max ? self : Version(number + 1)
     }
 
-    /// Reads the number.
     public init(from decoder: any Decoder) throws {
         self.init(try decoder.singleValueContainer().decode(UInt64.self))
     }
 
-    /// Writes the number.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(number)
@@ -61,12 +57,10 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     public let lamport: LamportStamp
     /// The key. A later version of a key replaces the earlier one.
     public let key: Key
-    /// The value.
     public let payload: Payload
     /// The census of the instance's live entries after this write.
     public let census: Census
 
-    /// Creates an entry.
     public init(
         member: MemberID, instance: Instance, version: Version, lamport: LamportStamp, key: Key,
         payload: Payload, census: Census

@@ -25,7 +25,6 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// The sum of the marks of the entries held.
     package private(set) var marks: UInt64 = 0
 
-    /// Creates an empty log for an instance.
     public init(instance: Instance) {
         self.instance = instance
     }
@@ -41,7 +40,6 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// See ``Progress/content``.
     var content: UInt64 { holdsAhead ? 0 : marks }
 
-    /// The number of entries held.
     public var count: Int { entries.count }
 
     /// Merges one entry of this instance.

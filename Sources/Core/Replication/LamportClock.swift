@@ -30,7 +30,6 @@ public struct LamportStamp: Hashable, Comparable, Sendable, Codable {
         self.init(clamping: try decoder.singleValueContainer().decode(UInt64.self))
     }
 
-    /// Writes the number.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(value)

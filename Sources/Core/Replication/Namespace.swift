@@ -10,7 +10,6 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// A newer instance whose first batch is not complete yet.
     public private(set) var incoming: InstanceLog<Key, Payload>?
 
-    /// Creates an empty namespace.
     public init() {}
 
     /// The newest instance that this node holds any entries of.

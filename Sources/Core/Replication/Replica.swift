@@ -8,7 +8,6 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// progress. Equal digests have equal marks, and accidental collisions are very unlikely.
     public private(set) var mark: UInt64 = 0
 
-    /// Creates an empty replica.
     public init() {}
 
     /// Merges one entry.

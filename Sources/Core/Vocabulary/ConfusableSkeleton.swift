@@ -8,7 +8,6 @@
 public struct ConfusableSkeleton: Hashable, Sendable {
     private let text: String
 
-    /// Computes the skeleton of a name.
     public init(_ name: Text) {
         let seen = name.description.unicodeScalars.lazy.filter { !Self.isInvisible($0) }
             .map { $0.properties.isWhitespace ? " " : Self.confusables[$0] ?? $0 }

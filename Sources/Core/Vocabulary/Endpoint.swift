@@ -6,7 +6,6 @@ public struct Endpoint: Hashable, Comparable, Sendable, Codable, CustomStringCon
     /// The TCP port.
     public let port: UInt16
 
-    /// Creates an endpoint from an address or host name, and a port.
     public init(host: String, port: UInt16) {
         self.host = host
         self.port = port
@@ -17,7 +16,6 @@ public struct Endpoint: Hashable, Comparable, Sendable, Codable, CustomStringCon
         (left.host, left.port) < (right.host, right.port)
     }
 
-    /// Whether the host is an IPv6 address.
     package var isIPv6: Bool { host.utf8.contains(UInt8(ascii: ":")) }
 
     /// The endpoint as `host:port`, with an IPv6 address in brackets.

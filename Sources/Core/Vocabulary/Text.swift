@@ -3,7 +3,6 @@
 /// `String` compares by canonical equivalence, which depends on the Unicode version. Replicated
 /// state must not, so this type compares the bytes.
 public struct Text: Hashable, Sendable, CustomStringConvertible {
-    /// The UTF-8 bytes.
     public let utf8: [UInt8]
 
     /// Validates `string`.
@@ -26,17 +25,12 @@ public struct Text: Hashable, Sendable, CustomStringConvertible {
         utf8.withUnsafeBytes { hasher.combine(bytes: $0) }
     }
 
-    /// The text as a string.
     public var description: String { String(decoding: utf8, as: UTF8.self) }
 }
 
-/// The reason that a text is invalid.
 public enum TextError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// The text is empty.
     case empty
-    /// The text exceeds the byte limit.
     case tooLong(bytes: Int, limit: Int)
-    /// The text contains this control character.
     case controlCharacter(UInt32)
 
     /// The error message, without its subject. The caller prepends the name of the field.

@@ -1,4 +1,3 @@
-/// Size limits for user input.
 public enum VocabularyLimits {
     /// The maximum length of a newsroom, editor or device name.
     public static let nameBytes = 128

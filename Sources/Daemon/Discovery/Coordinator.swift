@@ -106,7 +106,6 @@ final class Coordinator {
         if kind == .embedded || embedded == nil { enter(.waiting(reason)) }
     }
 
-    /// Records a new or changed sighting.
     func recordSighting(_ resolved: ResolvedService, at key: SightingKey) {
         emit(table.record(resolved, at: key))
     }

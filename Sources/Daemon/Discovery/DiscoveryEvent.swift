@@ -1,4 +1,3 @@
-/// An event that `Discovery` reports to its owner.
 public enum DiscoveryEvent: Hashable, Sendable {
     /// A service was found, or a known service changed its addresses, port or tags.
     case found(DiscoveredService)

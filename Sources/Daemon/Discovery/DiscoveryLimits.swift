@@ -1,4 +1,3 @@
-/// The limits and timeouts of discovery, with their reasons.
 public enum DiscoveryLimits {
     /// The maximum number of tracked services. A newsroom has tens of members, so this allows for
     /// several newsrooms on one LAN. It bounds the memory and resolution work that fake

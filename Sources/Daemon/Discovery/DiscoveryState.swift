@@ -1,4 +1,3 @@
-/// The current state of discovery.
 public enum DiscoveryState: Hashable, Sendable {
     /// An mDNS implementation.
     public enum Backend: String, Hashable, Sendable {

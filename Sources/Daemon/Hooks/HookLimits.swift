@@ -20,6 +20,5 @@ public struct HookLimits: Sendable {
     /// when the daemon stops.
     public var grace = Duration.seconds(2)
 
-    /// Creates the default limits.
     public init() {}
 }

@@ -1,4 +1,3 @@
-/// The timeouts of this module.
 public enum LogindLimits {
     /// The delay before retrying the bus or an inhibitor. On a machine without a system bus, each
     /// retry costs one failed connect(2).

@@ -23,7 +23,6 @@ public actor NodeActor {
     /// Receives a command's result and the state at that moment.
     public typealias ReplyHandler = (Result<Reply, Obstacle>, NewsroomState) -> Void
 
-    /// The event loop on which the node runs.
     public nonisolated let eventLoop: any EventLoop
     /// The node's time and timers.
     public nonisolated let clock: any NodeClock

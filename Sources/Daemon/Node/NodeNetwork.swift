@@ -10,7 +10,6 @@ public protocol NodeTransport: Sendable {
     func multicast(_ bytes: [UInt8])
     /// Opens a link.
     func dial(_ endpoint: Endpoint)
-    /// Sends a frame.
     func send(_ bytes: [UInt8], to link: LinkID)
     /// Pauses a link's events.
     func hold(_ link: LinkID)

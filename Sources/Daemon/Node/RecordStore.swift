@@ -1,7 +1,6 @@
 public import Newsroom
 public import Storage
 
-/// The storage for a node's records.
 public protocol RecordStore: Sendable {
     /// Writes the records atomically, in call order, and reports the result.
     func write(

@@ -6,7 +6,6 @@ public import Newsroom
 public struct SystemTime: NodeClock {
     private static let start = ContinuousClock.now
 
-    /// Creates the clock.
     public init() {}
 
     /// Uses the loop's own timer.

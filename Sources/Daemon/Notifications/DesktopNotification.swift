@@ -3,7 +3,6 @@ internal import Foundation
 internal import Languages
 internal import PrivateFiles
 
-/// The content of a desktop notification.
 struct DesktopNotification: Hashable, Sendable {
     /// The title: one line of plain text.
     let summary: String

@@ -18,7 +18,6 @@ public struct NotificationButton: Hashable, Sendable {
     /// The button's action key on the bus.
     let key: String
     let label: String
-    /// The article.
     public let article: String
     /// What a press does.
     public let action: Action

@@ -25,6 +25,5 @@ public struct NotificationLimits: Sendable {
     /// notices` still lists a lost lock.
     public var tries = 12
 
-    /// Creates the default limits.
     public init() {}
 }

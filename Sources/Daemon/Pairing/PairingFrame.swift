@@ -16,9 +16,7 @@ package struct Party: Hashable, Sendable {
 
 /// All that an open door tells any caller.
 package struct Greeting: Hashable, Sendable {
-    /// The newsroom's id.
     package let newsroom: [UInt8]
-    /// The newsroom's name.
     package let name: Text
     package let admin: Party
 

@@ -3,7 +3,6 @@ public import NewsroomValues
 public import PrivateFiles
 public import Replication
 
-/// The file operation that failed.
 public enum FileOperation: String, Sendable {
     case makeDirectory = "create the directory"
     case open = "open"

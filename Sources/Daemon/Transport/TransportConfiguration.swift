@@ -1,6 +1,5 @@
 public import Crypto
 
-/// The settings of a transport.
 public struct TransportConfiguration: Sendable {
     /// The IPv4 multicast group (administratively scoped, RFC 2365).
     public static let ipv4Group = "239.255.66.76"
@@ -32,7 +31,6 @@ public struct TransportConfiguration: Sendable {
     /// Whether multicast is enabled. Without it, everything still works over TCP, but more slowly.
     public var multicastEnabled: Bool
 
-    /// Creates the configuration for the member with the key `identity`.
     public init(
         identity: Curve25519.Signing.PrivateKey,
         port: UInt16 = 0,

@@ -2,7 +2,6 @@
 public struct TransportCounters: Equatable, Sendable {
     /// A count of packets and their bytes.
     public struct Traffic: Equatable, Sendable {
-        /// The number of packets.
         public private(set) var packets: UInt64 = 0
         /// The number of bytes, excluding the headers of lower layers.
         public private(set) var bytes: UInt64 = 0

@@ -1,7 +1,6 @@
 internal import NIOCore
 internal import NewsroomValues
 
-/// The transport's limits and timeouts, with their reasons.
 public enum TransportLimits {
     /// The maximum unsent bytes per link: 16 frames of the maximum size. A peer that falls this far
     /// behind is better served by a new link and a new sync.

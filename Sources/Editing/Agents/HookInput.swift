@@ -38,7 +38,6 @@ public struct HookInput: Sendable {
         let agentId: String?
     }
 
-    /// Parses the hook's JSON.
     public init(json: Data) throws(Obstacle) {
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase

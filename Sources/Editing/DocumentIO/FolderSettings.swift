@@ -5,7 +5,6 @@ internal import Glibc
 
 /// The folders of one home, as `folders.json` stores them.
 public struct FolderSettings: Codable, Hashable, Sendable {
-    /// One folder.
     public struct Entry: Codable, Hashable, Sendable {
         /// Its root: absolute, without symbolic links.
         public var path: String
@@ -20,7 +19,6 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         /// Whether the editor has confirmed that an unrecognized sync tool leaves markers out.
         public var markersExcluded: Bool?
 
-        /// Creates an entry with the defaults.
         public init(path: String, mode: FolderMode) {
             self.path = path
             self.mode = mode
@@ -49,7 +47,6 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         package var quietTime: Duration { .seconds(min(max(quietSeconds ?? 120, 0), 86_400)) }
     }
 
-    /// The folders.
     public private(set) var folders: [Entry] = []
     /// How many versions are kept; nil for the defaults.
     public var versions: VersionStore.Limits?
@@ -124,6 +121,5 @@ public struct FolderSettings: Codable, Hashable, Sendable {
         folders = (folders + [entry]).sorted { $0.path < $1.path }
     }
 
-    /// Removes a folder.
     public mutating func remove(_ entry: Entry) { folders.removeAll { $0.path == entry.path } }
 }

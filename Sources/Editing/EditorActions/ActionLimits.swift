@@ -1,4 +1,3 @@
-/// The limits of the actions on files, each with its reason.
 enum ActionLimits {
     /// The documents of one folder that the board's search covers, and the time to list them.
     static let listedDocuments = 50_000

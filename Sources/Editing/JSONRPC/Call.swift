@@ -24,7 +24,6 @@ public enum RequestID: Codable, Hashable, Sendable {
 public struct Call: Sendable {
     /// The request's id; nil for a notification.
     public let id: RequestID?
-    /// The method's name.
     public let method: String
     /// Whether it answers a request of the server. It then has no method.
     public let isResponse: Bool

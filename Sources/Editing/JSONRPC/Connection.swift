@@ -10,7 +10,6 @@ internal import Synchronization
 public final class Connection: Sendable {
     /// A result without fields.
     public struct Empty: Codable, Sendable {
-        /// Creates the empty object.
         public init() {}
     }
 
@@ -77,7 +76,6 @@ public final class Connection: Sendable {
     /// Accepts batches from now on. Their calls are returned one by one.
     public func allowBatches() { batches.withLock { $0.areAllowed = true } }
 
-    /// Sends a request's result.
     public func respond(to id: RequestID, with result: some Encodable) {
         answer(id, with: Self.encode(Response(id: id, outcome: .success(result))))
     }
@@ -90,7 +88,6 @@ public final class Connection: Sendable {
         answer(id, with: Self.encode(Response<Empty>(id: id, outcome: .failure(error))))
     }
 
-    /// Sends a notification.
     public func notify(_ method: String, _ parameters: some Encodable) {
         send(Self.encode(Notification(method: method, params: parameters)))
     }

@@ -34,7 +34,6 @@ public actor LSPServer {
     var endsLinesAtCR = true
     private(set) var editor: LocalProcess?
 
-    /// Creates a server for the daemon of a home.
     public init(
         connection: Connection, home: HomeLocation,
         startDaemon: @escaping @Sendable () async -> Bool

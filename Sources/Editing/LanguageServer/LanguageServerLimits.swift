@@ -1,4 +1,3 @@
-/// The limits and times of the language server.
 public enum LanguageServerLimits {
     /// The largest message. It must hold a whole document, and the version store takes 50 MiB.
     public static let messageBytes = 64 << 20

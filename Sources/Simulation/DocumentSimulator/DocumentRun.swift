@@ -48,7 +48,6 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     }
 }
 
-/// One played scenario.
 package struct DocumentRun: Sendable {
     /// What the editors see at the end of the steps.
     package struct Result: Sendable {

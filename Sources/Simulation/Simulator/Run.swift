@@ -1,11 +1,8 @@
 package import Newsroom
 internal import Replication
 
-/// The result of a run.
 public struct Outcome: Sendable {
-    /// The seed.
     public let seed: UInt64
-    /// The violation found, if any.
     public let violation: Violation?
     /// A hash of all output of all nodes.
     public let traceHash: UInt64

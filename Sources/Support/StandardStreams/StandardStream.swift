@@ -64,7 +64,6 @@ public enum StandardStream: Int32, Sendable {
 
 /// A failed or incomplete write to a standard stream.
 public struct StreamFailure: Error, Hashable, Sendable, CustomStringConvertible {
-    /// The stream that failed.
     public let stream: StandardStream
     /// The `errno` value, such as `ENOSPC`.
     public let code: Int32

@@ -4,7 +4,6 @@ internal import FoundationEssentials
 internal import PrivateFiles
 internal import TypedNames
 
-/// The options of `byline daemon install`.
 struct AlwaysOnOptions: ParsableArguments {
     @Option(
         name: .long,
@@ -33,7 +32,6 @@ struct AlwaysOnOptions: ParsableArguments {
             "With install: how long to search for a member. Default: 30s.", valueName: "duration"))
     var timeout: DurationArgument?
 
-    /// The options that were given.
     var given: [String] {
         [
             ("--name", name != nil), ("--peer", !peer.isEmpty), ("--interface", !interface.isEmpty),

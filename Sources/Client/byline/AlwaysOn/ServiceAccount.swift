@@ -61,7 +61,6 @@ struct ServiceAccount {
 }
 
 extension HomeLocation {
-    /// Whether this is the home of the always-on member.
     var isAlwaysOn: Bool { ServiceAccount(owning: self) != nil }
 
     /// Returns the always-on member's home in place of the default home of its account, or of a

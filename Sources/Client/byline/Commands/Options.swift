@@ -75,7 +75,6 @@ struct ClaimOptions: ParsableArguments {
     }
 }
 
-/// The article argument of a command.
 struct ArticleArgument: ParsableArguments {
     static let help = ArgumentHelp(
         "The article's id, 1 to 256 bytes, or the path of a file in a folder. "

@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import BylineClient
 internal import Glibc
 
-/// The member argument of a command.
 struct MemberArgument: ParsableArguments {
     @Argument(
         help: "The member: an editor name, a device name or a key prefix.")

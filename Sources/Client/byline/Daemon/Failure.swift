@@ -1,7 +1,6 @@
 internal import BylineClient
 internal import DocumentIO
 
-/// The exit statuses of `byline`.
 enum ExitStatus: Int32 {
     case other = 1
     /// Someone else holds the article, or this member does not hold the article to release.

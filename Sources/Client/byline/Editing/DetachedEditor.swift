@@ -21,7 +21,6 @@ struct DetachedEditor {
         (["mousepad"], ["--disable-server"]),
     ]
 
-    /// The command and its arguments.
     let command: [String]
     /// The marker's value.
     let id: String

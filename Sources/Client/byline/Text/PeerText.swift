@@ -1,6 +1,5 @@
 internal import BylineClient
 
-/// The messages of `byline peers`.
 enum PeerText {
     /// Returns who answers at each address, and what to check if nobody does.
     static func answers(_ peers: [ConfiguredPeer]) -> [String] {

@@ -2,7 +2,6 @@ internal import Dispatch
 internal import Glibc
 internal import StandardStreams
 
-/// Prompts the user at the terminal.
 enum Prompt {
     /// Prompts on standard error. Returns nil if standard input is not a terminal or has ended.
     static func ask(_ question: String) -> String? {

@@ -6,7 +6,6 @@ internal import Replication
 public struct ClaimLayer: Hashable, Sendable {
     /// The layer below.
     public package(set) var log: LogLayer
-    /// The known claims on every article.
     public internal(set) var lockTable = LockTable()
     package internal(set) var promises = Promises()
     package internal(set) var advisoryAcks = AdvisoryAcks()
@@ -56,7 +55,6 @@ public struct ClaimLayer: Hashable, Sendable {
     var policy: LockPolicy { log.peers.membership.policy }
     var needsMajority: Bool { policy == .quorum }
 
-    /// The rules of the newsroom's lock policy.
     package var rules: LockRules { rulebook.lockRules(of: policy) }
 
     /// The first part whose invariant does not hold. Only the simulator asks, because it is slow.

@@ -26,13 +26,10 @@ public struct MembershipLayer: Hashable, Sendable {
     var now: Time { node.now }
     var moment: Moment { node.now.monotonic }
 
-    /// The newsroom.
     public var newsroom: NewsroomID { facts.newsroom }
 
-    /// The newsroom's members.
     public var roster: Roster { facts.roster }
 
-    /// The newsroom's lock policy.
     public var policy: LockPolicy { roster.genesis?.policy ?? .advisory }
 
     /// Whether this machine has lost its membership, because its key or the key that invited it was

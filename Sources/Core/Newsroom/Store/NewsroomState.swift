@@ -60,8 +60,6 @@ public struct NewsroomState: Hashable, Sendable {
     public var moment: Moment { locking.claims.log.peers.membership.node.now.monotonic }
     /// The signed facts from which the roster is derived.
     public var facts: FactSet { locking.claims.log.peers.membership.facts }
-    /// The newsroom's members.
     public var roster: Roster { locking.claims.log.peers.membership.facts.roster }
-    /// The newsroom's lock policy.
     public var policy: LockPolicy { locking.claims.log.peers.membership.policy }
 }

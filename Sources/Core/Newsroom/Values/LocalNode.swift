@@ -4,7 +4,6 @@ public import Replication
 public struct LocalNode: Hashable, Sendable {
     /// This member.
     public internal(set) var member: MemberID
-    /// The current instance.
     public package(set) var instance = Instance(start: .zero, nonce: 0)
     /// The logical clock.
     public package(set) var clock = LamportClock(restartingFrom: .zero)

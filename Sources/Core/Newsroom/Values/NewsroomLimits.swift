@@ -344,7 +344,6 @@ public enum NewsroomLimits {
     /// How long a permanently rejected newcomer waits for another member to admit it. The rejecting
     /// peer may be wrong, or may have been removed.
     package static let joinRejectionGrace = Span.seconds(2)
-    /// The timeout for a new link's greeting.
     public static let greetingTimeout = Span.seconds(5)
 
     /// Networks that are remembered as offices: a few sites, each with wire and Wi-Fi.

@@ -18,7 +18,6 @@ final class QuerySocket {
     }
 
     let descriptor: CInt
-    /// The index of its interface.
     let interface: Int32
     /// Whether answers arrive by multicast.
     let joinsGroup: Bool

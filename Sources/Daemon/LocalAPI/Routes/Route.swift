@@ -9,7 +9,6 @@ internal import NIOHTTP1
 /// `scripts/reference`. It is open to the socket and the board. `openTo:` changes that, and can add
 /// allowed sites and guests; `RouteCallersTests` lists what they may call.
 public struct Route: Sendable {
-    /// The HTTP method of a route.
     public enum Method: String, Sendable {
         /// Reads a resource.
         case get = "GET"
@@ -27,7 +26,6 @@ public struct Route: Sendable {
         /// One bit for each kind of caller.
         public let rawValue: Int
 
-        /// Creates a set from its bits.
         public init(rawValue: Int) { self.rawValue = rawValue }
 
         /// This user's programs, over the Unix socket.

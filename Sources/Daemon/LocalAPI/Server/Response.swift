@@ -2,7 +2,6 @@ internal import BylineClient
 package import NIOCore
 package import NIOHTTP1
 
-/// The HTTP response to one request.
 package struct Response: Sendable {
     package enum Body {
         case bytes(ByteBuffer)

@@ -11,7 +11,6 @@ public import ServiceLifecycle
 public struct Refresher: Service {
     private let newsroom: LocalNewsroom
 
-    /// Creates a refresher for the subscribers of `newsroom`.
     public init(newsroom: LocalNewsroom) { self.newsroom = newsroom }
 
     private var node: NodeActor { newsroom.node }

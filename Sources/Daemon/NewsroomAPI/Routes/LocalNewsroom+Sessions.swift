@@ -159,7 +159,6 @@ extension LocalNewsroom {
 }
 
 extension SessionID {
-    /// A new, unguessable session id.
     static var random: SessionID {
         SessionID(high: .random(in: .min ... .max), low: .random(in: .min ... .max))
     }

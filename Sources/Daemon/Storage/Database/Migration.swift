@@ -5,6 +5,5 @@
 struct Migration: Equatable, Codable {
     /// The name under which the database records the applied migration.
     let name: String
-    /// The migration's SQL statements.
     let sql: String
 }

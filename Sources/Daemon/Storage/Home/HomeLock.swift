@@ -23,7 +23,6 @@ public struct HomeLock: ~Copyable, Sendable {
         close(descriptor)
     }
 
-    /// Releases the lock.
     public consuming func release() {}
 
     /// This machine's host name. A home on a network file system may be locked by another machine.

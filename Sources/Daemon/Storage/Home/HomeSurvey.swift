@@ -47,7 +47,6 @@ public enum HomeSurvey {
 
     /// The process that last locked a home.
     public struct Owner: Sendable {
-        /// Its id.
         public let pid: Int32?
         /// Its machine's name, unless that is this machine's.
         public let otherMachine: String?

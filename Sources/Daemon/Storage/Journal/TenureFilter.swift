@@ -46,7 +46,6 @@ public struct TenureFilter: Sendable {
     }
 }
 
-/// The result of a query.
 public struct TenurePage: Sendable {
     /// The tenures in the order of their start, newest last.
     public var tenures: [PastTenure] = []

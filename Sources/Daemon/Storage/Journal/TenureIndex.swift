@@ -106,7 +106,6 @@ public struct TenureIndex: Sendable {
         }
     }
 
-    /// Returns the tenures that match a filter.
     public func select(_ filter: TenureFilter) async throws(StorageError) -> TenurePage {
         // On a full disk, the index is completed only for this query.
         let articles: [ArticleID?] = filter.articles.isEmpty ? [nil] : filter.articles

@@ -1,7 +1,6 @@
 package import NewsroomValues
 internal import Replication
 
-/// A default gateway on one interface.
 struct DefaultGateway: Hashable {
     let interface: UInt32
     let address: [UInt8]
@@ -89,7 +88,6 @@ public struct LocalNetwork: Hashable, Sendable {
     /// The link-layer address of the network's default gateway, such as `aa:bb:cc:dd:ee:ff`.
     public let gateway: String
 
-    /// Creates a value from its fields.
     public init(subnet: String, gateway: String) {
         self.subnet = subnet
         self.gateway = gateway

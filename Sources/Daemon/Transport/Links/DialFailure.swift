@@ -2,7 +2,6 @@ internal import Glibc
 internal import NIOCore
 internal import NIOPosix
 
-/// Why a dial failed.
 public enum DialFailure: Equatable, Sendable {
     /// The host is up, but nothing listens on the port (ECONNREFUSED).
     case refused

@@ -20,7 +20,6 @@ public struct GroupProbe: Sendable {
         public let header: [UInt8]
     }
 
-    /// The result of listening.
     public struct Result: Sendable {
         /// The datagrams of all senders, including this machine.
         public var datagrams: [Datagram] = []

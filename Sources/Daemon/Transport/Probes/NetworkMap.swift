@@ -6,7 +6,6 @@ internal import SystemCalls
 public struct NetworkMap: Sendable {
     /// A LAN to which this machine is attached.
     public struct Network: Hashable, Sendable {
-        /// The interface's name.
         public let interface: String
         /// This machine's address.
         public let address: String

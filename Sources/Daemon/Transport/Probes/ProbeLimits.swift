@@ -1,4 +1,3 @@
-/// The limits of the probes that `byline doctor` uses.
 enum ProbeLimits {
     /// The interval between datagrams that test a firewall. Several are sent, so that random loss
     /// does not look like a block.

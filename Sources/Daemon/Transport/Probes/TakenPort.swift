@@ -3,7 +3,6 @@ internal import Glibc
 
 /// A UDP port that another program has bound exclusively, so that Byline cannot share it.
 public struct TakenPort: Hashable, Sendable {
-    /// The port.
     public let number: UInt16
     /// The program's name and process id; nil if the process is hidden because it belongs to
     /// another user.

@@ -125,7 +125,6 @@ extension MessageCodec {
 
 /// Upper bounds on encoded sizes, in bytes. Tags and lengths count at their maximum size.
 private enum Cost {
-    /// The overhead of the envelope.
     static let envelope = 5
     /// The overhead of a delta: two ids, an instance and two versions.
     static let deltaHead = 96

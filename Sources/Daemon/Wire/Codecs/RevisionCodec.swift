@@ -2,9 +2,7 @@ internal import FoundationEssentials
 public import NewsroomValues
 internal import Replication
 
-/// Encodes and decodes revisions for storage.
 public enum RevisionCodec {
-    /// Encodes a revision.
     public static func encode(_ revision: Revision) -> [UInt8] { revision.field.wireBytes }
 
     /// Decodes a revision.

@@ -5,7 +5,6 @@ internal import Synchronization
 /// multicast and again over every link is decoded once. Acceptance depends only on a statement's
 /// bytes, so the cache never changes a result, and all nodes of a simulation can share one.
 package final class VerifiedStatements: Sendable {
-    /// A decoded statement.
     enum Value {
         indirect case entry(NewsroomEntry)
         case beacon(Beacon)

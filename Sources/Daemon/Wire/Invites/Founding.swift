@@ -2,9 +2,7 @@ internal import FoundationEssentials
 public import NewsroomValues
 public import Replication
 
-/// The result of founding a newsroom.
 public struct FoundedNewsroom: Sendable {
-    /// The newsroom's id.
     public let newsroom: NewsroomID
     /// The newsroom's first fact.
     public let genesis: Fact

@@ -6,7 +6,6 @@ public import Replication
 /// only the invitee should see it. The joining node fetches everything else from a member, and
 /// verifies it against these two values.
 public struct JoinCode: Sendable {
-    /// The newsroom to join.
     public let newsroom: NewsroomID
     /// The secret from which the invite key is derived.
     public let secret: InviteSecret

@@ -66,7 +66,6 @@ public struct KeyMaker: Sendable {
     private let signing: any Signing
     private let sealing: any KeySealing
 
-    /// Creates a key maker for `identity`, an admin of `newsroom`.
     public init(identity: Identity, newsroom: NewsroomID) {
         self.init(
             member: identity.member, newsroom: newsroom,

@@ -19,7 +19,6 @@ public final class RecordedKey: Sendable {
 
     private let rest = Mutex(KeyReplayState())
 
-    /// Creates a key with no recorded results.
     public init() {}
 
     /// Runs `step`, which processes one action and must use the key exactly as `uses` records.

@@ -8,7 +8,6 @@ public import Replication
 public struct OpenedPacket: Hashable, Sendable {
     /// The member whose derived key sealed the datagram.
     public let member: MemberID
-    /// The sender's instance.
     public let instance: Instance
     /// The envelope.
     public let payload: [UInt8]

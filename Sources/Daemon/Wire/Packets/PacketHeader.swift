@@ -28,7 +28,6 @@ struct PacketHeader: Hashable {
 }
 
 extension PacketHeader {
-    /// Parses the header of a packet.
     init(_ packet: [UInt8]) throws(WireError) {
         guard let version = packet.first else { throw .malformed }
         guard version == PacketHeader.version else { throw .unknownVersion }

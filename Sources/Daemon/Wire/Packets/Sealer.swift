@@ -19,7 +19,6 @@ public struct Sealer: Sendable {
     /// The keyed HMAC state before any input. Each packet uses a copy.
     private var nonces: HMAC<SHA256>
 
-    /// Creates a sealer for one instance of a member.
     public init(newsroom: NewsroomID, member: MemberID, instance: Instance, key: NewsroomKey) {
         self.newsroom = newsroom
         self.member = member

@@ -26,21 +26,17 @@ public struct Tag<Subject>: Hashable, Sendable, CustomStringConvertible {
     public var description: String { number.hex }
 }
 
-/// The tag of a member.
 public typealias MemberTag = Tag<MemberID>
 
-/// The tag of a newsroom.
 public typealias NewsroomTag = Tag<NewsroomID>
 
 extension Tag<MemberID> {
-    /// Derives the tag of a member in a newsroom.
     public init(_ member: MemberID, in newsroom: NewsroomID) {
         self.init("byline member tag", newsroom.bytes + member.key.bytes)
     }
 }
 
 extension Tag<NewsroomID> {
-    /// Derives the tag of a newsroom.
     public init(_ newsroom: NewsroomID) {
         self.init("byline newsroom tag", newsroom.bytes)
     }

@@ -11,7 +11,6 @@ struct SettingsFile {
         let place: String
     }
 
-    /// The entries, in file order.
     let entries: [Entry]
 
     /// Parses the text of the file at `path`.

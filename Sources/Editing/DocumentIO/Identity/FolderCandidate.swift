@@ -53,7 +53,6 @@ public struct FolderCandidate: Sendable {
         return nil
     }
 
-    /// The directory's own name.
     public var directoryName: String { Path.split(root).name }
     /// Whether it is on NFS, SMB or another network file system.
     public var isOnNetwork: Bool { Mount(of: root).isOnNetwork }

@@ -2,7 +2,6 @@ package import Documents
 
 /// A file in a folder. It need not exist.
 public struct FolderFile: Hashable, Sendable {
-    /// Its folder.
     public let folder: Folder
     /// Its path below the folder's root.
     public let relativePath: String
@@ -12,7 +11,6 @@ public struct FolderFile: Hashable, Sendable {
         self.relativePath = relativePath
     }
 
-    /// Its article's id.
     public var article: String { folder.article(of: relativePath) }
     /// Its absolute path.
     public var path: String { folder.absolute(relativePath) }

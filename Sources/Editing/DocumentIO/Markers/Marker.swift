@@ -2,7 +2,6 @@ package import Documents
 
 /// What a marker file says.
 package struct Marker: Hashable, Sendable {
-    /// Who wrote a marker.
     package enum Author: Hashable, Sendable {
         case editor
         /// The watcher, to warn of a colleague's lock.

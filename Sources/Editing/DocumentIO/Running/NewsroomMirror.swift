@@ -76,7 +76,6 @@ package final class NewsroomMirror: Sendable {
 
     package init() {}
 
-    /// The newsroom now.
     package var view: View { state.withLock { $0.view } }
 
     /// The newsroom now, and the kept events since the last call.

@@ -131,7 +131,6 @@ package enum Files {
         (try? read(path, limit: limit)).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// The target of a symbolic link.
     package static func target(of link: String) -> String? {
         var buffer = [CChar](repeating: 0, count: Int(PATH_MAX))
         let count = readlink(link, &buffer, buffer.count)
@@ -139,7 +138,6 @@ package enum Files {
         return String(decoding: buffer[..<count].map(UInt8.init(bitPattern:)), as: UTF8.self)
     }
 
-    /// The path of this program.
     package static var ownProgram: String { target(of: "/proc/self/exe") ?? "byline" }
 
     /// Writes all bytes; false with `errno` set if that fails.

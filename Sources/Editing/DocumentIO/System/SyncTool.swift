@@ -15,7 +15,6 @@ public struct SyncTool: Hashable, Sendable {
         case dropbox = "Dropbox"
     }
 
-    /// Which tool it is.
     public let kind: Kind
     /// The root of the directory tree that the tool syncs.
     let root: String

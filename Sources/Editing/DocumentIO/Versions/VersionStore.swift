@@ -19,11 +19,9 @@ public struct VersionStore: Sendable {
         /// The size of the largest file that is copied, in MiB.
         public var fileMiB = 50
 
-        /// The defaults.
         public init() {}
     }
 
-    /// One kept version.
     public struct Version: Encodable, Hashable, Sendable {
         /// Its revision, by which `byline restore` names it.
         public let revision: String
@@ -31,7 +29,6 @@ public struct VersionStore: Sendable {
         public let at: Timestamp
         /// Why it was kept.
         public let reason: VersionReason
-        /// Its size.
         public let bytes: Int64
         /// The author of a text that was part of a conflict, or of a merge.
         package var author: String?
@@ -56,7 +53,6 @@ public struct VersionStore: Sendable {
     let conflicts: ConflictStore
     package var limits: Limits
 
-    /// The store of a home.
     public init(in home: String, limits: Limits? = nil) {
         objects = Path.join(home, "versions/objects")
         articles = Path.join(home, "versions/articles")

@@ -6,7 +6,6 @@ package struct ReplacedText: Codable, Hashable, Sendable {
     package static let actionType = "byline-folder/replaced"
 
     package let article: String
-    /// The revision of the replaced text.
     package let revision: String
     package let at: Timestamp
 

@@ -64,7 +64,6 @@ package enum Request: Hashable, Sendable {
     case endSession(releases: Bool)
 }
 
-/// The text of a new version.
 package enum KeptText: Hashable, Sendable {
     /// The file content that an earlier read has copied.
     case content(FileContent)
@@ -72,7 +71,6 @@ package enum KeptText: Hashable, Sendable {
     case buffer
 }
 
-/// Why a version was kept.
 public enum VersionReason: String, Codable, Sendable {
     /// This editor opened or claimed the file in this state.
     case opened

@@ -2,10 +2,8 @@ internal import BylineClient
 
 /// A program that has the document open, judging by its marker file and process.
 package struct MarkedProgram: Hashable, Sendable {
-    /// What became of the program's marker.
     private enum MarkerFate {
         case present
-        /// The program may have deleted it.
         case deleted
         /// It is certain that a program on this machine has deleted it.
         case deletedHere

@@ -1,4 +1,3 @@
-/// Where a change of a file came from.
 enum ChangeOrigin: Hashable, Sendable {
     /// The change was made on this machine.
     ///

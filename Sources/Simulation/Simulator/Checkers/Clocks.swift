@@ -25,7 +25,6 @@ final class Clocks: Checker {
 }
 
 extension Action {
-    /// The entries that the action carries.
     fileprivate var entries: [NewsroomEntry] {
         switch self {
         case .datagram(.entries(let entries), _), .message(_, .entries(let entries)): entries

@@ -36,7 +36,6 @@ final class LastRevisions: Checker {
         }
     }
 
-    /// Forgets the revisions that have expired.
     private func forgetExpired(_ effects: [Effect], in known: inout Known) {
         for case .write(_, let records) in effects {
             for case .memory(.forgetSave(let article, _)) in records {

@@ -8,7 +8,6 @@ internal import Replication
 /// the node lacks that winner's claim.
 final class Lines: Checker {
     private struct Wait {
-        /// The stamp of the wait request.
         let stamp: LamportStamp
     }
 

@@ -62,7 +62,6 @@ public struct Script: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// Why a text is not a script.
 public struct ScriptError: Error, CustomStringConvertible {
     /// The cause, with the offending line.
     public let description: String

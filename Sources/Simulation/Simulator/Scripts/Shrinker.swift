@@ -8,7 +8,6 @@
 public struct Shrinker {
     /// The shortest failing script so far.
     public private(set) var script: Script
-    /// Its violation.
     public private(set) var violation: Violation
     private let bug: PlantedBug?
     /// How many other timings to try when a change makes the failure disappear. Removing any step

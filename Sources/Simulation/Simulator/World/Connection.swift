@@ -48,7 +48,6 @@ final class Connection {
         set { ends[side.rawValue] = newValue }
     }
 
-    /// Removes and returns the stalled segments.
     func takeStalled(_ side: Side) -> [Segment] {
         defer { self[side].stalled = [] }
         return self[side].stalled

@@ -31,7 +31,6 @@ struct EventQueue {
     }
 }
 
-/// An event that is scheduled for a host.
 enum ScheduledEvent {
     /// A running daemon's timer fires, unless a later one has replaced it.
     case tick(Host, run: Int, timer: Int)

@@ -86,12 +86,10 @@ struct FaultRates {
     }
 }
 
-/// The kinds of fault that a run can inject.
 public struct FaultKinds: OptionSet, Hashable, Sendable {
     /// A bit mask with one bit per kind.
     public let rawValue: Int
 
-    /// Creates a set from a bit mask.
     public init(rawValue: Int) { self.rawValue = rawValue }
 
     /// Loss, duplication, reordering, delays, replays, flipped bits, partitions of all shapes.
@@ -105,8 +103,6 @@ public struct FaultKinds: OptionSet, Hashable, Sendable {
     public static let identity = FaultKinds(rawValue: 8)
     /// Members that violate the protocol, and members that run a later version.
     public static let byzantine = FaultKinds(rawValue: 16)
-    /// No faults.
     public static let none: FaultKinds = []
-    /// All kinds of fault.
     public static let all: FaultKinds = [.network, .process, .disk, .identity, .byzantine]
 }

@@ -8,9 +8,7 @@ public struct Options: Sendable {
     public var nodes: Int?
     /// The duration of the fault phase. Nil picks 15, 30 or 60 seconds at random.
     public var minutes: Double?
-    /// The lock policy.
     public var policy: LockPolicy
-    /// The kinds of fault to inject.
     public var faults: FaultKinds
     /// A planted bug that the run should detect.
     public var bug: PlantedBug?
@@ -39,7 +37,6 @@ public struct Options: Sendable {
     /// The interval between mDNS announcements.
     var discoveryPeriod = Delay.seconds(5)
 
-    /// Creates the options for a seed.
     public init(seed: UInt64, policy: LockPolicy = .advisory, faults: FaultKinds = .all) {
         self.seed = seed
         self.policy = policy
@@ -55,16 +52,12 @@ public enum Signatures: Sendable {
     case keyedHash
 }
 
-/// A violation of an invariant, found in a run.
 public struct Violation: Sendable, CustomStringConvertible {
-    /// The violated invariant.
     public let invariant: Invariant
-    /// A description of the failure.
     public let what: String
     /// When the violation was detected, in milliseconds from the start of the run.
     public let milliseconds: Int64
 
-    /// A one-line summary.
     public var description: String {
         "\(invariant.rawValue) at \(milliseconds) ms: \(what)"
     }

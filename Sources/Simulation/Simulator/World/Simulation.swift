@@ -52,7 +52,6 @@ public final class Simulation {
     var marksNoticesSeen = true
     /// Returns whether a test keeps an action from a host's daemon.
     var withholds: ((Action, Host) -> Bool)?
-    /// The bug that was planted, if any.
     let bug: PlantedBug?
 
     /// Creates a simulation with no running machines.

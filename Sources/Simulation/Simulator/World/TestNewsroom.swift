@@ -9,7 +9,6 @@ final class TestNewsroom: Sendable {
     let newsroom: NewsroomID
     let newsroomKey: NewsroomKey
     let genesis: Fact
-    /// The recovery code.
     let recovery: String
     let policy: LockPolicy
     /// The invite code of each member except the founder.

@@ -74,7 +74,6 @@ package struct AdvisoryAcks: Hashable, Sendable {
         return articles
     }
 
-    /// Counts a member's ack of one of this member's locks.
     mutating func count(_ voter: MemberID, for ack: PlainAck) {
         // Mutate in place, because a large newsroom has many acks.
         acknowledged[ack.article, default: AcknowledgedClaim(claim: ack.claim)].members.insert(

@@ -14,7 +14,6 @@ public struct LockView: Hashable, Sendable {
         case unverified
     }
 
-    /// The deciding claim.
     public let claim: Claim
     /// How far the lock can be trusted.
     public let condition: Condition
@@ -30,7 +29,6 @@ public struct LockView: Hashable, Sendable {
 
 /// A claim that is waiting for acks from a majority, as it is shown to users (policy `quorum`).
 public struct PendingView: Hashable, Sendable {
-    /// The claim.
     public let claim: Claim
     /// The number of acks that the claim still needs; nil for another member's claim.
     public let missing: Int?

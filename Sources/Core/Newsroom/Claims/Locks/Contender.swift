@@ -5,7 +5,6 @@ internal import Replication
 /// It is a class because a claim has several hundred bytes, and the tables that list it are copied
 /// whenever they grow, or change while another thread reads them.
 public final class Contender: Hashable, Sendable {
-    /// The claim.
     public let claim: Claim
     /// Whether a majority has acknowledged the claim, as stated by its claimant (`advisory`) or
     /// proved by its certificate (`quorum`).

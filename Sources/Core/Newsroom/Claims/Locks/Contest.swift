@@ -12,7 +12,6 @@ public struct Contest: Hashable, Sendable {
     /// The lock: the deciding claim, if it is held.
     public var lock: Contender? { deciding.flatMap { $0.claim.isHeld ? $0 : nil } }
 
-    /// The highest term among the claims.
     public var highestTerm: Term {
         contenders.values.map(\.claim.term).max() ?? .zero
     }

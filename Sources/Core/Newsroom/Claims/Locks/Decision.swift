@@ -8,7 +8,6 @@ public struct Decision: Hashable, Sendable {
         case unopposed
         /// The claim took the article from a holder and superseded that holder's claim.
         case takeover
-        /// The claim has the highest term.
         case highestTerm
         /// Among simultaneous claims, this one was acknowledged by a majority.
         case established
@@ -26,7 +25,6 @@ public struct Decision: Hashable, Sendable {
         case majority
     }
 
-    /// The rule.
     public let rule: Rule
     /// The other members' last claims that lost to this tenure, in the order of their stamps.
     public let losers: [Claim]

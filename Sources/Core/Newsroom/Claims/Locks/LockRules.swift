@@ -18,7 +18,6 @@ public struct LockRules: Sendable {
 }
 
 extension LockPolicy {
-    /// The rules of this policy.
     public var rules: LockRules {
         switch self {
         case .advisory: AdvisoryPolicy.rules

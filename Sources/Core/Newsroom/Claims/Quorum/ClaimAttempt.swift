@@ -1,6 +1,5 @@
 /// The retry state of one of this member's pending claims.
 struct ClaimAttempt: Hashable, Sendable {
-    /// The claim.
     var claim: StampID
     /// The conflicting claims reported for this or an earlier attempt.
     var conflicts: Set<StampID> = []

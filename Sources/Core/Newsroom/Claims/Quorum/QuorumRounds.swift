@@ -2,7 +2,6 @@ internal import Replication
 
 /// The acks received for a pending claim (`quorum` policy).
 struct AckTally: Hashable, Sendable {
-    /// The claim.
     let claim: StampID
     /// The newest ack of each member.
     var acks: [MemberID: Ack] = [:]

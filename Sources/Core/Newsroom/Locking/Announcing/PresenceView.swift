@@ -2,7 +2,6 @@ public import Replication
 
 /// A member as it is shown to users.
 public struct PresenceView: Hashable, Sendable {
-    /// The member.
     public let member: Member
     /// The member's liveness. The local member is always here.
     public let status: PeerStatus

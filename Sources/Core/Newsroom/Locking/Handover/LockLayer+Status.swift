@@ -1,7 +1,6 @@
 public import Replication
 
 extension LockLayer {
-    /// Returns a member's away note.
     public func away(of other: MemberID) -> Away? { log.replica.status(of: other).away }
 
     /// Returns the names of the folders that a member watches.

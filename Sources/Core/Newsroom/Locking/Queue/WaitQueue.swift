@@ -4,7 +4,6 @@ public import Replication
 public struct WaitQueue: Hashable, Sendable {
     /// The wait requests in the replica, by article.
     public private(set) var lines: [ArticleID: [MemberID: WaitEntry]] = [:]
-    /// This member's waits, by article.
     public private(set) var waits: [ArticleID: Wait] = [:]
     /// The programs behind each of those waits.
     private var waiters: [ArticleID: [LocalWaiter]] = [:]

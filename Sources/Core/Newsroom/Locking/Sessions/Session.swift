@@ -4,7 +4,6 @@ internal import Replication
 /// released `NewsroomLimits.sessionGrace` after its last connection closes.
 /// See Architecture.md, Sessions.
 public struct Session: Hashable, Sendable {
-    /// The number of open connections.
     public internal(set) var connections = 0
     /// When the last connection closed, or this run started without one; nil while connected.
     public internal(set) var disconnectedAt: Moment?

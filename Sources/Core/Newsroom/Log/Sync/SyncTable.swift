@@ -1,6 +1,5 @@
 internal import Replication
 
-/// The state of the sync over one link.
 struct LinkSync: Hashable, Sendable {
     /// The peer's digest, while this node lacks some of its entries.
     var awaited: Digest?

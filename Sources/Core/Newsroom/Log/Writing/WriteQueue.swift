@@ -8,7 +8,6 @@ public struct WriteQueue: Sendable {
     private var last: UInt64 = 0
     private var underWay: (write: UInt64, count: Int)?
 
-    /// Creates an empty queue.
     public init() {}
 
     /// Whether a transaction is in progress.

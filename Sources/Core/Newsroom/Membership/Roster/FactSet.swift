@@ -2,9 +2,7 @@ public import Replication
 
 /// The facts that a node holds, and the roster and voters derived from them.
 public struct FactSet: Hashable, Sendable {
-    /// The newsroom that the facts belong to.
     public let newsroom: NewsroomID
-    /// The facts, by id.
     public private(set) var facts: [FactID: Fact] = [:]
     /// The newsroom's members.
     public private(set) var roster = Roster.empty

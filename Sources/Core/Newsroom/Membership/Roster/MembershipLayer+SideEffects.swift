@@ -6,7 +6,6 @@ public enum SideEffect: Hashable, Sendable {
     case admits(MemberID)
     /// A member loses its membership.
     case expels(MemberID)
-    /// A member gets this role.
     case changesRole(MemberID, Role)
     /// An invite admits more newcomers than before.
     case reopens(invite: FactID)

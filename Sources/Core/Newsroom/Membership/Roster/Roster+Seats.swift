@@ -6,7 +6,6 @@ extension Roster {
     /// The number of members that are not seats.
     public var machineCount: Int { members.count - seats.count }
 
-    /// Returns whether a member is a seat.
     public func isSeat(_ member: MemberID) -> Bool {
         !seats.isEmpty && members[member]?.host != nil
     }

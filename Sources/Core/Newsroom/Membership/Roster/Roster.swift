@@ -8,7 +8,6 @@ public struct Member: Hashable, Sendable {
     public internal(set) var names: Names
     /// The member's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
-    /// The member's role.
     public internal(set) var role: Role
     /// The distance from the founder in the chain of invites and grants. Lower is more senior.
     public internal(set) var depth: Int
@@ -36,7 +35,6 @@ public struct Member: Hashable, Sendable {
 public struct Roster: Hashable, Sendable {
     /// The newsroom's genesis, or nil until that fact is held.
     public let genesis: Genesis?
-    /// The members.
     public let members: [MemberID: Member]
     /// All member ids, sorted.
     public let orderedIDs: [MemberID]
@@ -65,7 +63,6 @@ public struct Roster: Hashable, Sendable {
     /// The claims that departures have ended, each with a removal that lists it.
     public let ended: [StampID: FactID]
 
-    /// A roster without members.
     public static let empty = Roster(nil, nil, newsroomKey: nil)
 
     private init(_ genesis: Genesis?, _ judgement: RosterEvaluation?, newsroomKey: FactID?) {
@@ -89,7 +86,6 @@ public struct Roster: Hashable, Sendable {
     /// The permanent (not provisional) members, sorted.
     public var admitted: [MemberID] { orderedIDs.filter { members[$0]?.isProvisional == false } }
 
-    /// Returns whether a key belongs to a member.
     public func includes(_ member: MemberID) -> Bool { members.index(forKey: member) != nil }
 
     /// Returns a current or former member.
@@ -142,7 +138,6 @@ public struct Roster: Hashable, Sendable {
     }
 }
 
-/// A key that was removed.
 public struct Removed: Hashable, Sendable {
     /// An effective removal of the key.
     public let removal: FactID

@@ -1,6 +1,5 @@
 public import Replication
 
-/// A roster change that a member can request.
 public enum RosterChange: Hashable, Sendable {
     /// Makes a member an admin.
     case promotion
@@ -16,9 +15,7 @@ public enum RosterChange: Hashable, Sendable {
     case renaming
 }
 
-/// The reason why a roster change is refused.
 public enum RosterRefusal: Hashable, Sendable {
-    /// The requester is not an admin.
     case notAdmin
     /// The target is an admin.
     case isAdmin
@@ -28,7 +25,6 @@ public enum RosterRefusal: Hashable, Sendable {
     case oneself
     /// The target is senior to the requester (`Seniority`).
     case isSenior
-    /// The target is not a member.
     case notAMember
 }
 

@@ -1,6 +1,5 @@
 internal import Replication
 
-/// The outcome of a command that changes the roster.
 package enum RosterProposal {
     /// Signed facts to stage.
     case facts([Fact])

@@ -25,7 +25,6 @@ public struct VoterChain: Hashable, Sendable {
     public struct Decided: Hashable, Sendable {
         /// The fact that contains the configuration.
         public let id: FactID
-        /// The configuration.
         public let configuration: Configuration
     }
 
@@ -51,7 +50,6 @@ public struct VoterChain: Hashable, Sendable {
     private(set) var proposed: [FactID: Configuration] = [:]
     private var format1 = Format1Roster()
 
-    /// A chain without voters.
     static let none = VoterChain()
 
     private init() {}
@@ -96,7 +94,6 @@ public struct VoterChain: Hashable, Sendable {
         isSettled = seals.isEmpty && !isChangeDue
     }
 
-    /// Whether a new configuration is needed.
     var isChangeDue: Bool { isUnratified || current?.configuration.voters != targetVoters }
 
     private var isUnratified: Bool { decided.count == 1 && format1.needsRatification }

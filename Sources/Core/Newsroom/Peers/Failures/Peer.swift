@@ -24,7 +24,6 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var heardWall: WallTime?
     /// How far its wall clock was ahead of this machine's at its last beacon.
     var clockLead: Span?
-    /// Its liveness.
     public internal(set) var status = PeerStatus.gone
     /// Since when it is known to have left: it is down, or was silent while other peers were heard.
     public internal(set) var goneSince: Moment?

@@ -8,7 +8,6 @@ internal import Replication
 /// quinn-proto. A change to a peer makes the next scan due. A sign of life only postpones timeouts,
 /// so the recorded deadline stays valid, although it may be early.
 struct PeerWatch: Hashable, Sendable {
-    /// The purpose of a scan.
     enum Scan: Int, CaseIterable, Hashable, Sendable {
         /// Finds members that are quiet, gone or past the grace period.
         case judging

@@ -16,7 +16,6 @@ public struct Address: Hashable, Sendable {
     /// The earliest time for the next dial. During a dial it is `never`, unless the address has
     /// become due again.
     public internal(set) var nextDial: Moment
-    /// Whether a dial is in progress.
     public internal(set) var isDialling = false
 
     /// Whether the dial in progress is repeated at once if it fails. For example, Ada dials Grace
@@ -27,7 +26,6 @@ public struct Address: Hashable, Sendable {
 /// The addresses that this node knows from `--peer`, mDNS, beacons and earlier runs. They are only
 /// hints: their sole effect is that the node dials them.
 public struct AddressBook: Hashable, Sendable {
-    /// The addresses.
     public private(set) var addresses: [Endpoint: Address] = [:]
     /// The addresses of the `peer` setting.
     private(set) var configured: [Endpoint] = []

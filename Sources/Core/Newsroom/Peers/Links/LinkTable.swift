@@ -4,7 +4,6 @@ package import Replication
 public struct LinkTable: Hashable, Sendable {
     /// The TCP links that are up.
     public private(set) var links: [LinkID: Link] = [:]
-    /// The known addresses.
     public internal(set) var addresses = AddressBook()
     /// The last refusal of this node's link by a member. It tells a newcomer why it is not
     /// admitted.

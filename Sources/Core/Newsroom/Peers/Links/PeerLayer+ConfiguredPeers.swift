@@ -9,7 +9,6 @@ public struct ConfiguredAddress: Hashable, Sendable {
         case own
     }
 
-    /// The address.
     public let endpoint: Endpoint
     /// The member that was last reached there.
     public let member: MemberID?

@@ -2,7 +2,6 @@ package import Replication
 
 /// A member's refusal to let a newcomer join.
 public struct JoinRejection: Hashable, Sendable {
-    /// The reason.
     public let refusal: Refusal
     /// The member's address.
     public let endpoint: Endpoint
@@ -12,7 +11,6 @@ public struct JoinRejection: Hashable, Sendable {
     let since: Moment
 }
 
-/// A newcomer's progress in joining.
 public enum JoinProgress: Hashable, Sendable {
     /// No member of the newsroom has answered yet.
     case searching
@@ -30,7 +28,6 @@ public enum JoinProgress: Hashable, Sendable {
 /// the facts that prove its author is an admin. The newcomer redeems the invite, and is then
 /// treated like any other member that the peer does not know yet.
 extension PeerLayer {
-    /// This newcomer's progress in joining.
     public var joinProgress: JoinProgress {
         if roster.includes(member), membership.keyring.newsroomKey != nil { return .joined }
         let rejection = linkTable.lastJoinRejection

@@ -3,13 +3,9 @@ public import Replication
 /// A member's signed acknowledgement of a claim under the `quorum` policy. It is a promise, and a
 /// member gives one per term. See also ``PlainAck``.
 public struct Ack: Hashable, Sendable, Codable {
-    /// The acknowledging member.
     public let member: MemberID
-    /// The article.
     public let article: ArticleID
-    /// The claim's term.
     public let term: Term
-    /// The claim.
     public let claim: StampID
     /// The SHA-256 digest of the roster known to the member. Under the `quorum` policy, the id of
     /// the voter configuration under which it voted.
@@ -21,7 +17,6 @@ public struct Ack: Hashable, Sendable, Codable {
     /// The 32-byte newsroom id that a format 1 ack signs; nil for other formats.
     public var format1Newsroom: Bytes32?
 
-    /// Creates an ack.
     public init(
         member: MemberID, article: ArticleID, term: Term, claim: StampID, rosterDigest: Bytes32,
         rosterSize: Int, statement: SignedStatement

@@ -3,13 +3,9 @@ public import Replication
 /// A voter's refusal to acknowledge a pending claim, with the information that the claimant needs
 /// to retry. It is unsigned, because a forgery causes at most one unnecessary new claim.
 public struct AckRefusal: Hashable, Sendable, Codable {
-    /// The refusing member.
     public let member: MemberID
-    /// The article.
     public let article: ArticleID
-    /// The claim.
     public let claim: StampID
-    /// The reasons for the refusal.
     public let conflicts: VoteConflicts
     /// The highest term that the member has promised.
     public let term: Term
@@ -23,7 +19,6 @@ public struct AckRefusal: Hashable, Sendable, Codable {
         case conflicts = "obstacles"
     }
 
-    /// Creates a refusal.
     public init(
         member: MemberID, article: ArticleID, claim: StampID, conflicts: VoteConflicts, term: Term,
         lamport: LamportStamp, entries: [NewsroomEntry]

@@ -36,7 +36,6 @@ public struct Ask: Hashable, Sendable, Codable {
     /// The holder's time to answer; at most `NewsroomLimits.maximumAskTimeout`.
     public let within: Span
 
-    /// Creates an ask.
     public init(lamport: LamportStamp, message: Text?, within: Span) {
         self.lamport = lamport
         self.message = message
@@ -55,9 +54,7 @@ public struct Ask: Hashable, Sendable, Codable {
 
 /// A holder's response to an ask, other than handing over the article.
 public struct Answer: Hashable, Sendable, Codable {
-    /// The kind of answer.
     public enum AnswerKind: Hashable, Sendable, Codable {
-        /// The holder declined.
         case declined
         /// The holder did not answer, but is active.
         case busy
@@ -65,13 +62,9 @@ public struct Answer: Hashable, Sendable, Codable {
         case later(Span)
     }
 
-    /// The article.
     public let article: ArticleID
-    /// The member who asked.
     public let asker: MemberID
-    /// The stamp of the ask.
     public let ask: LamportStamp
-    /// The kind of answer.
     public let word: AnswerKind
     /// A message for the asker.
     public let message: Text?
@@ -80,7 +73,6 @@ public struct Answer: Hashable, Sendable, Codable {
         if case .later = word { false } else { true }
     }
 
-    /// Creates an answer.
     public init(
         article: ArticleID, asker: MemberID, ask: LamportStamp, word: AnswerKind, message: Text?
     ) {
@@ -94,7 +86,6 @@ public struct Answer: Hashable, Sendable, Codable {
 
 /// An answer to this member's ask. It is announced once, and kept until the editor has seen it.
 public struct ReceivedAnswer: Hashable, Sendable, Codable {
-    /// The answer.
     public let answer: Answer
     /// The holder who answered; the asker itself if the request expired.
     public let by: MemberID
@@ -108,7 +99,6 @@ public struct ReceivedAnswer: Hashable, Sendable, Codable {
     /// Whether the request expired unanswered. The asker's own daemon then declines it.
     public var isExpiry: Bool { by == answer.asker }
 
-    /// Creates a received answer.
     public init(answer: Answer, by: MemberID, at: WallTime) {
         self.answer = answer
         self.by = by

@@ -1,11 +1,9 @@
 /// The result for one article in a batch claim or release.
 public struct BatchItem: Hashable, Sendable {
-    /// The article.
     public let article: ArticleID
     /// The reply that a request for this article alone would get.
     public let reply: Reply
 
-    /// Creates an item.
     public init(article: ArticleID, reply: Reply) {
         self.article = article
         self.reply = reply

@@ -9,7 +9,6 @@ public struct ChangeReport: Hashable, Sendable, Codable {
     /// Whether this answers a yield by reporting that the changes cannot be saved now.
     public var cannotSave: Bool
 
-    /// Creates a report.
     public init(
         _ state: Changes.State, session: SessionID? = nil, sequence: UInt64? = nil,
         cannotSave: Bool = false

@@ -7,18 +7,15 @@ public struct Changes: Hashable, Sendable, Codable {
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {
         /// Nothing was changed in this tenure.
         case unchanged
-        /// All changes are saved.
         case saved
         /// The text is open in a program that cannot show its state. It counts as unsaved.
         case possiblyUnsaved
-        /// There are unsaved changes.
         case unsaved
 
         /// Whether the lock protects text that exists only on the holder's machine.
         public var isUnsaved: Bool { self == .unsaved || self == .possiblyUnsaved }
     }
 
-    /// The state.
     public let state: State
     /// When the state began, by the holder's wall clock.
     public package(set) var since: WallTime
@@ -29,7 +26,6 @@ public struct Changes: Hashable, Sendable, Codable {
     /// Whether a session has unsaved changes. This is also needed after a restart.
     public var isBySession = false
 
-    /// Creates a report.
     public init(_ state: State, since: WallTime, revision: Text? = nil) {
         self.state = state
         self.since = since
@@ -46,7 +42,6 @@ public struct Handover: Hashable, Sendable, Codable {
     /// The earlier holder's note.
     public let note: Text?
 
-    /// Creates a hand-over.
     public init(from: StampID, changes: Changes?, note: Text?) {
         self.from = from
         self.changes = changes

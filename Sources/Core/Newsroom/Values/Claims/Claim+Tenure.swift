@@ -13,7 +13,6 @@ extension Claim {
         /// The held rivals that its claimant knew at first, the highest ranking first.
         public let passed: [StampID]
 
-        /// Creates a tenure.
         public init(term: Term, lamport: LamportStamp, established: Term? = nil, passed: [StampID])
         {
             self.term = term

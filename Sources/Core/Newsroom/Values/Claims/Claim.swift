@@ -3,12 +3,9 @@ public import Replication
 /// A certified claim that its claimant released and then replaced with a pending claim. It
 /// continues to decide the article; otherwise a claim that it superseded would decide again.
 public struct PastClaim: Hashable, Sendable, Codable {
-    /// The claim's stamp.
     public let lamport: LamportStamp
-    /// The claim's term.
     public let term: Term
 
-    /// Creates a past claim.
     public init(lamport: LamportStamp, term: Term) {
         self.lamport = lamport
         self.term = term
@@ -17,7 +14,6 @@ public struct PastClaim: Hashable, Sendable, Codable {
 
 /// A member's signed request to hold an article.
 public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
-    /// Whether a claim is held or released.
     public enum Status: Hashable, Sendable, Codable {
         /// The member still wants the article.
         case held
@@ -35,7 +31,6 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
         /// The `since` of the winning claim, which identifies its tenure; nil if no claim won.
         public let winnerSince: WallTime?
 
-        /// Creates a loss.
         public init(reason: LossReason?, at: WallTime, winnerSince: WallTime?) {
             self.reason = reason
             self.at = at
@@ -43,7 +38,6 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
         }
     }
 
-    /// The claimed article.
     public let article: ArticleID
     /// The claim's id. Its stamp is the fencing token, and its member is the claimant.
     public let id: StampID
@@ -51,7 +45,6 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     public let term: Term
     /// The ids of the claims that this claim supersedes; at most `NewsroomLimits.supersedes`.
     public let supersedes: [StampID]
-    /// Whether the claim is held or released.
     public var status: Status
     /// Whether the claimant reports that a majority has acknowledged it (`advisory` policy).
     public var isEstablished = false
@@ -100,7 +93,6 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// How its tenure began. It is nil under `quorum`, and from daemons before 0.15.0.
     public var tenure: Tenure?
 
-    /// Creates a claim.
     public init(
         article: ArticleID, id: StampID, term: Term, supersedes: [StampID] = [],
         status: Status = .held, certificate: Certificate? = nil, past: PastClaim? = nil,

@@ -37,7 +37,6 @@ public struct ClaimDetails: Hashable, Sendable, Codable, HasClaimMetadata {
     /// Whether the article is taken from a holder who may be active.
     package var isTakeover = false
 
-    /// Creates claim details. All parameters are optional.
     public init(
         metadata: ClaimMetadata = ClaimMetadata(), session: SessionID? = nil,
         reason: Text? = nil, from: MemberID? = nil

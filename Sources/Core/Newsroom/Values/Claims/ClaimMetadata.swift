@@ -17,14 +17,12 @@
 public struct ClaimMetadata: Hashable, Sendable, Codable {
     /// The article's desk, such as `sports`.
     public var desk: Text?
-    /// The article's title.
     public var title: Text?
     /// A note for colleagues.
     public var note: Text?
     /// The name of the claiming program; nil for a person.
     public var agent: Text?
 
-    /// Creates metadata.
     public init(desk: Text? = nil, title: Text? = nil, note: Text? = nil, agent: Text? = nil) {
         self.desk = desk
         self.title = title
@@ -39,7 +37,6 @@ public struct ClaimMetadata: Hashable, Sendable, Codable {
 }
 
 extension HasClaimMetadata {
-    /// A field of the metadata.
     @inlinable public subscript<Value>(dynamicMember field: KeyPath<ClaimMetadata, Value>) -> Value
     {
         metadata[keyPath: field]

@@ -1,13 +1,11 @@
 public import Replication
 
-/// An editor's note that she is away.
 public struct Away: Hashable, Sendable, Codable {
     /// The note, such as "lunch, back at 14:00".
     public let note: Text
     /// When she wrote it, by her wall clock.
     public let since: WallTime
 
-    /// Creates an away note.
     public init(note: Text, since: WallTime) {
         self.note = note
         self.since = since
@@ -21,7 +19,6 @@ public struct YieldRequest: Hashable, Sendable, Codable {
     /// The stamp of the request, which distinguishes successive requests.
     public let lamport: LamportStamp
 
-    /// Creates a request.
     public init(claim: StampID, lamport: LamportStamp) {
         self.claim = claim
         self.lamport = lamport
@@ -37,7 +34,6 @@ public struct MemberStatus: Hashable, Sendable, Codable {
     /// The names of the folders that it watches; at most `NewsroomLimits.folders`.
     public let folders: [Text]?
 
-    /// Creates a status.
     public init(away: Away?, yieldRequests: [YieldRequest], folders: [Text] = []) {
         self.folders = folders.isEmpty ? nil : Array(folders.prefix(NewsroomLimits.folders))
         self.away = away

@@ -3,7 +3,6 @@ public import Replication
 /// The next holder named by a released claim. It is part of the release, so that no node sees the
 /// article as free without also seeing the offer.
 public struct Offer: Hashable, Sendable, Codable {
-    /// The recipient.
     public let member: MemberID
     /// The stamp of the recipient's wait request; nil if the holder gave the article unasked.
     public let waitID: LamportStamp?
@@ -13,7 +12,6 @@ public struct Offer: Hashable, Sendable, Codable {
         case waitID = "wish"
     }
 
-    /// Creates an offer.
     public init(to member: MemberID, waitID: LamportStamp?) {
         self.member = member
         self.waitID = waitID

@@ -2,12 +2,9 @@
 /// It needs no signature, because a forgery gains no more than a take-over would. Under
 /// the `quorum` policy safety depends on acks, so an ``Ack`` is signed.
 public struct PlainAck: Hashable, Sendable, Codable {
-    /// The article.
     public let article: ArticleID
-    /// The claim.
     public let claim: StampID
 
-    /// Creates an ack.
     public init(article: ArticleID, claim: StampID) {
         self.article = article
         self.claim = claim

@@ -10,7 +10,6 @@ public struct Revision: Hashable, Sendable, Codable {
         /// The saver's Lamport stamp.
         public let lamport: LamportStamp
 
-        /// Creates a position.
         public init(term: Term, lamport: LamportStamp) {
             self.term = term
             self.lamport = lamport
@@ -24,12 +23,10 @@ public struct Revision: Hashable, Sendable, Codable {
 
     /// The revision from which a text was made.
     public struct Base: Hashable, Sendable, Codable {
-        /// The base revision's name.
         public let name: Text
         /// The stamp of its save; nil if the saver's node had no record of that save.
         public let lamport: LamportStamp?
 
-        /// Creates a base.
         public init(name: Text, lamport: LamportStamp?) {
             self.name = name
             self.lamport = lamport
@@ -53,7 +50,6 @@ public struct Revision: Hashable, Sendable, Codable {
         /// The id of the run that includes the origin, if that is known.
         public let originRun: UInt64?
 
-        /// Creates a run.
         public init(id: UInt64, origin: Base?, originRun: UInt64?) {
             self.id = id
             self.origin = origin
@@ -76,7 +72,6 @@ public struct Revision: Hashable, Sendable, Codable {
     /// revision forward.
     public var run: Run?
 
-    /// Creates a revision.
     public init(
         name: Text, member: MemberID, at: WallTime, position: Position? = nil, base: Base? = nil,
         run: Run? = nil

@@ -2,7 +2,6 @@ public import Replication
 
 /// A save that this node knows of.
 public struct Save: Hashable, Sendable, Codable {
-    /// The article.
     public let article: ArticleID
     /// The saved revision, which always has a position.
     public package(set) var revision: Revision
@@ -13,7 +12,6 @@ public struct Save: Hashable, Sendable, Codable {
     /// Whether this node's editor has seen the notice that this save is part of a fork.
     public var isForkSeen = false
 
-    /// Creates a save.
     public init(article: ArticleID, revision: Revision, reporter: MemberID, learned: WallTime) {
         self.article = article
         self.revision = revision
@@ -62,7 +60,6 @@ public struct Save: Hashable, Sendable, Codable {
 
 /// Two saves that have left the same revision, one of them this member's.
 public struct RevisionFork: Hashable, Sendable, Codable {
-    /// The article.
     public let article: ArticleID
     /// This member's save, whose base is that revision.
     public let own: Revision
@@ -71,7 +68,6 @@ public struct RevisionFork: Hashable, Sendable, Codable {
     /// The time at which this node knew of both saves.
     public let at: WallTime
 
-    /// Creates a fork.
     public init(article: ArticleID, own: Revision, other: Revision, at: WallTime) {
         self.article = article
         self.own = own

@@ -1,6 +1,5 @@
 internal import Replication
 
-/// A program's report that it has saved an article.
 public struct SaveReport: Hashable, Sendable, Codable {
     /// The new revision; nil if the save has no name.
     public let revision: Text?
@@ -12,7 +11,6 @@ public struct SaveReport: Hashable, Sendable, Codable {
     /// typing.
     public let changes: ChangeReport
 
-    /// Creates a report.
     public init(
         revision: Text?, base: Text? = nil, claim: StampID? = nil,
         changes: ChangeReport = ChangeReport(.saved)

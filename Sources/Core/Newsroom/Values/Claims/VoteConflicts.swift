@@ -7,7 +7,6 @@ public struct VoteConflicts: Hashable, Sendable, Codable {
     /// Whether the claim's term or stamp fails to exceed all promises. Only a new claim helps then.
     public let isOutranked: Bool
 
-    /// Creates a set of conflicts.
     public init(claims: [StampID], isOutranked: Bool) {
         self.claims = claims
         self.isOutranked = isOutranked

@@ -2,18 +2,15 @@ public import Replication
 
 /// A member's replicated request to hold an article next. It determines the member's place in line.
 public struct WaitEntry: Hashable, Sendable, Codable, HasClaimMetadata {
-    /// The requested article.
     public let article: ArticleID
     /// The stamp of the request. The lower stamp is first in line.
     public let lamport: LamportStamp
-    /// The waiting member.
     public let member: MemberID
     /// What colleagues are told about the claim.
     public package(set) var metadata: ClaimMetadata
     /// The ask to the holder, until it is answered.
     public package(set) var ask: Ask?
 
-    /// Creates a wait request.
     public init(
         article: ArticleID, lamport: LamportStamp, member: MemberID,
         metadata: ClaimMetadata = ClaimMetadata(), ask: Ask? = nil
@@ -44,7 +41,6 @@ public struct Wait: Hashable, Sendable, Codable {
         case entry = "wish"
     }
 
-    /// Creates a wait.
     public init(
         entry: WaitEntry, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
         askDeadline: WallTime? = nil

@@ -52,12 +52,10 @@ public struct Span: Hashable, Comparable, Sendable, Codable {
         left.milliseconds < right.milliseconds
     }
 
-    /// Both spans together.
     public static func + (left: Span, right: Span) -> Span {
         Span(milliseconds: left.milliseconds &+ right.milliseconds)
     }
 
-    /// `count` times as long.
     public static func * (span: Span, count: Int64) -> Span {
         Span(milliseconds: span.milliseconds &* count)
     }
@@ -67,7 +65,6 @@ public struct Span: Hashable, Comparable, Sendable, Codable {
         Span(milliseconds: span.milliseconds / count)
     }
 
-    /// The zero-length span.
     public static let zero = Span(milliseconds: 0)
 }
 
@@ -110,7 +107,6 @@ public struct Time: Hashable, Sendable, Codable {
     /// The wall clock reading, for display.
     public let wall: WallTime
 
-    /// Creates a pair of readings.
     public init(monotonic: Moment, wall: WallTime) {
         self.monotonic = monotonic
         self.wall = wall

@@ -18,7 +18,6 @@ public struct ApplicationAction: Hashable, Sendable, Codable {
     /// The size of the type and payload, in bytes.
     package var size: Int { type.utf8.count + payload.count }
 
-    /// Creates an action.
     public init(id: StampID, type: Text, payload: [UInt8], emitted: WallTime) {
         self.id = id
         self.type = type
@@ -29,7 +28,6 @@ public struct ApplicationAction: Hashable, Sendable, Codable {
         content = checked?.bytes == payload ? JSONText(checked: payload) : checked ?? .noContent
     }
 
-    /// Decodes a recorded action.
     public init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         self.init(

@@ -1,6 +1,5 @@
 /// An article of the newsroom's CMS: an opaque id of 1 to 256 bytes of UTF-8.
 public struct ArticleID: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
-    /// The id's text.
     public let text: Text
 
     /// Creates an id. Throws if the string is empty, too long or contains a control character.
@@ -11,7 +10,6 @@ public struct ArticleID: Hashable, Comparable, Sendable, Codable, CustomStringCo
     /// Byte-wise order.
     public static func < (left: ArticleID, right: ArticleID) -> Bool { left.text < right.text }
 
-    /// The id as a string.
     public var description: String { text.description }
 
     /// Decodes the id from a string.

@@ -6,7 +6,6 @@ public struct NewsroomID: Hashable, Sendable, Codable, CustomStringConvertible {
     private let high: UInt64
     private let low: UInt64
 
-    /// The number of bytes.
     public static let byteCount = 16
 
     /// Creates the id of the newsroom that this fact founded.
@@ -41,10 +40,8 @@ public struct NewsroomID: Hashable, Sendable, Codable, CustomStringConvertible {
 
 /// Identifies a fact by the SHA-256 digest of its content.
 public struct FactID: Hashable, Comparable, Sendable, Codable {
-    /// The digest.
     public let digest: Bytes32
 
-    /// Creates an id from a digest.
     public init(_ digest: Bytes32) { self.digest = digest }
 
     /// Byte-wise order.
@@ -62,10 +59,8 @@ public struct FactID: Hashable, Comparable, Sendable, Codable {
 public struct StampID: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
     /// The stamp, from the author's logical clock.
     public let lamport: LamportStamp
-    /// The author.
     public let member: MemberID
 
-    /// Creates an id.
     public init(lamport: LamportStamp, member: MemberID) {
         self.lamport = lamport
         self.member = member
@@ -102,7 +97,6 @@ public struct Term: Hashable, Comparable, Sendable, Codable {
         self.init(clamping: try decoder.singleValueContainer().decode(UInt64.self))
     }
 
-    /// Encodes the number.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(number)
@@ -122,7 +116,6 @@ public struct SignedStatement: Hashable, Sendable, Codable {
         content.count + signature.count <= NewsroomLimits.datagramBytes - 128
     }
 
-    /// Creates a statement.
     public init(content: [UInt8], signature: [UInt8]) {
         self.content = content
         self.signature = signature

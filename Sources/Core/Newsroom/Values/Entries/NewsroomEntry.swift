@@ -2,9 +2,7 @@ public import Replication
 
 /// The key of an entry in a member's namespace.
 public enum EntryKey: Hashable, Sendable, Codable {
-    /// The member's presence.
     case presence
-    /// The member's claim on an article.
     case claim(ArticleID)
     /// A slot in the member's window of application actions.
     case action(ActionSlot)
@@ -35,7 +33,6 @@ public indirect enum EntryBody: Hashable, Sendable, Codable {
     case devices([MemberID])
     /// The member's away note and yield requests.
     case status(MemberStatus)
-    /// A wait request for an article.
     case wish(WaitEntry)
     /// A wait request that was fulfilled or withdrawn.
     case withdrawnWish
@@ -62,7 +59,6 @@ public struct Presence: Hashable, Sendable, Codable {
     /// The daemon's version; nil from 0.1.0.
     public let software: Text?
 
-    /// Creates a presence.
     public init(
         base: Version, floor: Version = .zero, forgotten: LamportStamp = .zero,
         software: Text? = nil
@@ -76,12 +72,10 @@ public struct Presence: Hashable, Sendable, Codable {
 
 /// An entry's value with the bytes that its member signed.
 public struct NewsroomPayload: EntryPayload {
-    /// The value.
     public let body: EntryBody
     /// The signed bytes, which are sent to peers.
     public let statement: SignedStatement
 
-    /// Creates a payload from a value and the statement that it was decoded from.
     public init(body: EntryBody, statement: SignedStatement) {
         self.body = body
         self.statement = statement
@@ -96,7 +90,6 @@ public struct NewsroomPayload: EntryPayload {
     /// The size of the signed content in bytes.
     public var size: Int { statement.content.count }
 
-    /// The statement's mark.
     public var mark: UInt64 { statement.mark }
 
     package var presence: Presence? { body.presence }

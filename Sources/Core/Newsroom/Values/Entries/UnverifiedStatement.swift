@@ -4,7 +4,6 @@ public import Replication
 public enum UnverifiedStatement {
     case entry(NewsroomEntry)
     case beacon(Beacon)
-    /// An ack of a claim.
     case ack(Ack)
     /// A fact, by the digest of its content.
     case fact(FactID)

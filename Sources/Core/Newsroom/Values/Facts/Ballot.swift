@@ -5,7 +5,6 @@ internal import Replication
 ///
 /// The fact's stamp is above every stamp and term that the voter has ever promised.
 public struct Seal: Hashable, Sendable, Codable {
-    /// The configuration that is sealed.
     public let configuration: FactID
     /// The ballot, identified by its proposer's stamp and key.
     public let ballot: StampID
@@ -31,12 +30,9 @@ public struct Seal: Hashable, Sendable, Codable {
 public struct Acceptance: Hashable, Sendable, Codable {
     /// The configuration being replaced.
     public let configuration: FactID
-    /// The ballot.
     public let ballot: StampID
-    /// The accepted next configuration.
     public let next: FactID
 
-    /// Creates an acceptance.
     public init(configuration: FactID, ballot: StampID, next: FactID) {
         self.configuration = configuration
         self.ballot = ballot

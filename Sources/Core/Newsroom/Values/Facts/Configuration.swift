@@ -16,7 +16,6 @@ public struct Configuration: Hashable, Sendable, Codable {
     /// and terms at or below it, and claims certified by this one have both above it.
     public let floor: LamportStamp
 
-    /// Creates a configuration.
     public init(
         previous: FactID?, voters: [MemberID], open: [OpenClaim] = [], floor: LamportStamp = .zero
     ) {
@@ -26,7 +25,6 @@ public struct Configuration: Hashable, Sendable, Codable {
         self.floor = floor
     }
 
-    /// Returns whether a member is a voter.
     public func includes(_ member: MemberID) -> Bool { voters.contains(member) }
 
     /// The number of voters that form a majority.
@@ -50,12 +48,9 @@ public struct Configuration: Hashable, Sendable, Codable {
 
 /// A claim that may be certified, and that its owner is not known to have ended.
 public struct OpenClaim: Hashable, Sendable, Codable, Comparable {
-    /// The claimed article.
     public let article: ArticleID
-    /// The claim.
     public let claim: StampID
 
-    /// Creates an open claim.
     public init(article: ArticleID, claim: StampID) {
         self.article = article
         self.claim = claim

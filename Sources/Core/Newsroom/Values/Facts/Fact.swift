@@ -2,7 +2,6 @@ public import Replication
 
 /// The first fact of a newsroom. Its digest is the newsroom's id.
 public struct Genesis: Hashable, Sendable, Codable {
-    /// The newsroom's name.
     public let name: Text
     /// The lock policy, which never changes.
     public let policy: LockPolicy
@@ -13,7 +12,6 @@ public struct Genesis: Hashable, Sendable, Codable {
     /// The founder's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
 
-    /// Creates a genesis.
     public init(
         name: Text, policy: LockPolicy, recoveryKey: Bytes32, founder: Names, sealingKey: Bytes32
     ) {
@@ -46,7 +44,6 @@ public struct Invite: Hashable, Sendable, Codable {
     /// new key.
     public let succession: Succession?
 
-    /// Creates an invite.
     public init(
         inviteKey: Bytes32, role: Role, expires: WallTime, uses: Int, removals: [FactID] = [],
         signature: [UInt8], succession: Succession? = nil
@@ -64,7 +61,6 @@ public struct Invite: Hashable, Sendable, Codable {
 /// A joiner's statement that it redeems an invite, countersigned with the invite's key. The joiner
 /// is the fact's author.
 public struct Redemption: Hashable, Sendable, Codable {
-    /// The invite.
     public let invite: FactID
     /// The invite's public key, so that the countersignature can be verified before the invite
     /// arrives.
@@ -78,7 +74,6 @@ public struct Redemption: Hashable, Sendable, Codable {
     /// For a seat: the member on whose machine its key and its daemon are.
     public let host: MemberID?
 
-    /// Creates a redemption.
     public init(
         invite: FactID, inviteKey: Bytes32, names: Names, redeemed: WallTime, sealingKey: Bytes32,
         host: MemberID? = nil
@@ -95,10 +90,8 @@ public struct Redemption: Hashable, Sendable, Codable {
 /// An admin's confirmation of a redemption. The redemption's author becomes a permanent member,
 /// even if other keys redeem the same invite.
 public struct Admission: Hashable, Sendable, Codable {
-    /// The confirmed redemption.
     public let redemption: FactID
 
-    /// Creates an admission for the author of a redemption.
     public init(of redemption: FactID) { self.redemption = redemption }
 }
 
@@ -107,7 +100,6 @@ public struct Admission: Hashable, Sendable, Codable {
 public indirect enum FactBody: Hashable, Sendable, Codable {
     /// The newsroom was founded.
     case genesis(Genesis)
-    /// An admin's invite.
     case invite(Invite)
     /// A newcomer redeemed an invite.
     case member(Redemption)
@@ -121,7 +113,6 @@ public indirect enum FactBody: Hashable, Sendable, Codable {
     case removal(Removal)
     /// The author changed its names.
     case rename(Names)
-    /// The newsroom has a new key.
     case newsroomKey(KeyRotation)
     /// The proposed next set of voters (policy `quorum`).
     case configuration(Configuration)
@@ -137,11 +128,9 @@ public indirect enum FactBody: Hashable, Sendable, Codable {
 public struct Fact: Hashable, Sendable, Codable {
     /// The digest of the signed bytes.
     public let id: FactID
-    /// The signer.
     public let author: MemberID
     /// The author's Lamport stamp.
     public let lamport: LamportStamp
-    /// The content.
     public let body: FactBody
     /// The signed bytes.
     public let statement: SignedStatement

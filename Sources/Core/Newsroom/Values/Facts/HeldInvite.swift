@@ -11,7 +11,6 @@ public struct HeldInvite: Hashable, Sendable, Codable {
     /// The newcomer's host, if it joins as a seat.
     public var host: MemberID?
 
-    /// Creates a held invite.
     public init(inviteKey: Bytes32, names: Names, sealingKey: Bytes32) {
         self.inviteKey = inviteKey
         self.names = names

@@ -4,10 +4,8 @@ public import Replication
 public struct KeyBox: Hashable, Sendable, Codable {
     /// The member who can open the box.
     public let member: MemberID
-    /// The sealed secret.
     public let sealed: [UInt8]
 
-    /// Creates a box for a member.
     public init(member: MemberID, sealed: [UInt8]) {
         self.member = member
         self.sealed = sealed
@@ -45,7 +43,6 @@ public struct KeyRotation: Hashable, Sendable, Codable {
 public struct KeyRotationRequest: Hashable, Sendable {
     /// A member to whom the key is sealed.
     public struct Recipient: Hashable, Sendable {
-        /// The member.
         public let member: MemberID
         /// The member's X25519 public key.
         public let sealingKey: Bytes32
@@ -58,7 +55,6 @@ public struct KeyRotationRequest: Hashable, Sendable {
 
     /// The sequence number of the new key.
     public let generation: UInt32
-    /// The fact's stamp.
     public let lamport: LamportStamp
     /// The digest of the removed keys.
     public let removed: Bytes32

@@ -5,13 +5,11 @@ public struct Grant: Hashable, Sendable, Codable {
     /// The member who becomes an admin.
     public let member: MemberID
 
-    /// Creates a grant to a member.
     public init(member: MemberID) { self.member = member }
 }
 
 /// An admin's statement that permanently removes a key from the newsroom.
 public struct Removal: Hashable, Sendable, Codable {
-    /// The removed member.
     public let member: MemberID
     /// The facts that stay valid, in ascending id order: the key's invites and their redemptions,
     /// and its admissions, grants, removals, withdrawals and last rename. Its other facts are void

@@ -29,7 +29,6 @@ public struct JournalCursor: Hashable, Sendable, Codable {
     /// old.
     public let since: WallTime
 
-    /// Creates a cursor.
     public init(journal: UInt64, after: UInt64, since: WallTime) {
         self.journal = journal
         self.after = after
@@ -42,7 +41,6 @@ public struct JournalCursor: Hashable, Sendable, Codable {
     }
 }
 
-/// A page of marks.
 public struct HistoryMarks: Hashable, Sendable, Codable {
     /// A change's place, and a 64-bit hash that identifies equal changes.
     public struct Mark: Hashable, Sendable, Codable {
@@ -51,14 +49,12 @@ public struct HistoryMarks: Hashable, Sendable, Codable {
         /// The first 8 bytes of a hash of the change's content.
         public let mark: UInt64
 
-        /// Creates a mark.
         public init(place: UInt64, mark: UInt64) {
             self.place = place
             self.mark = mark
         }
     }
 
-    /// The journal's id.
     public let journal: UInt64
     /// At most `NewsroomLimits.historyMarks` marks, in ascending order of place.
     public let marks: [Mark]
@@ -67,7 +63,6 @@ public struct HistoryMarks: Hashable, Sendable, Codable {
     /// Whether this page reaches the end of the journal.
     public let isLast: Bool
 
-    /// Creates a page.
     public init(journal: UInt64, marks: [Mark], next: UInt64, isLast: Bool) {
         self.journal = journal
         self.marks = marks
@@ -88,7 +83,6 @@ public struct HistoryChange: Hashable, Sendable, Codable {
 
     private enum CodingKeys: CodingKey { case place, learned }
 
-    /// Creates a change.
     public init(place: UInt64, learned: WallTime, statement: SignedStatement) {
         self.place = place
         self.learned = learned

@@ -4,7 +4,6 @@ public import Replication
 public struct JournalEntry: Hashable, Sendable {
     /// The member's signed entry, which is the evidence.
     public let entry: NewsroomEntry
-    /// The claim in the entry.
     public let claim: Claim
     /// Whether a majority of the roster had acknowledged the claim, as this node determined at the
     /// time.

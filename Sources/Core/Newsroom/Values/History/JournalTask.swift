@@ -38,7 +38,6 @@ public enum JournalAnswer: Hashable, Sendable, Codable {
     case failed
 }
 
-/// The result of comparing a member's journal with this node's.
 public struct ComparedJournal: Hashable, Sendable {
     /// The member whose journal was compared.
     public let member: MemberID

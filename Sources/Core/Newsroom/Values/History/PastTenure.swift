@@ -33,9 +33,7 @@ public struct PastTenure: Hashable, Sendable {
     /// When the claimant got the article, by its wall clock.
     public var since: WallTime { claim.began }
 
-    /// The end of a tenure.
     public struct End: Hashable, Sendable {
-        /// How the tenure ended.
         public let way: Way
         /// The claim that replaced it, if any.
         public let by: Claim?
@@ -52,7 +50,6 @@ public struct PastTenure: Hashable, Sendable {
         /// neither.
         public var handover: Handover?
 
-        /// Creates an end.
         public init(
             _ way: Way, by claim: Claim?, at: WallTime?, learned: WallTime?,
             recipient: MemberID? = nil, revision: Text? = nil

@@ -4,7 +4,6 @@ public import Replication
 ///
 /// It is immutable, and is a class because each beacon is passed around dozens of times.
 public final class Beacon: Hashable, Sendable, Codable {
-    /// The sender.
     public let member: MemberID
     /// The instance of the sender's daemon.
     public let instance: Instance
@@ -43,7 +42,6 @@ public final class Beacon: Hashable, Sendable, Codable {
         case duplicate = "twin"
     }
 
-    /// Creates a beacon.
     public init(
         member: MemberID, instance: Instance, counter: UInt64, lamport: LamportStamp,
         version: Version, digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
@@ -83,10 +81,8 @@ public struct BeaconMark: Hashable, Sendable, Codable {
     /// The bytes as a big-endian number.
     public let value: UInt64
 
-    /// Creates a mark from its value.
     public init(_ value: UInt64) { self.value = value }
 
-    /// Creates the mark of a signed statement.
     public init(of statement: SignedStatement) {
         value = statement.signature.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }

@@ -12,7 +12,6 @@ public struct DuplicateIdentityReport: Hashable, Sendable, Codable {
     /// The other daemon's host; nil if its beacons arrive only through relays.
     public let host: Text?
 
-    /// Creates a report.
     public init(run: Instance, rank: Instance, isAlive: Bool, host: Text?) {
         self.run = run
         self.rank = rank

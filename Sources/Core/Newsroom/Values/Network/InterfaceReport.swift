@@ -7,7 +7,6 @@ public struct InterfaceReport: Hashable, Sendable, Codable {
     /// The network behind it; nil until its gateway has answered.
     public let network: NetworkID?
 
-    /// Creates a report.
     public init(fingerprint: String, isUsable: Bool, network: NetworkID?) {
         self.fingerprint = fingerprint
         self.isUsable = isUsable

@@ -5,7 +5,6 @@ public struct LinkID: Hashable, Comparable, Sendable, Codable {
     /// The link's sequence number in this run, from 1.
     public let number: UInt64
 
-    /// Creates an id.
     public init(_ number: UInt64) { self.number = number }
 
     /// Orders older links first.

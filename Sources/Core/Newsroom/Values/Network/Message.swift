@@ -12,7 +12,6 @@ public struct NewsroomKey: Hashable, Sendable, Codable {
 
     private enum CodingKeys: CodingKey { case generation, commitment }
 
-    /// Creates a key.
     public init(generation: UInt32, commitment: Bytes32, secret: Bytes32) {
         self.generation = generation
         self.commitment = commitment
@@ -41,7 +40,6 @@ public struct Hello: Hashable, Sendable, Codable {
     /// True if the sender understands facts of format 1; nil from a daemon of 0.1.0.
     public var readsFormat1: Bool?
 
-    /// Creates a hello.
     public init(
         tag: Bytes32, instance: Instance, lamport: LamportStamp, factsDigest: Bytes32,
         port: UInt16, digestHint: UInt64, wall: WallTime? = nil, proof: InviteProof? = nil
@@ -129,7 +127,6 @@ public enum Message: Hashable, Sendable, Codable {
 }
 
 extension Message {
-    /// The entries in the message.
     package var carriedEntries: [NewsroomEntry] {
         switch self {
         case .entries(let entries): entries

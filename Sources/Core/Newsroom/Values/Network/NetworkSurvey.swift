@@ -7,7 +7,6 @@ public struct NetworkID: Hashable, Sendable, Codable {
     /// The gateway's link-layer address, such as `aa:bb:cc:dd:ee:ff`.
     public let gateway: Text
 
-    /// Creates an id.
     public init(subnet: Text, gateway: Text) {
         self.subnet = subnet
         self.gateway = gateway
@@ -16,12 +15,10 @@ public struct NetworkID: Hashable, Sendable, Codable {
 
 /// A network on which colleagues were met, but which does not count as the office yet.
 public struct CandidateNetwork: Hashable, Sendable, Codable {
-    /// The network.
     public let network: NetworkID
     /// The total time for which the node was connected there.
     public let connected: Span
 
-    /// Creates a candidate.
     public init(network: NetworkID, connected: Span) {
         self.network = network
         self.connected = connected
@@ -40,27 +37,23 @@ public enum NetworkFinding: Hashable, Sendable {
 public struct NetworkSurvey: Hashable, Sendable, Codable {
     /// A default gateway that is not known to have failed.
     public struct Gateway: Hashable, Sendable, Codable {
-        /// The network that it serves.
         public let network: NetworkID
         /// The age of its latest answer. A gateway that ignores probes answers only the kernel's
         /// neighbour discovery, which runs about twice a minute.
         public let answeredAgo: Span
 
-        /// Creates a result for one gateway.
         public init(network: NetworkID, answeredAgo: Span) {
             self.network = network
             self.answeredAgo = answeredAgo
         }
     }
 
-    /// The gateways.
     public let gateways: [Gateway]
     /// The other members whose daemons answered a fresh mDNS query.
     public let responders: [MemberID]
     /// Whether a probe could not be sent. Its gateway is then not listed. Nil in old recordings.
     public let isBlocked: Bool?
 
-    /// Creates a survey.
     public init(gateways: [Gateway], responders: [MemberID], isBlocked: Bool = false) {
         self.gateways = gateways
         self.responders = responders

@@ -9,7 +9,6 @@ public struct Activity: Hashable, Sendable, Codable {
     /// The articles that are open there but not held, sorted; at most `NewsroomLimits.viewed`.
     public let viewing: [ArticleID]
 
-    /// Creates an activity value.
     public init(isIdle: Bool, ago: Span, viewing: [ArticleID]) {
         self.isIdle = isIdle
         self.ago = ago
@@ -17,14 +16,12 @@ public struct Activity: Hashable, Sendable, Codable {
     }
 }
 
-/// A session's report of its user's activity.
 public struct ActivityReport: Hashable, Sendable, Codable {
     /// True if the user has just been active; false if the user has left the machine.
     public let isActive: Bool
     /// The articles that the session has open; at most `NewsroomLimits.viewed`.
     public let viewing: [ArticleID]
 
-    /// Creates a report.
     public init(isActive: Bool, viewing: [ArticleID]) {
         self.isActive = isActive
         self.viewing = viewing

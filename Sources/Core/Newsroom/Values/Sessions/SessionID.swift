@@ -7,7 +7,6 @@ public struct SessionID: Hashable, Comparable, Sendable, Codable, CustomStringCo
     /// The last 64 bits.
     public let low: UInt64
 
-    /// Creates an id from its bits.
     public init(high: UInt64, low: UInt64) {
         self.high = high
         self.low = low

@@ -4,7 +4,6 @@ public import Replication
 public struct TimedAction: Hashable, Sendable, Codable {
     /// The monotonic and wall clock readings.
     public let time: Time
-    /// The action.
     public let action: Action
 
     /// Recordings have these names.
@@ -13,7 +12,6 @@ public struct TimedAction: Hashable, Sendable, Codable {
         case action = "event"
     }
 
-    /// Gives an action its time.
     public init(at time: Time, _ action: Action) {
         self.time = time
         self.action = action
@@ -24,7 +22,6 @@ public struct TimedAction: Hashable, Sendable, Codable {
 public indirect enum Action: Hashable, Sendable, Codable {
     /// The daemon started. This is the first action of a run.
     case started(Boot)
-    /// Time passed.
     case tick
     /// A local client sent a command.
     case command(RequestID, Command)

@@ -21,7 +21,6 @@ public enum Announcement: Hashable, Sendable {
     case asked(WaitEntry)
     /// This member's ask was answered.
     case answered(ReceivedAnswer)
-    /// The line for the article changed.
     case line(ArticleID)
     /// A member took the article over from the holder of the second claim.
     case taken(Claim, from: Claim)

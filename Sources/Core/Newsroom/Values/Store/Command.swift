@@ -5,7 +5,6 @@ public struct RequestID: Hashable, Sendable, Codable {
     /// The request's sequence number in this run.
     public let number: UInt64
 
-    /// Creates an id.
     public init(_ number: UInt64) { self.number = number }
 }
 

@@ -26,6 +26,5 @@ public enum Drop: String, Hashable, Sendable, CaseIterable {
     case hintCap
     /// A fact that nothing depends on, from an author who has exceeded the quota of facts.
     case factQuota
-    /// A failed disk write.
     case diskFailure
 }

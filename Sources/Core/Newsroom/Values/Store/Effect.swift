@@ -9,7 +9,6 @@ public indirect enum Effect: Hashable, Sendable {
     case prepareAnswer(RequestID)
     /// Send an encrypted multicast to all members. This is the fast path, and it may be lost.
     case multicast(Message)
-    /// Send over links.
     case send(Message, to: [LinkID])
     /// Persist these records atomically, after all earlier writes. Queued writes are combined into
     /// one transaction (`WriteQueue`). `Action.written` or `Action.refused` follows.

@@ -32,20 +32,17 @@ public struct Memory: Hashable, Sendable, Codable {
         set { unseenForks = newValue.isEmpty ? nil : newValue }
     }
 
-    /// Creates the memory of a new home.
     public init() {}
 }
 
 /// When a peer was last heard.
 public struct LastSeen: Hashable, Sendable, Codable {
-    /// The peer.
     public let member: MemberID
     /// The time, by this machine's wall clock.
     public let at: WallTime
     /// Whether it was known to have left.
     public let hasLeft: Bool
 
-    /// Creates a record.
     public init(member: MemberID, at: WallTime, hasLeft: Bool) {
         self.member = member
         self.at = at
@@ -53,11 +50,9 @@ public struct LastSeen: Hashable, Sendable, Codable {
     }
 }
 
-/// A change to the stored `Memory`.
 public enum MemoryRecord: Hashable, Sendable, Codable {
     /// Stores entries. Each replaces the stored entry with the same member and key.
     case peerEntries([NewsroomEntry])
-    /// Deletes a member's entries.
     case forgetPeerEntries(MemberID)
     /// Replaces the record of when this peer was last heard.
     case lastSeen(LastSeen)
@@ -69,7 +64,6 @@ public enum MemoryRecord: Hashable, Sendable, Codable {
     case departure(Absence)
     /// Stores a save with the signed entry that reported it, unless it is already stored.
     case save(Save, evidence: SignedStatement)
-    /// Deletes a save.
     case forgetSave(ArticleID, StampID)
     /// Stores the notice of a fork. Only the newest `NewsroomLimits.notices` are kept.
     case fork(RevisionFork)

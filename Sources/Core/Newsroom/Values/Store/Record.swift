@@ -31,16 +31,13 @@ public enum LossReason: String, Hashable, Sendable, Codable, CaseIterable {
 public struct Notice: Hashable, Sendable, Codable {
     /// The claim that was lost, or the colleague's. It identifies the notice.
     public let claim: StampID
-    /// The article.
     public let article: ArticleID
     /// The article's new deciding claim; nil if no other claim caused the loss.
     public let winner: Claim?
-    /// The reason for the loss.
     public let reason: LossReason
     /// When the loss was detected.
     public let at: WallTime
 
-    /// Creates a notice.
     public init(
         claim: StampID, article: ArticleID, winner: Claim?, reason: LossReason, at: WallTime
     ) {
@@ -64,7 +61,6 @@ public struct Notice: Hashable, Sendable, Codable {
     }
 }
 
-/// A change to the persistent state.
 public enum Record: Hashable, Sendable, Codable {
     /// The highest stamp that may be used.
     case ceiling(LamportStamp)
@@ -98,7 +94,6 @@ public enum Record: Hashable, Sendable, Codable {
     case promise(ArticleID, Term, StampID)
     /// A loss notice for the editor.
     case notice(Notice)
-    /// The editor has seen the notice.
     case noticeSeen(StampID)
     /// The editor has seen the notice about this fact's effect on this member.
     case factSeen(FactID)
@@ -130,11 +125,9 @@ public enum Record: Hashable, Sendable, Codable {
 public struct Boot: Hashable, Sendable, Codable {
     /// This member.
     public var member: MemberID
-    /// The newsroom.
     public var newsroom: NewsroomID
     /// The highest stamp that the last run reserved.
     public var ceiling = LamportStamp.zero
-    /// All facts.
     public var facts: [Fact]
     /// This member's claims, held and released, at most one per article.
     public var ownClaims: [Claim] = []

@@ -1,6 +1,5 @@
 public import Replication
 
-/// The result of a command.
 public enum Reply: Hashable, Sendable {
     /// This member holds the article.
     case held(Claim)
@@ -28,7 +27,6 @@ public enum Reply: Hashable, Sendable {
     case mine(Claim)
     /// The article is free but reserved for the member whose turn it is; nothing changed.
     case kept(for: MemberID)
-    /// This member left the line.
     case leftLine
     /// Another program on this machine waits for the article, and cannot share its place in line.
     case awaitedHere

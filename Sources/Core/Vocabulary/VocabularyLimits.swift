@@ -7,7 +7,7 @@ public enum VocabularyLimits {
     static let jsonDepth = 512
     /// The deepest nesting of an action's payload or metadata: enough for real data.
     package static let actionDepth = 32
-    /// The deepest nesting of a claim's context. Released clients read 64 levels, of which a
+    /// The deepest nesting of a claim's context. BylineClient decodes 64 levels, of which a
     /// response uses up to four.
     package static let contextDepth = 60
 }

@@ -21,7 +21,7 @@ public enum AgentLimits {
     static let acknowledgements = Duration.seconds(3)
     /// The interval at which a waiting call looks at the lock.
     static let poll = Duration.milliseconds(200)
-    /// The holder's time to answer an agent. It is the longest that the daemon allows, because
-    /// daemons before 0.4.0 would hand an idle person's lock over when it ends.
+    /// The holder's time to answer an agent. It is the longest that the daemon allows. When it
+    /// ends, a person keeps her lock even if she is idle.
     static let askSeconds = 86_400.0
 }

@@ -7,7 +7,7 @@ public struct APIError: StatusReply, Error {
 
     /// The name of the invalid request field, if the error concerns one.
     public let field: String?
-    /// For an action on a file: a more specific code, such as `noConflict`. Nil before 0.11.0.
+    /// For an action on a file: a more specific code, such as `noConflict`. Nil for other errors.
     public var cause: String?
     /// The article or the path that ``cause`` is about.
     public var subject: String?

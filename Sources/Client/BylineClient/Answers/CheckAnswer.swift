@@ -29,7 +29,7 @@ public struct CheckAnswer: StatusReply {
     public let text: String
     /// The article's lock or pending claim; nil if the article is free.
     public let lock: Lock?
-    /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
+    /// Whether the daemon is connected, alone or cut off. The daemon always sets it.
     public var connectivity: Connectivity?
     /// When the daemon last heard from a peer, which shows how old its information is; nil while it
     /// is connected.

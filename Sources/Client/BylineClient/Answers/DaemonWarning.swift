@@ -10,7 +10,8 @@ public struct DaemonWarning: Codable, Hashable, Sendable {
     public var hosts: [String]?
     /// For `cutOff` and `unknownNetwork`: the cause alone, for people.
     public var cause: String?
-    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    /// The message for an editor, as whole sentences without a command; nil if the ``code`` has no
+    /// wording for an editor.
     public var editorText: String?
 
     /// Creates a warning.

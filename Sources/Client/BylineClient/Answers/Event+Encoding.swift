@@ -54,7 +54,7 @@ extension Event {
         try write(keptVersion, .keptVersion)
     }
 
-    /// The keys that released versions wrote even without a value. Scripts index them directly.
+    /// The keys that are written even without a value. Scripts index them directly.
     private var nullableKeys: [CodingKeys] {
         switch name {
         case .claimed, .released, .taken, .offered, .orphaned, .restored, .pending, .withdrawn,

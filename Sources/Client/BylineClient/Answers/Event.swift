@@ -76,12 +76,12 @@ public struct Event: Codable, Hashable, Sendable {
     public var saves: [Revision]?
     /// Whether it reports two competing texts of a file, which `byline compare` can show.
     public var conflict: Bool?
-    /// Where the text names a time of day; nil before 0.9.0.
+    /// Where the text names a time of day; nil if it names none.
     public var textTime: TextTime?
     /// For a personal event: whole sentences for an editor, which name no command and a machine
-    /// only if its editor has two. Nil before 0.10.0.
+    /// only if its editor has two.
     public var editorText: String?
-    /// For `asked`: what happens if the holder does not answer. Nil before 0.11.0.
+    /// For `asked`: what happens if the holder does not answer.
     public var ifUnanswered: AskOutlook?
     /// For `lost`: the state of this editor's text at that time, if a program had reported it.
     public var changes: ChangeState?
@@ -89,7 +89,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var savedBy: Holder?
     /// For `lost`: true if its previous holder has taken the article back.
     public var takenBack: Bool?
-    /// In a ``FolderList``: the alert's number, for ``SeenRequest/alerts``. Nil before 0.18.0.
+    /// In a ``FolderList``: the alert's number, for ``SeenRequest/alerts``.
     public var alert: Int?
     /// For `fileChanged`: true if the overwritten text is among the editor's kept versions.
     public var keptVersion: Bool?

@@ -34,7 +34,7 @@ public struct Explanation: Codable, Hashable, Sendable {
         public let claim: String
         /// The claim's term.
         public let term: UInt64
-        /// Why it lost; nil until its member reports that, and from daemons before 0.4.0.
+        /// Why it lost; nil until its member reports that.
         public let reason: LossReason?
 
         /// Creates a lost claim.
@@ -60,9 +60,9 @@ public struct Explanation: Codable, Hashable, Sendable {
     public let check: CheckOutcome
     /// Whether this machine may save.
     public let maySave: Bool
-    /// Where a sentence names a time of day; nil before 0.9.0.
+    /// Where a sentence names a time of day; nil if none does.
     public var textTime: TextTime?
-    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    /// The message for an editor, as whole sentences without a command. The daemon always sets it.
     public var editorText: String?
 
     /// Creates an explanation.

@@ -19,7 +19,7 @@ public struct HistoryQuery: Hashable, Sendable {
     /// Whether to include each tenure's signed changes as evidence.
     public var evidence: Bool
     /// Asks for all tenures in pages, each with whole articles: ``firstPage``, or the
-    /// ``History/next`` of the page before. Nil asks for the newest tenures. Since 0.12.0.
+    /// ``History/next`` of the page before. Nil asks for the newest tenures.
     public var page: String?
 
     /// The ``page`` with which an export begins.

@@ -80,7 +80,7 @@ public struct Lock: Codable, Hashable, Sendable {
     /// Whether a majority of the newsroom has acknowledged the claim.
     public let established: Bool
     /// How many present members are known to have the claim. The count is exact only for the local
-    /// member's locks under the `advisory` policy. Older daemons omit it in all other cases.
+    /// member's locks under the `advisory` policy. The daemon always sets it.
     public let seenBy: SeenBy?
     /// The acknowledgements that the local member's pending claim still needs; otherwise nil.
     public let missing: MissingAcks?
@@ -182,8 +182,8 @@ extension Lock {
     package var isUnsaved: Bool { if let changes { changes.state.isUnsaved } else { false } }
 }
 
-/// A claim's context, which is decoded only when needed. One that cannot be read, as from an older
-/// daemon, is left out, and its lock is not.
+/// A claim's context, which is decoded only when needed. One that cannot be read is left out, and
+/// its lock is not.
 package struct OpaqueContext: Decodable, Hashable, Sendable {
     let text: JSONText?
 

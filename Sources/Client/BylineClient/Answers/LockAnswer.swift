@@ -98,9 +98,9 @@ public struct LockAnswer: StatusReply {
     /// A warning about a successful request: the caller's copy is not the last revision, or a
     /// colleague holds an article with a similar id.
     public var warning: String?
-    /// The similar ids that ``warning`` names; nil if it names none, and before 0.17.0.
+    /// The similar ids that ``warning`` names; nil if it names none.
     public var similarLocks: [String]?
-    /// True if the holder is gone, and so cannot answer a request; otherwise nil, as before 0.19.0.
+    /// True if the holder is gone, and so cannot answer a request; otherwise nil.
     public var holderGone: Bool?
     /// The caller's position in line, starting at 1, while it waits.
     public let place: Int?
@@ -115,11 +115,12 @@ public struct LockAnswer: StatusReply {
     public var more: Bool?
     /// The article, if the request was about several articles.
     public var article: String?
-    /// Where the text names a time of day; nil before 0.9.0.
+    /// Where the text names a time of day; nil if it names none.
     public var textTime: TextTime?
-    /// For `asked`: what happens if the holder does not answer. Nil before 0.11.0.
+    /// For `asked`: what happens if the holder does not answer.
     public var ifUnanswered: AskOutlook?
-    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    /// The message for an editor, as whole sentences without a command; nil if the answer has no
+    /// wording for an editor.
     public var editorText: String?
 
     /// Creates a response. Its texts may quote other members, so control characters are replaced.

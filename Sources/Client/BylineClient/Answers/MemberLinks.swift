@@ -24,8 +24,8 @@ public struct MemberPath: Codable, Hashable, Sendable {
     /// was heard. Daemons make such an attempt only when they need a link.
     public let dialFails: Bool
     /// The percentage of that member's multicast beacons that were lost in about the last minute.
-    /// It is nil before the first few beacons, and for a sender before 0.5.0. A colleague reports
-    /// it in steps of 7.
+    /// It is nil before the first few beacons, if the sender is not heard, and if its beacons have
+    /// no path report. A colleague reports it in steps of 7.
     public let multicastLoss: Int?
 
     /// Creates a value from its fields.
@@ -56,8 +56,8 @@ public struct MemberLinks: Codable, Hashable, Sendable {
     public let cloned: Bool
     /// Whether the local daemon hears the member, but has been unable to sync with it for a while.
     public let unsynced: Bool
-    /// How the member hears each other member. It is nil if the member is not heard, runs a
-    /// version before 0.5.0, or is a colleague in a newsroom of more than 64 members.
+    /// How the member hears each other member. It is nil if the member is not heard, sends no path
+    /// report, or is a colleague in a newsroom of more than 64 members.
     public let hears: [MemberPath]?
 
     /// Creates a value from its fields.

@@ -48,8 +48,8 @@ public struct Presence: Codable, Hashable, Sendable {
     public var folders: [String]?
     /// For a seat: the id of the member that hosts it.
     public var host: String?
-    /// An id that an editor's linked machines share: the lowest of their member ids. Nil before
-    /// 0.15.0.
+    /// An id that an editor's linked machines share: the lowest of their member ids. The daemon
+    /// always sets it.
     public var person: String?
 
     /// An agent and the articles that it holds.

@@ -26,12 +26,12 @@ public struct Revision: Codable, Hashable, Sendable {
     public let at: Timestamp
     /// The revision that its text was made from; nil if that is unknown.
     public var base: String?
-    /// The save's Lamport stamp; nil before 0.11.0.
+    /// The save's Lamport stamp; nil if the save was recorded without one.
     public var stamp: UInt64?
     /// The stamp of the save of ``base``; nil if the saver had no record of it.
     public var baseStamp: UInt64?
     /// The id of the member's consecutive saves, each made from the one before, that include this
-    /// one; nil before 0.11.0.
+    /// one; nil if the save was recorded without a run.
     public var run: String?
     /// The save from which the first save of the ``run`` was made, if that is known.
     public var origin: Reference?

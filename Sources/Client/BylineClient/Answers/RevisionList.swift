@@ -4,7 +4,7 @@ public struct RevisionList: Codable, Hashable, Sendable {
     public let last: Revision?
     /// The identifiers of the recent saves and of their base revisions, oldest first.
     public let known: [String]
-    /// The recent saves, oldest first; nil from daemons before 0.8.0.
+    /// The recent saves, oldest first. The daemon always sets it.
     public var saves: [Revision]?
     /// A guest's later save, whose revision is unknown.
     public var guestSave: GuestSave?

@@ -30,17 +30,17 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     public let instance: String
     /// Problems that the administrator should fix, one sentence each; empty if there are none.
     public let warnings: [String]
-    /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
+    /// Whether the daemon is connected, alone or cut off. The daemon always sets it.
     public var connectivity: Connectivity?
     /// A number that changes whenever the response to `GET /v1/folders` changes; nil while no
     /// folder watcher runs.
     public var foldersVersion: Int?
-    /// The ``warnings`` with their codes; nil before 0.10.0.
+    /// The ``warnings`` with their codes. The daemon always sets it.
     public var warningDetails: [DaemonWarning]?
 
-    /// Whether the editor is protected; nil before 0.11.0.
+    /// Whether the editor is protected. The daemon always sets it.
     public var protection: Protection?
-    /// The code of the language of every `editorText`, such as `de`; nil up to 0.12.0.
+    /// The code of the language of every `editorText`, such as `de`. The daemon always sets it.
     public var language: String?
 
     /// Creates a summary.
@@ -98,22 +98,23 @@ public struct Status: Codable, Hashable, Sendable {
     public let warnings: [String]
     /// Counters since the daemon started, such as drops by reason and bytes sent.
     public let counters: [String: UInt64]
-    /// The version of each other member; nil from a daemon of 0.1.0.
+    /// The version of each other member. The daemon always sets it.
     public var peerVersions: [PeerVersion]?
-    /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
+    /// Whether the daemon is connected, alone or cut off. The daemon always sets it.
     public var connectivity: Connectivity?
     /// Why the daemon is cut off; nil if it is not.
     public var cutOffReason: CutOffReason?
     /// When the daemon last heard from a peer; nil if it never has.
     public var lastContact: Timestamp?
-    /// The articles that this editor may take back, the latest loss first; nil before 0.4.0.
+    /// The articles that this editor may take back, the latest loss first. The daemon always sets
+    /// it.
     public var undoable: [String]?
-    /// The ``warnings`` with their codes; nil before 0.9.0.
+    /// The ``warnings`` with their codes. The daemon always sets it.
     public var warningDetails: [DaemonWarning]?
 
-    /// Whether the editor is protected; nil before 0.11.0.
+    /// Whether the editor is protected. The daemon always sets it.
     public var protection: Protection?
-    /// The code of the language of every `editorText`, such as `de`; nil up to 0.12.0.
+    /// The code of the language of every `editorText`, such as `de`. The daemon always sets it.
     public var language: String?
 
     /// Creates a status.

@@ -46,7 +46,7 @@ public struct FolderReport: Codable, Hashable, Sendable {
         public let program: String
         /// The user, if the program's marker names one.
         public let user: String?
-        /// When the marker was written; nil before 0.11.0.
+        /// When the marker was written. Byline's watcher always sets it.
         public var since: Timestamp?
         /// Other articles that the marker may belong to instead, because Word shortens names.
         public var alternatives: [String]?
@@ -88,9 +88,9 @@ public struct FolderReport: Codable, Hashable, Sendable {
         public let article: String
         /// The known authors of the texts: "you", or a colleague's names.
         public let authors: [String]
-        /// Whether one of the texts is this editor's; nil up to 0.12.0.
+        /// Whether one of the texts is this editor's. Byline's watcher always sets it.
         public var own: Bool?
-        /// The ``authors`` other than this editor; nil up to 0.12.0.
+        /// The ``authors`` other than this editor. Byline's watcher always sets it.
         public var others: [String]?
         /// The sentence that reports it among the warnings.
         public let text: String
@@ -117,14 +117,14 @@ public struct FolderReport: Codable, Hashable, Sendable {
     public var openOutside: [OpenOutside] = []
     /// Problems with the folder, one sentence each.
     public var warnings: [String] = []
-    /// The open conflicts, the newest first; nil if there are none, and before 0.10.0.
+    /// The open conflicts, the newest first; nil if there are none.
     public var conflicts: [Conflict]?
-    /// How much of it is protected; nil before 0.11.0.
+    /// How much of it is protected; nil for a guest, and if no watcher has reported a state.
     public var state: FolderState?
     /// True if it is unavailable because its `.byline` is missing or has no valid name.
     public var unnamed: Bool?
     /// A sentence on why saves without a marker are not kept here, or their overwrites not
-    /// reported. It is information, and no warning. Nil if both work, and before 0.18.0.
+    /// reported. It is information, and no warning. Nil if both work.
     public var limitation: String?
     /// The ``limitation`` in the editor's language.
     public var editorLimitation: String?
@@ -157,16 +157,16 @@ public struct FolderList: Codable, Hashable, Sendable {
     public let folders: [FolderReport]
     /// The latest events about files, the oldest first.
     public let alerts: [Event]
-    /// Those whose cause has not ended; nil from daemons before 0.10.0. One that only reports what
+    /// Those whose cause has not ended. The daemon always sets it. One that only reports what
     /// happened, such as a hand-over note, ends when it is marked as seen.
     public var openAlerts: [Event]?
-    /// The open alerts that have not been marked as seen; nil for a guest, and before 0.16.0.
+    /// The open alerts that have not been marked as seen; nil for a guest.
     public var unseenAlerts: [Event]?
     /// The number of the newest alert, for ``SeenRequest/alertsThrough``.
     public var lastAlert: Int?
-    /// The names of the colleagues' folders that the editor does not use; nil before 0.11.0.
+    /// The names of the colleagues' folders that the editor does not use; nil for a guest.
     public var declined: [String]?
-    /// The file extensions that the board opens; nil for a guest, and before 0.11.0.
+    /// The file extensions that the board opens; nil for a guest.
     public var openedKinds: [String]?
     /// For a guest: whether her host is protected.
     public var protection: Protection?
@@ -201,7 +201,7 @@ public struct FileAlert: Codable, Hashable, Sendable {
     public let session: String?
     /// Whether the notification offers to compare two texts.
     public var conflict: Bool?
-    /// The message for an editor, as whole sentences without a command; nil before 0.11.0.
+    /// The message for an editor, as whole sentences without a command; nil to use ``text``.
     public var editorText: String?
     /// Who has overwritten the file: a member's id, `here` for this machine, or `elsewhere` if that
     /// is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody.

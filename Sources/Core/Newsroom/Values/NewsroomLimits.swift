@@ -19,7 +19,7 @@ public enum NewsroomLimits {
     /// A revision's name: the longest hash in hexadecimal digits, SHA-512's.
     public static let revisionBytes = 128
     /// The JSON that an application attaches to a claim. With it, the largest claim still fits the
-    /// statement size that every released version accepts.
+    /// statement size that every member accepts.
     public static let contextBytes = 1_024
     /// How long a holder's programs get to save before the lock moves.
     /// See Architecture.md, Hand-over.
@@ -66,7 +66,7 @@ public enum NewsroomLimits {
     /// member, and as many removals.
     public static let remainingFacts = 4_096
     /// Claims that a removal lists as ended. With `remainingFacts`, they fit into the largest
-    /// removal that older daemons accept.
+    /// removal that every member accepts.
     public static let endedClaims = 128
     /// Removals and withdrawals that one roster change signs again. Each takes one of the stamps
     /// that are reserved for a command.

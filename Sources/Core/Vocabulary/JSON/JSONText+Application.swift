@@ -1,5 +1,5 @@
 /// The checks of an application's JSON. A daemon makes them once, where the JSON enters it from a
-/// client, a peer or its own disk. Every released client can read what passes them.
+/// client, a peer or its own disk. Every client can read what passes them.
 extension JSONText {
     /// The key in an action's `meta` under which Byline names the author.
     package static let reservedMetaKey = "byline"

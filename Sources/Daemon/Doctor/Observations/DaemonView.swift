@@ -1,6 +1,7 @@
 internal import BylineClient
 
-/// The local daemon's answers at one moment. An older daemon lacks some of the routes.
+/// The local daemon's answers at one moment. Apart from the status and the presence, an answer is
+/// empty or nil if its request failed.
 struct DaemonView {
     var status: Status
     var presence: [Presence] = []

@@ -4,8 +4,9 @@ public import BylineClient
 /// like paths. Unknown names are rejected, because a misspelled filter would otherwise return more
 /// than was requested.
 ///
-/// Libraries write a blank as `+`, but released programs may send a bare `+` for a plus. A query
-/// with one therefore has two readings, and its filters match either. Times and cursors have one.
+/// Libraries write a blank as `+`, but a query that is typed by hand may have a bare `+` for a
+/// plus. A query with one therefore has two readings, and its filters match either. Times and
+/// cursors have one.
 extension Call {
     /// The parameters of an event stream.
     public struct EventQuery: Sendable {
@@ -16,8 +17,8 @@ extension Call {
         public let after: String?
         /// The sessions for which this stream counts as a connection.
         public let sessions: [String]
-        /// Whether the reader asks for a heartbeat every second. It does so in `Accept`, which
-        /// earlier daemons ignore; they would refuse an unknown query field.
+        /// Whether the reader asks for a heartbeat every second. It does so with `heartbeat=1` in
+        /// `Accept`.
         public let wantsHeartbeat: Bool
     }
 

@@ -3,8 +3,8 @@ internal import Glibc
 package import Logging
 internal import PrivateFiles
 
-/// A symbolic link to the daemon's socket in the user's runtime directory. The first release
-/// listened there, and programs written for it connect to that path.
+/// A symbolic link to the daemon's socket in the user's runtime directory. That is the usual place
+/// for a socket, and openapi.yaml offers the path to programs.
 package struct SocketLink {
     private let link: PinnedFile
 

@@ -40,7 +40,7 @@ struct ProtectionEvidence {
     }
 
     private var faultyFolder: Protection? {
-        // An older watcher reports no state.
+        // `state` is optional in `POST /v1/folders`.
         let faulty = folders.filter {
             $0.state == nil ? !$0.warnings.isEmpty : $0.state != .watched
         }

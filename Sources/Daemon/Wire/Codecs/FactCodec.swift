@@ -233,7 +233,7 @@ extension Redemption {
             names: try Names(field: field.names),
             redeemed: WallTime(millisecondsSinceEpoch: field.redeemed),
             sealingKey: try HPKESealing.key(field: field.sealingKey),
-            // Older daemons accept the fact whatever this field holds.
+            // A stored fact may hold anything in this field, and must stay valid.
             host: (try? Bytes32(field: field.host)).map(MemberID.init))
         try Ed25519Verifier().verify(
             Array(field.inviteSignature),
@@ -271,7 +271,7 @@ extension Removal {
             member: try MemberID(field: field.member),
             remains: try [FactID](rising: field.remains, atMost: NewsroomLimits.remainingFacts),
             reason: try .optional(field: field.reason, limit: NewsroomLimits.reasonBytes),
-            // Older daemons do not read the list, so a bad one must not void the removal.
+            // A stored removal may have a bad list, which must not void it.
             ended: (try? [StampID](packed: field.ended, atMost: NewsroomLimits.endedClaims)) ?? [])
     }
 }

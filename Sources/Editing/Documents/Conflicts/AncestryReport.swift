@@ -10,8 +10,7 @@ package struct AncestryReport: Codable, Hashable, Sendable {
     /// The sender's own texts. The report is sent again when they change.
     package let texts: [ConflictText]
     let ancestry: Ancestry
-    /// The texts whose changes an editor has removed again; nil if there are none, and in reports
-    /// from versions before 0.17.0.
+    /// The texts whose changes an editor has removed again; nil if there are none.
     var undone: [String]?
 
     /// Whether this report must be sent, given the last report that was sent.

@@ -13,15 +13,15 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// The revision that the file has afterwards.
     package let result: String?
     package let at: Timestamp
-    /// The text that was merged into the result; nil if the text was discarded, and in messages
-    /// from versions before 0.11.0.
+    /// The text that was merged into the result; nil if the text was discarded, and in resolutions
+    /// stored before 0.11.0.
     let merged: String?
 
     /// The merge that this resolution records; nil if the text was discarded.
     package var merge: Merge? {
         guard let result, let file = continued.first else { return nil }
         if let merged { return Merge(result: result, file: file, other: merged) }
-        // Versions before 0.11.0 do not send `merged`. Assume a merge if the file has changed.
+        // Resolutions stored before 0.11.0 lack `merged`. Assume a merge if the file has changed.
         guard result != file, let other = ended.first else { return nil }
         return Merge(result: result, file: file, other: other)
     }

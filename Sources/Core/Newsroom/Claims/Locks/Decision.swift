@@ -45,7 +45,7 @@ extension ClaimLayer {
                 return false
             }
             if let loss = other.loss { return loss.winnerSince == lock.since }
-            // A holder who is away has not withdrawn yet, and older daemons record no loss.
+            // A holder who is away has not withdrawn yet, and a release need not record its loss.
             let isPredecessor =
                 lock.hasPassed(other) || other.id == lock.handover?.from
                 || lock.supersedes.contains(other.id)

@@ -32,8 +32,8 @@ extension ClaimLayer {
         claim.isHeld || claim != claim.withoutHandover && !hasExpired(claim)
     }
 
-    /// Returns whether a departure has ended a claim. An older daemon does not know the lists, and
-    /// would go on editing, so its held claim still counts.
+    /// Returns whether a departure has ended a claim. A daemon that does not obey the lists would
+    /// go on editing, so its held claim still counts.
     package func isEndedByDeparture(_ claim: Claim) -> Bool {
         guard roster.ended[claim.id] != nil else { return false }
         return !claim.isHeld || log.obeysEndedLists(claim.member)

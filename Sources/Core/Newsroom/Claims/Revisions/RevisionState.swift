@@ -91,7 +91,8 @@ struct RevisionState: Hashable, Sendable {
 
     func last(in context: Context) -> Revision? {
         let last = ledger.last(of: context.article)?.revision
-        // An older daemon may carry forward a save whose own entry this node never received.
+        // A claim may carry forward a save without a position, whose own entry this node never
+        // received.
         guard let carried = context.carried, carried.position == nil,
             !ledger.contains(carried, of: context.article), last.map({ carried.at > $0.at }) ?? true
         else { return last }

@@ -153,7 +153,8 @@ struct ArticleHistory {
     }
 
     private func way(inWhich loser: Claim, lostTo winner: Claim) -> PastTenure.Way {
-        // An older daemon's renewal names its own claim first, and then the rival that it answers.
+        // A stored renewal without a tenure names its own claim first, and then the rival that it
+        // answers.
         let isAnswer = winner.tenure == nil && winner.supersedes.first?.member == winner.member
         guard winner.hasPassed(loser), !isAnswer else { return .lost }
         // Format 1 does not tell a take-over from the claim of an orphan.

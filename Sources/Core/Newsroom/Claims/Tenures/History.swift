@@ -79,7 +79,7 @@ struct JournaledClaim {
 
     var contender: Contender { Contender(claim: claim, isEstablished: isCertified) }
 
-    /// Whether the release says nothing of its cause, like those of older daemons.
+    /// Whether the release says nothing of its cause, like some old ones in the journal.
     var hasBareRelease: Bool {
         guard let released = release?.claim else { return false }
         return released.loss == nil && released.releasedAt == nil

@@ -38,7 +38,8 @@ extension LockLayer {
         claim.agent != nil || membership.isAgent(claim.member)
     }
 
-    /// Returns whether a holder is here and not known to be idle. Older daemons report no activity.
+    /// Returns whether a holder is here and not known to be idle. A beacon need not report
+    /// activity.
     private func mayBeActive(_ holder: MemberID) -> Bool {
         guard peers[holder]?.status == .here else { return false }
         return activity(of: holder)?.isIdle != true

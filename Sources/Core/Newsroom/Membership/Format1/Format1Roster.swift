@@ -64,8 +64,8 @@ extension FactSet {
         isOfFormat1(with: []) ? newsroom.genesis(among: facts)?.id.digest : nil
     }
 
-    /// Filters out format 1 facts unless the newsroom was upgraded from format 1. Other newsrooms
-    /// may have 0.1.0 daemons, which cannot read them.
+    /// Filters out format 1 facts unless the newsroom was upgraded from format 1. Every member must
+    /// apply this filter, or their digests would differ.
     func withoutStrayFormat1(_ new: [Fact]) -> [Fact] {
         guard new.contains(where: \.isFormat1), !isOfFormat1(with: new) else { return new }
         return new.filter { !$0.isFormat1 }

@@ -1,6 +1,7 @@
 public import Replication
 
-/// An admin's decision that a later roster change has voided, as an older daemon's can.
+/// An admin's decision that a later roster change has voided, as a stored change that was signed
+/// before 0.13.0 can.
 public enum Lapse: Hashable, Sendable {
     /// A removed key is a member again.
     case removal(of: MemberID, by: MemberID)

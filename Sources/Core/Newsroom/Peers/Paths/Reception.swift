@@ -77,6 +77,6 @@ struct Reception: Hashable, Sendable {
 }
 
 extension Beacon {
-    /// The position among its instance's multicast beacons; approximate before 0.5.0.
+    /// The position among its instance's multicast beacons; approximate without a path report.
     fileprivate var sequence: UInt64 { paths?.multicasts ?? counter }
 }

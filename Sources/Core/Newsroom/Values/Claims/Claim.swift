@@ -73,7 +73,7 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     /// JSON that the claimant's application attached. It has been checked where it entered this
     /// daemon, and the core never reads it.
     public var context: [UInt8]?
-    /// Set once the claim is lost. Daemons before 0.4.0 omit it.
+    /// Set once the claim is lost. The protocol lets a claimant omit it.
     public var loss: Loss?
     /// The state of the holder's text; nil if it is unknown.
     public var changes: Changes?
@@ -85,12 +85,14 @@ public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
     public var handoverNote: Text?
     /// True if the take-over undoes its claimant's loss.
     public var takesBack: Bool?
-    /// When the claim was released, by its claimant's wall clock. Older daemons omit it.
+    /// When the claim was released, by its claimant's wall clock. It is nil while the claim is
+    /// held, and if the release does not give a time.
     public var releasedAt: WallTime?
     /// True if the claim was made while its claimant was cut off. The claimant removes the mark
     /// once it has been connected or alone for a while without a rival.
     public var wasCutOff: Bool?
-    /// How its tenure began. It is nil under `quorum`, and from daemons before 0.15.0.
+    /// How its tenure began. It is nil under `quorum`, and if the claim was sent or stored without
+    /// one.
     public var tenure: Tenure?
 
     public init(

@@ -3,7 +3,7 @@
 ///
 /// To add a field:
 ///
-/// 1. Declare it here as optional, because old daemons and recordings lack it. Put its size limit
+/// 1. Declare it here as optional, because stored claims and recordings lack it. Put its size limit
 ///    into `NewsroomLimits`.
 /// 2. Add it to `Claim` and `Wish` in `byline.proto`, generate the code as the contributor's README
 ///    shows, and convert it in `MetadataFields.swift`. The database stores that encoding, so it

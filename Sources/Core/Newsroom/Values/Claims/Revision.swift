@@ -63,13 +63,11 @@ public struct Revision: Hashable, Sendable, Codable {
     public let member: MemberID
     /// When it was reported, by that member's wall clock.
     public package(set) var at: WallTime
-    /// The save's position. It is nil from daemons before 0.3.0, which also drop it when they carry
-    /// a revision forward.
+    /// The save's position; nil if the revision was stored or carried forward without one.
     public var position: Position?
     /// The revision that this one was made from, or nil if no earlier revision is known.
     public var base: Base?
-    /// The save's run. It is nil from daemons before 0.11.0, which also drop it when they carry a
-    /// revision forward.
+    /// The save's run; nil if the revision was stored or carried forward without one.
     public var run: Run?
 
     public init(
@@ -97,7 +95,7 @@ extension Claim {
         if let position = revision.position {
             return position.term == term && position.lamport > id.lamport ? revision : nil
         }
-        // Earlier versions send no position, but both times are from the saver's own clock.
+        // A stored revision may have no position, but both times are from the saver's own clock.
         guard revision.at >= since else { return nil }
         revision.position = Revision.Position(term: term, lamport: id.lamport)
         return revision

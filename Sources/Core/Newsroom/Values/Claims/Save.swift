@@ -47,7 +47,8 @@ public struct Save: Hashable, Sendable, Codable {
         Revision.Base(name: revision.name, lamport: position.lamport)
     }
 
-    /// Returns whether both belong to one run. An older daemon's save is a run of its own.
+    /// Returns whether both belong to one run. A save that was stored without a run is a run of its
+    /// own.
     package func sharesRun(with other: Save) -> Bool {
         guard let run = revision.run?.id else { return id == other.id }
         return revision.member == other.revision.member && run == other.revision.run?.id

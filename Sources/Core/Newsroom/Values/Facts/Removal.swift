@@ -20,7 +20,7 @@ public struct Removal: Hashable, Sendable, Codable {
     /// Other members' claims that the key's claims had beaten, in ascending order. They stay ended,
     /// although the key's claims fall. Nobody can verify the list, so it never grants a lock.
     public var ended: [StampID] { endedClaims ?? [] }
-    /// Optional, because recordings of older daemons lack it.
+    /// Optional, because recordings of earlier versions lack it.
     private let endedClaims: [StampID]?
 
     /// Creates a removal, keeping at most `NewsroomLimits.remainingFacts` of `remains`, and the

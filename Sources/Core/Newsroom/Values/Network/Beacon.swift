@@ -30,7 +30,7 @@ public final class Beacon: Hashable, Sendable, Codable {
     public let wall: WallTime
     /// The activity of the sender's users; nil from a daemon that does not report it.
     public let activity: Activity?
-    /// How the sender hears the other members; nil from a daemon before 0.5.0.
+    /// How the sender hears the other members; nil if it does not report that.
     public let paths: PathReport?
     /// The signed bytes.
     public let statement: SignedStatement

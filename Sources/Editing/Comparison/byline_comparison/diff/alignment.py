@@ -1,10 +1,13 @@
 """Splits text into words, and finds the differences between two sequences."""
 
 import difflib
+import itertools
+import operator
 import re
 import subprocess
 import tempfile
 import unicodedata
+from collections.abc import Iterable
 
 from byline_comparison.failure import USE_COMPARE, Failure
 from byline_comparison.languages import t
@@ -33,11 +36,21 @@ def word_spans(text: str) -> list[tuple[int, int]]:
     return spans
 
 
+def common_length(old: Iterable[str], new: Iterable[str]) -> int:
+    return sum(itertools.takewhile(bool, map(operator.eq, old, new)))
+
+
 def differences(old: list[str], new: list[str]) -> list[tuple[slice, slice]]:
     """Returns each range of `old` that was replaced, with its replacement in `new`. Either may be empty."""
     if len(old) * len(new) <= MAX_DIFFLIB_PAIRS:
         edits = difflib.SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
         return [(slice(*edit[1:3]), slice(*edit[3:])) for edit in edits if edit[0] != "equal"]
+    # diff also skips the equal beginning and end. If the rest has nothing in common, its answer is known.
+    head = common_length(old, new)
+    tail = common_length(reversed(old[head:]), reversed(new[head:]))
+    removed, added = slice(head, len(old) - tail), slice(head, len(new) - tail)
+    if set(old[removed]).isdisjoint(new[added]):
+        return [] if old == new else [(removed, added)]
     with tempfile.NamedTemporaryFile(prefix="byline-diff-") as file:
         lines = [("\n".join(items) + "\n").encode(errors="surrogatepass") for items in (old, new)]
         file.write(lines[0])

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from byline_comparison.diff.alignment import differences, word_spans
+from byline_comparison.diff.alignment import common_length, differences, word_spans
 from byline_comparison.formats.marks import (
     HIDDEN_TEXT,
     SETTINGS,
@@ -92,9 +92,8 @@ def marks_of(found: Iterable[Word]) -> set[Mark]:
     return set().union(*{marks for word in found for marks in word.marks})
 
 
-def common_length(old: Iterable[Word], new: Iterable[Word]) -> int:
-    pairs = zip(old, new, strict=False)
-    return sum(1 for _ in itertools.takewhile(lambda pair: pair[0].text == pair[1].text, pairs))
+def texts_of(found: Iterable[Word]) -> Iterator[str]:
+    return (word.text for word in found)
 
 
 def passage_changes(old: list[Word], new: list[Word]) -> Iterator[str]:
@@ -102,11 +101,11 @@ def passage_changes(old: list[Word], new: list[Word]) -> Iterator[str]:
     objects: tuple[list[Mark], list[Mark]] = ([], [])
     for removed, added in replacements(old, new):
         before, after = old[removed], new[added]
-        head = common_length(before, after)
+        head = common_length(texts_of(before), texts_of(after))
         for pair in zip(before[:head], after[:head], strict=True):
             yield from lead_changes(*pair) | mark_changes(*pair)
         before, after = before[head:], after[head:]
-        tail = common_length(reversed(before), reversed(after))
+        tail = common_length(texts_of(reversed(before)), texts_of(reversed(after)))
         for pair in zip(before[len(before) - tail:], after[len(after) - tail:], strict=True):
             yield from mark_changes(*pair)
         start = removed.start + head

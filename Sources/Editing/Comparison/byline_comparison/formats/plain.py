@@ -1,5 +1,6 @@
 """Finds the lines, paragraphs and tables of plain text, such as Markdown or CSV."""
 
+import functools
 import itertools
 import re
 
@@ -113,7 +114,9 @@ def mark_code(paragraphs: list[Paragraph]) -> None:
             start = None
 
 
+@functools.lru_cache(maxsize=8)
 def plain_outline(text: str) -> Outline:
+    """A merge reads each text several times. Callers share the outline, and must not change it."""
     lines = split_lines(text)
     blocks = split_blocks(lines)
     tables = Tables(blocks)

@@ -35,9 +35,10 @@ class Side:
         self.words = all_words(outline)
         self.edits = shortest_edits(base, self.words)
         # For each word, whether it is part of a sentence, and not of a list or a table.
-        self.is_prose = [
-            bool(FINAL_STOP.search(paragraph.text)) and not paragraph.is_row and not paragraph.depth
-            for paragraph in (*outline.paragraphs, *outline.notes) for _ in words(paragraph.text)]
+        self.is_prose: list[bool] = []
+        for paragraph in (*outline.paragraphs, *outline.notes):
+            is_prose = not (paragraph.is_row or paragraph.depth) and bool(FINAL_STOP.search(paragraph.text))
+            self.is_prose += [is_prose] * len(words(paragraph.text))
 
     def changed_numbers(self) -> set[tuple[int, str]]:
         """Pairs the index of each replaced word with each new number that may have replaced it."""

@@ -3,7 +3,7 @@
 import { flag, unflag } from "./flags.js";
 import { move } from "./order.js";
 
-/** @import { Byline, Daemon, Member } from "../redux/byline-redux.js" */
+/** @import { Byline, Member } from "../redux/byline-redux.js" */
 /** @import { Article, Store } from "./order.js" */
 
 /** @type {(selector: string, within?: ParentNode) => any} */
@@ -15,17 +15,6 @@ const find = (selector, within = document) => within.querySelector(selector);
  */
 function show(selector, text) {
   if (find(selector).textContent !== (text ?? "")) find(selector).textContent = text;
-}
-
-/**
- * A live connection reaches only this machine's daemon, which may be out of touch with the newsroom.
- * @param {Daemon | null} daemon
- */
-function outageOf(daemon) {
-  const removal = daemon?.warningDetails?.find(({ code }) => code === "excluded");
-  if (removal) return { status: "removed", cause: removal.editorText };
-  const isCutOff = daemon?.cutOff || daemon?.connectivity === "cutOff";
-  return isCutOff ? { status: "offline", cause: "Offline: a colleague may be editing too." } : null;
 }
 
 /** @param {Member} member */
@@ -67,12 +56,11 @@ export function setUpList(byline, store, open) {
 
   store.subscribe(() => {
     const state = store.getState();
-    const { status, cause } = state.byline.connection;
-    const outage = status === "live" ? outageOf(state.byline.daemon) : null;
-    show("#status", outage?.status ?? status);
-    show("#cause", outage?.cause ?? cause);
+    const outage = byline.selectors.outageOf(state);
+    show("#status", outage?.code === "cutOff" ? "offline" : outage?.code ?? "live");
+    show("#cause", outage?.code === "connecting" ? null : outage?.label);
     show("#problem", state.order.problem);
-    const people = status === "live" && !outage ? [...byline.selectors.whoIsHere(state)] : [];
+    const people = outage ? [] : [...byline.selectors.whoIsHere(state)];
     people.sort((one, other) => one.editor.localeCompare(other.editor));
     find("#people").replaceChildren(...people.map(personItem));
     // A row that moves loses the focus.

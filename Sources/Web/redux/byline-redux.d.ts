@@ -152,7 +152,7 @@ export interface Editing {
   claim: string | null;
   /** The revision that this tab's text was made from. */
   revision: string | null;
-  /** For `stale`, `lost` and `refused`: what happened, and what the editor should do. */
+  /** For `stale` and `lost`: what happened, and what the editor should do. For `refused`: who has the article now. */
   text: string | null;
 }
 export interface NewsroomState {
@@ -171,6 +171,48 @@ export interface NewsroomState {
   questions: Entities<NewsroomEvent & { until: number | null }>;
   /** By article. */
   editing: Entities<Editing>;
+  /** The articles that this tab has asked or waited for, until it gets them by a start or stops waiting. */
+  awaited: string[];
+  /** The page's `lang`, once its translations have arrived. */
+  language: string;
+}
+/**
+ * A way on that the editor may be offered:
+ * - `edit`: load the text, and start the article.
+ * - `ask`, `wait`, `unwait`, `give`, `decline`: dispatch `askForArticle`, `waitForArticle`, `stopWaiting`,
+ *   `giveArticle` or `declineRequest`.
+ * - `take`, `takeAnyway`: ask her to confirm, and start the article with that detail.
+ * - `withdraw`: stop the article, whose claim waits for a majority (policy `quorum`).
+ */
+export type Offer = "edit" | "ask" | "wait" | "unwait" | "take" | "takeAnyway" | "withdraw" | "give" | "decline";
+/** Who has an article, and what the editor can do about that. */
+export interface ArticleStatus {
+  /**
+   * - `free`: nobody has it. No article is free during an `Outage`.
+   * - `mine`: the editor has it, in this tab or elsewhere. Only `isMine` says whether she may type.
+   * - `needsText`: she has it, but this tab lacks its current text, as when her turn has come. Load the text, and then
+   *   start the article with `{ revision, latest: true }`.
+   * - `editing`: a colleague holds it.
+   * - `gone`: that colleague has left or crashed, and her lock lasts a little longer.
+   * - `offline`: her machine is off, and has or may have unsaved changes.
+   * - `unreachable`: she cannot be reached, and may still be editing.
+   * - `unconfirmed`: she is here, but her lock is not confirmed.
+   * - `unknown`: Byline cannot tell. `holder` is the last one that it knew.
+   */
+  code: "free" | "mine" | "needsText" | "editing" | "gone" | "offline" | "unreachable" | "unconfirmed" | "unknown";
+  holder: Holder | null;
+  /** Such as "Grace is editing", in the language of `<html lang>`. */
+  label: string;
+  /** Sentences about her place in the line, or about a colleague's request; often empty. */
+  detail: string;
+  offers: Offer[];
+}
+/** Why the store may lack a colleague's lock. */
+export interface Outage {
+  /** The status of a connection that is not live; or the daemon is cut off from the newsroom, or removed from it. */
+  code: "connecting" | "away" | "refused" | "cutOff" | "removed";
+  /** Sentences for the editor, in the language of `<html lang>`. */
+  label: string;
 }
 export const initialState: NewsroomState;
 export const reducer: Reducer<NewsroomState>;
@@ -277,7 +319,7 @@ export interface EditingDetails {
   revision?: Revision;
   /** Names the component. Only a stop with the same owner undoes this start, and repeating it counts once. */
   owner?: string;
-  /** Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the article. */
+  /** Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the article, or had its turn. */
   latest?: boolean;
   /**
    * The editor has just asked for the article, which verifies a lock while the daemon is alone. With
@@ -322,6 +364,23 @@ export interface StopCreator extends RequestCreator<EditingDetails> {
     article: string, details?: { [Key in keyof EditingDetails]: Key extends "revision" | "owner" ? EditingDetails[Key] : any }
   ): RequestAction<{ article: string } & EditingDetails, Returned>;
 }
+
+/**
+ * Asks the holder for an article, and joins its line. Dispatching it, or one of the next four, gives a
+ * `Promise<Answer>`, which never fails. If `isDone` is false, show its `editorText`, or else its `text`.
+ *
+ * When the editor's turn comes, this tab holds the article for her, and its status is `needsText`. The tab leaves the
+ * line once a start has got the article, or when it closes.
+ */
+export const askForArticle: RequestCreator<{ message?: string }>;
+/** Joins the line without asking the holder. */
+export const waitForArticle: RequestCreator<{}>;
+/** Leaves the line. If her turn has come, it releases the article. */
+export const stopWaiting: RequestCreator<{}>;
+/** Grants the oldest request for an article. `onYield` is called first if the text has unsaved changes. */
+export const giveArticle: RequestCreator<{}>;
+/** Declines the oldest request for an article. */
+export const declineRequest: RequestCreator<{ message?: string }>;
 
 export interface Permit {
   /** 0 if the editor has chosen to go on without a lock. */
@@ -412,9 +471,17 @@ export interface Byline<Root = any> {
    */
   middleware: (api: { dispatch: any; getState(): any }) => (next: any) => (action: any) => any;
   selectors: {
+    /** It returns the same object until the status changes. */
+    statusOf(state: Root, article: string | number): ArticleStatus;
+    /** Null while the locks are current. It returns the same object until the outage changes. */
+    outageOf(state: Root): Outage | null;
     isLocked(state: Root, article: string): boolean;
+    /** It also names a colleague whose machine is off. To show who is editing, use `statusOf`. */
     holderOf(state: Root, article: string): Holder | undefined;
-    /** False without a live connection, for an unverified lock, and in a tab whose claim or text is outdated. */
+    /**
+     * False without a live connection, for an unverified lock, and in a tab whose claim or text is outdated. When her
+     * turn has come, it is false until the next start.
+     */
     isMine(state: Root, article: string): boolean;
     changesOf(state: Root, article: string): Changes | undefined;
     editingOf(state: Root, article: string): Editing | undefined;

@@ -3,6 +3,7 @@
 // The daemon serves this file and those in src as one module. JoinedModule.swift joins them, and states
 // the rules that they must follow. Keep each export below on one line.
 
+export { askForArticle, declineRequest, giveArticle, stopWaiting, waitForArticle } from "./src/actions.js";
 export { emitAction, events, matchers, replayWindow, startEditingArticle, stopEditingArticle } from "./src/actions.js";
 export { createByline } from "./src/client.js";
 export { converge, convergeOptimistically } from "./src/converge.js";

@@ -14,6 +14,18 @@ export interface TestMember {
   /** Records a save; gives whether this member holds the article. */
   save(article: string, revision: Revision): boolean;
   take(article: string): void;
+  /** Joins the line, or claims the article if it is free. A release passes it to the first member in the line. */
+  wait(article: string): void;
+  /** Asks the holder, and joins the line; gives whether a colleague has the article. The request never expires. */
+  ask(article: string, details?: { message?: string }): boolean;
+  /** Gives whether this member was in the line. */
+  stopWaiting(article: string): boolean;
+  /** Hands the article at once to the first colleague who has asked; gives whether there was a request. */
+  give(article: string): boolean;
+  /** Declines that request; gives whether there was one. */
+  decline(article: string, details?: { message?: string }): boolean;
+  /** Switches the machine off for good. Its articles become free, unless they have unsaved changes. */
+  shutDown(details?: { unsaved?: boolean }): void;
   /** Asks the holder's tabs to save, as a daemon does before a take-over. */
   requestYield(article: string): void;
   /** Gives the action's id. */

@@ -8,7 +8,7 @@
  */
 export function createTestNewsroom({ grace = 10_000 } = {}) {
   const newsroom = { grace, members: [], locks: new Map(), lastClaims: new Map(), revisions: new Map(), stamp: 0,
-    terms: new Map() };
+    terms: new Map(), lines: new Map() };
   return {
     /** A colleague, who is here from now on. */
     join: (editor) => new Member(newsroom, editor),
@@ -30,6 +30,7 @@ class Member {
   /** How many streams keep each session. */
   #sessions = new Map();
   #isCut = false;
+  #isGone = false;
   #heard = [];
   #unheard = [];
 
@@ -50,7 +51,7 @@ class Member {
   claim(article, { title, desk, session, context } = {}) {
     const { locks } = this.#newsroom;
     const held = locks.get(article);
-    if (held) return held.member === this;
+    if (held && !held.isFree) return held.member === this;
     const stamp = ++this.#newsroom.stamp;
     const lock = { article, title, desk, context, member: this, stamp, since: new Date(), sessions: new Set() };
     this.#newsroom.lastClaims.set(article, `${stamp}-${this.id}`);
@@ -58,6 +59,7 @@ class Member {
     if (session) lock.sessions.add(session);
     locks.set(article, lock);
     this.#tellAll("claimed", `claimed ${article}`, { article });
+    this.#setPlace(article, null);
     return true;
   }
 
@@ -69,7 +71,9 @@ class Member {
   }
 
   /** Releases an article; gives whether it had it. */
-  release(article, { revision } = {}) {
+  release(article, { revision } = {}) { return this.#release(article, revision, this.#line(article)[0]); }
+
+  #release(article, revision, next) {
     const lock = this.#newsroom.locks.get(article);
     if (lock?.member !== this) return false;
     if (revision !== undefined) this.#record(article, revision);
@@ -78,7 +82,58 @@ class Member {
     }
     this.#newsroom.locks.delete(article);
     this.#tellAll("released", `released ${article}`, { article });
+    next?.member.claim(article, { session: next.session });
     return true;
+  }
+
+  /** Joins an article's line, or claims it if it is free. */
+  wait(article, { session } = {}) {
+    if (!this.claim(article, { session })) this.#setPlace(article, { session });
+    else if (session) this.#newsroom.locks.get(article).sessions.add(session);
+  }
+
+  /** Asks the holder, and joins the line; gives whether a colleague has the article. */
+  ask(article, { message, session } = {}) {
+    const holder = this.#newsroom.locks.get(article)?.member;
+    if (!holder || holder === this) return false;
+    this.#setPlace(article, { session, asks: true });
+    holder.#tell("asked", `${this.editor} asks for ${article}`,
+      { article, by: holder.#holder(this), message, ifUnanswered: "kept" });
+    return true;
+  }
+
+  /** Leaves an article's line; gives whether this member was in it. */
+  stopWaiting(article) { return this.#setPlace(article, null); }
+
+  /** Hands an article to the first colleague who has asked; gives whether there was a request to this member. */
+  give(article, { to } = {}) {
+    const request = this.#request(article, to);
+    return Boolean(request) && this.#release(article, undefined, request);
+  }
+
+  /** Declines that request; gives whether there was one. */
+  decline(article, { to, message } = {}) {
+    const asker = this.#request(article, to)?.member;
+    asker?.#setPlace(article, null);
+    asker?.#tell("answered", `${this.editor} keeps ${article}`,
+      { article, by: asker.#holder(this), answer: "decline", message });
+    return Boolean(asker);
+  }
+
+  /** Switches the machine off for good. Its articles become free, unless they have unsaved changes. */
+  shutDown({ unsaved = false } = {}) {
+    this.#isGone = true;
+    for (const member of this.#newsroom.members) {
+      member.#tell("memberGone", `${this.editor} is gone`, { presence: [member.#presence(this)] });
+    }
+    for (const article of this.#newsroom.lines.keys()) this.stopWaiting(article);
+    for (const [article, lock] of [...this.#newsroom.locks].filter(([, { member }]) => member === this)) {
+      if (unsaved) lock.changes = { state: "unsaved", since: new Date().toISOString() };
+      lock.isFree = lock.changes?.state !== "unsaved";
+      this.#tellAll("orphaned", `left ${article}`, { article });
+      const [next] = this.#line(article);
+      next?.member.claim(article, { session: next.session });
+    }
   }
 
   /** Takes an article over from whoever has it, who is told. */
@@ -132,6 +187,31 @@ class Member {
     }
   }
 
+  #line(article) { return this.#newsroom.lines.get(article) ?? []; }
+
+  #request(article, to) {
+    if (this.#newsroom.locks.get(article)?.member !== this) return undefined;
+    return this.#line(article).find(({ member, asks }) => asks && (!to || to === member.id));
+  }
+
+  /** Changes this member's place in a line, or with null ends it; gives whether it had one. */
+  #setPlace(article, changes) {
+    const line = this.#line(article);
+    const place = line.find(({ member }) => member === this);
+    if (!place && !changes) return false;
+    if (!changes) this.#newsroom.lines.set(article, line.filter((one) => one !== place));
+    else if (place) Object.assign(place, changes);
+    else this.#newsroom.lines.set(article, [...line, { member: this, asks: false, ...changes }]);
+    for (const member of this.#newsroom.members) {
+      member.#tell("line", `the line for ${article} has changed`, { article, line: member.#waiters(article) });
+    }
+    return Boolean(place);
+  }
+
+  #waiters(article) {
+    return this.#line(article).map(({ member, asks }) => ({ who: this.#holder(member), asks, note: null }));
+  }
+
   #known(article) { return this.#newsroom.revisions.get(article)?.known ?? []; }
 
   #record(article, revision, base) {
@@ -166,8 +246,8 @@ class Member {
   }
 
   #presence(member) {
-    return { ...this.#holder(member), state: "here", editing: [], viewing: [], agents: [], role: "editor",
-      own: false };
+    return { ...this.#holder(member), state: member.#isGone ? "gone" : "here", editing: [], viewing: [], agents: [],
+      role: "editor", own: false };
   }
 
   #lock(article) {
@@ -179,9 +259,10 @@ class Member {
       ? { revision: saved.revision, by: this.#holder(saved.member), at: saved.at.toISOString() } : null;
     const term = this.#newsroom.terms.get(article);
     const count = this.#newsroom.members.length;
-    return { article, title, desk, state: "held", holder: this.#holder(lock.member), term, token: stamp,
+    const state = lock.member.#isGone ? "orphaned" : "held";
+    return { article, title, desk, state, holder: this.#holder(lock.member), term, token: stamp,
       claim: `${stamp}-${lock.member.id}`, since: since.toISOString(), established: true,
-      seenBy: { count, of: count }, line: [], context, changes, lastRevision };
+      seenBy: { count, of: count }, line: this.#waiters(article), context, changes, lastRevision };
   }
 
   #emission({ content, meta, by, stamp, at }, window = false) {
@@ -215,6 +296,7 @@ class Member {
     if (subject === "locks" && verb === "revisions") return json(200, { known: this.#known(name) });
     if (subject === "locks" && verb === "saved") return this.#report(name, "saved", asked);
     if (subject === "locks" && verb === "changes") return this.#report(name, "reported", asked);
+    if (subject === "locks" && ["wait", "ask", "unwait", "answer"].includes(verb)) return this.#queue(name, verb, asked);
     if (subject === "locks" && verb === "take") {
       if (this.#newsroom.locks.get(name)?.member !== this) this.take(name);
       return this.#answer(name, { ...asked, resume: undefined });
@@ -245,6 +327,22 @@ class Member {
     return json(200, { outcome: "held", lock, text: `you hold ${article}` });
   }
 
+  #queue(article, verb, details) {
+    if (details.session && !this.#sessions.has(details.session)) {
+      return json(404, { error: "noSession", detail: `the session ${details.session} is not open` });
+    }
+    const respond = (isDone, outcome) => {
+      const text = isDone ? `${article}: ${outcome}` : `there is nothing to ${verb} for ${article}`;
+      return json(isDone ? 200 : 409, { outcome: isDone ? outcome : "refused", lock: this.#lock(article), text });
+    };
+    if (verb === "ask") return respond(this.ask(article, details), "asked");
+    if (verb === "unwait") return respond(this.stopWaiting(article), "left");
+    if (details.answer === "give") return respond(this.give(article, details), "given");
+    if (verb === "answer") return respond(this.decline(article, details), "answered");
+    this.wait(article, details);
+    return respond(true, this.#lock(article).holder.self ? "held" : "waiting");
+  }
+
   #report(article, outcome, { revision, base, changes = "saved" }) {
     const lock = this.#newsroom.locks.get(article);
     if (lock?.member === this && (changes !== "unchanged" || lock.changes?.state !== "saved")) {
@@ -266,6 +364,9 @@ class Member {
 
   #end(session) {
     this.#sessions.delete(session);
+    for (const [article, line] of this.#newsroom.lines) {
+      if (line.some((place) => place.session === session)) this.stopWaiting(article);
+    }
     const released = [];
     for (const [article, { member, sessions }] of this.#newsroom.locks) {
       if (member !== this || !sessions.delete(session)) continue;

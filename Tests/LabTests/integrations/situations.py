@@ -136,6 +136,7 @@ def first_in(ada, grace):
     page = Example.of(ada)
     page.open("budget", UNREACHABLE)
     page.waits_and_stops(UNREACHABLE, "Take over anyway")
+    page.sees(f"{BAR} p", "Last seen: ")
     page.photograph("first-in")
     page.takes_over("Take over anyway", TWO_TEXTS)
     page.saves()
@@ -183,7 +184,7 @@ def cut_off(ada, grace):
     page.offers(TWO_TEXTS, "Take over anyway", "Cancel")
     assert ada.lock("budget")["holder"]["editor"] == "Grace"
     page.press("Take over anyway")
-    page.offers("Byline cannot check", "Edit anyway")
+    page.offers("You have taken this article, but Byline cannot confirm that.", "Edit anyway")
     assert ada.lock("budget")["holder"]["editor"] == "Ada"
     page.press("Edit anyway")
     page.saves()

@@ -8,4 +8,12 @@ export const reasons = {
 };
 
 /** By release, and then by "FILE: NAME", or by the name of a file that cannot be loaded. */
-export const excuses = {};
+export const excuses = {
+  // The words about a holder who cannot be reached lacked the time when she was last seen.
+  "0.20.0": {
+    "situations.test.mjs: the elements follow the table: firstIn": reasons.corrected,
+    "situations.test.mjs: the elements follow the table: cutOff": reasons.corrected,
+    "situations.test.mjs: the elements follow the table: minority": reasons.corrected,
+    "situations.test.mjs: a pending take-over in a minority says what it will do, and can be withdrawn": reasons.corrected,
+  },
+};

@@ -1,8 +1,9 @@
-// What the elements say and offer about a colleague's lock, for snapshots of real daemons.
+// What `statusOf` and the elements say and offer about a colleague's lock, for snapshots of real daemons.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { events, reducer } from "../../../Sources/Web/redux/byline-redux.js";
+import { createByline, events, reducer } from "../../../Sources/Web/redux/byline-redux.js";
+import { dateAndTime } from "../../../Sources/Web/redux/src/language.js";
 import { holderView, lockView } from "../../../Sources/Web/redux/src/lock-view.js";
 import { ada, arrival, article, lockChange, pendingClaim, sliceIn, snapshots } from "../../Situations/snapshots.mjs";
 
@@ -13,7 +14,8 @@ function barOf(slice, status = "refused", progress = {}) {
   return [text, ...choices.map(([, label]) => label)];
 }
 
-const unreachable = "Grace cannot be reached, and may still be editing";
+const lastSeen = dateAndTime(snapshots.firstIn.presence.find(({ editor }) => editor === "Grace").lastHeard);
+const unreachable = `Grace cannot be reached, and may still be editing. Last seen: ${lastSeen}`;
 const unconfirmed = "Grace's lock is not confirmed";
 const unsaved = "Grace is offline, and has unsaved changes";
 const removal = "This machine is no longer in the newsroom. Ask for a new invitation.";
@@ -37,6 +39,58 @@ for (const situation of Object.keys(snapshots)) {
     assert.deepEqual([state, text, barOf(sliceIn(situation))], table[situation]);
   });
 }
+
+const { outageOf, statusOf } = createByline().selectors;
+
+/** The code and the offers of Grace's article, the code of an article without a lock, and the outage. */
+const statuses = {
+  allIsWell: ["editing", ["ask", "wait", "take"], "free", undefined],
+  crashed: ["gone", ["wait", "take"], "free", undefined],
+  shutDownUnsaved: ["offline", ["wait", "take"], "free", undefined],
+  orphaned: ["free", ["edit"], "free", undefined],
+  firstIn: ["unreachable", ["wait", "takeAnyway"], "free", undefined],
+  cutOff: ["unreachable", ["wait", "takeAnyway"], "unknown", "cutOff"],
+  minority: ["unreachable", ["wait", "takeAnyway"], "unknown", "cutOff"],
+  justStarted: ["unconfirmed", ["wait", "take"], "unknown", "cutOff"],
+  removed: ["unconfirmed", [], "unknown", "removed"],
+};
+
+for (const situation of Object.keys(snapshots)) {
+  test(`statusOf follows the table: ${situation}`, () => {
+    const state = { byline: sliceIn(situation) };
+    const { code, offers } = statusOf(state, article);
+    assert.deepEqual([code, offers, statusOf(state, "ferry").code, outageOf(state)?.code], statuses[situation]);
+  });
+}
+
+test("without a live connection, no article is free and nothing is offered", () => {
+  const byline = reducer(sliceIn("allIsWell"), events.connectionChanged({ status: "away", cause: "It is off" }));
+  const shown = [article, "ferry"].map((id) => statusOf({ byline }, id)).map(({ code, label, offers }) => [code, label, offers]);
+  assert.deepEqual(shown, [["unknown", "Last seen with Grace", []], ["unknown", "Byline cannot check who is editing", []]]);
+  assert.deepEqual(outageOf({ byline }), { code: "away", label: "It is off." });
+});
+
+test("a status keeps its identity until it changes", () => {
+  const [first, second] = [[], [lockChange("allIsWell", { token: 99 })]]
+    .map((later) => statusOf({ byline: sliceIn("allIsWell", ...later) }, article));
+  assert.equal(first, second);
+  assert.notEqual(statusOf({ byline: sliceIn("crashed") }, article), first);
+  assert.equal(outageOf({ byline: sliceIn("cutOff") }), outageOf({ byline: sliceIn("minority") }));
+});
+
+test("the label and the bar have the holder's away note", () => {
+  const slice = sliceIn("allIsWell", lockChange("allIsWell", { away: { note: "back at 14:00" } }));
+  assert.equal(holderView(slice, article).text, "Grace is away: “back at 14:00”");
+  assert.deepEqual(barOf(slice), ["Grace is away: “back at 14:00”.", "Ask", "Wait", "Take over"]);
+});
+
+test("after Take over anyway, the bar says that she has taken the article, and when she can save", () => {
+  const slice = sliceIn("cutOff", lockChange("cutOff", { holder: ada }));
+  const taken = "You have taken this article, but Byline cannot confirm that.";
+  assert.deepEqual(barOf(slice, "held", { wasTakenAnyway: true, mayWaiveLock: true }), [taken, "Edit anyway"]);
+  assert.deepEqual(barOf(slice, "held", { wasTakenAnyway: true }),
+    [`${taken} You can save once it reaches your colleagues.`, "Edit anyway"]);
+});
 
 test("the bar says if an absent holder may have unsaved changes", () => {
   const slice = sliceIn("shutDownUnsaved", lockChange("shutDownUnsaved", { changes: { state: "possiblyUnsaved" } }));

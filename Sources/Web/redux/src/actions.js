@@ -39,13 +39,15 @@ export const events = Object.fromEntries([
 export const actionOfEvent = (event) =>
   creator(eventNames[event.event] ?? event.event)(event, { at: Date.now() });
 
-/** The actions that only `converge` slices read. */
+/** The actions that only Byline's own reducers read. */
 export const signals = {
   windowReplayed: creator("windowReplayed"), burstBegan: creator("burstBegan"), burstEnded: creator("burstEnded"),
+  placeChanged: creator("placeChanged"), languageChanged: creator("languageChanged"),
 };
 
 export const requests = {
   start: creator("startEditing"), stop: creator("stopEditing"), replay: creator("replayWindow"),
+  line: creator("lineRequested"),
 };
 
 /** Gives the window's actions to the `converge` slices again. */
@@ -68,6 +70,16 @@ export const stopEditingArticle = (article, details) => requests.stop({
   article, ...(details?.revision !== undefined && { revision: details.revision }),
   ...(details?.owner !== undefined && { owner: details.owner }),
 });
+
+/** @type {(verb: string) => (article: string, details?: {message?: string}) => object} */
+const lineRequest = (verb) => (article, { message } = {}) =>
+  requests.line({ verb, article, ...(message !== undefined && { message }) });
+
+export const askForArticle = lineRequest("ask");
+export const waitForArticle = lineRequest("wait");
+export const stopWaiting = lineRequest("unwait");
+export const giveArticle = lineRequest("give");
+export const declineRequest = lineRequest("decline");
 
 /** Matchers for listener middleware. */
 export const matchers = {

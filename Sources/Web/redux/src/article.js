@@ -11,8 +11,10 @@ import { Demand } from "./demand.js";
 import { warnDeveloper } from "./details.js";
 import { Refused, causeOf, codeOf, isPermanent, notDone } from "./errors.js";
 import { FormBase, revisionName } from "./form-base.js";
+import { asSentence, t } from "./language.js";
 import { Permits } from "./permits.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
+import { articleStatus } from "./status.js";
 import { StepLoop } from "./step-loop.js";
 
 /** @import { ExplainedAnswer as Answer, Editing, EditingDetails, Lock, NewsroomEvent } from "../byline-redux.js" */
@@ -60,7 +62,7 @@ export class Article {
   #context;
   #demand = new Demand();
   /**
-   * Why the last start was refused.
+   * Why the last start was refused; null if another claim was the reason, which the lock then explains.
    * @type {string | null}
    */
   #refusal = null;
@@ -123,12 +125,18 @@ export class Article {
     const state = { article, claim, revision: base.revision ?? null, text: null };
     if (this.isFinished) return { ...state, status: "closed" };
     if (this.loss && !this.isOpen) return { ...state, status: "lost", text: this.loss };
-    if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal };
+    if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal ?? this.#lockText };
     if (!this.isWanted) return { ...state, status: "closing" };
     if (this.lock?.state === "pending") return { ...state, status: "pending" };
     if (!this.#claim.grant || !base.isChecked) return { ...state, status: "claiming" };
     if (this.changes.isYielding) return { ...state, status: "yielding" };
     return { ...state, status: base.staleness ? "stale" : "held", text: base.staleness };
+  }
+
+  get #lockText() {
+    const { code, label } = articleStatus(this.#context.store.state, this.id);
+    if (code === "free") return t("Nobody is editing it now.");
+    return code === "needsText" ? t("The article is yours now.") : asSentence(label);
   }
 
   /** This tab's lock: from the store, or from the grant until the store has it. */
@@ -308,7 +316,7 @@ export class Article {
     if (this.#claim.grant) this.loss = answer.text ?? "";
     this.base.noteBreak(hasRival);
     if (hasRival) this.memory.forgetTenure(this.id);
-    this.#refusal = answer.text ?? null;
+    this.#refusal = answer.lock || answer.next ? null : answer.editorText ?? answer.text;
     this.#demand.suspend();
     this.#closeSession();
     this.#starts.resolve(answer);

@@ -83,6 +83,16 @@ export class BaseMemory {
   }
 
   /**
+   * Describes a load under the lock that the tab's place in line has led to. No start has recorded that tenure yet.
+   * @param {Lock} lock
+   * @returns {Load}
+   */
+  loadInTurn(lock) {
+    const { article, claim, term } = lock;
+    return { ...this.load(article, lock), tenure: { claim, term, at: this.now.at } };
+  }
+
+  /**
    * Describes the load of an article that the app opens now. Its text may be as old as the page, or older.
    * @param {string} id
    */

@@ -7,10 +7,11 @@ import { Editor } from "./editor.js";
 import { defineElements } from "./elements.js";
 import { Emitter } from "./emitter.js";
 import { HTTPClient } from "./http.js";
+import { followLanguage } from "./language.js";
 import { Link } from "./link.js";
 import { LockingActions } from "./locking.js";
 import { reducer } from "./reducer.js";
-import { createSelectors } from "./selectors.js";
+import { articleID, createSelectors } from "./selectors.js";
 import { StoreBridge, combine, createPlainStore } from "./store.js";
 import { Visit } from "./visit.js";
 import { WindowReplay } from "./window-replay.js";
@@ -87,7 +88,10 @@ export function createClient({
       if (!store.api) throw new Error("byline.middleware is in no store yet; create the store first");
       store.isReplaceable = false;
       if (store.slice) store.restore();
-      connector.start((document, signal) => editor.watch(document, signal));
+      connector.start((document, signal) => {
+        editor.watch(document, signal);
+        if (document.documentElement) followLanguage(document.documentElement, { http, store }, signal);
+      });
       editor.reconcile();
     },
     stop() {
@@ -127,6 +131,9 @@ function createMiddleware({ store, editor, emitter, replay, locking }) {
         return editor.start(article, { title, desk, revision, latest, confirmed, take, takeAnyway, undo, owner });
       }
       if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload);
+      if (requests.line.match(action)) {
+        return editor.line.perform(action.payload.verb, articleID(action.payload.article), action.payload);
+      }
       if (requests.replay.match(action)) return replay.request();
       if (byline?.emit) return emitter.emit(action);
       if (String(action?.type).startsWith("byline/")) return next(action);

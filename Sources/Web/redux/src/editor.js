@@ -76,7 +76,10 @@ export class Editor {
     }
     const fitting = fitDetails(details, (warning) => warnings.push(warning));
     warnings.forEach((warning) => warnDeveloper(warning));
-    const answer = await this.#open(articleID(name)).start(fitting, load);
+    const id = articleID(name);
+    // The line's session has held the article while the app loaded the text.
+    const turn = details.latest && this.line.turnOf(id);
+    const answer = await this.#open(id).start(fitting, turn ? this.#parts.memory.loadInTurn(turn) : load);
     if (warnings.length === 0) return answer;
     return { ...answer, warning: [answer.warning ?? [], warnings].flat().join("; ") };
   }
@@ -266,5 +269,7 @@ export class Editor {
     if (JSON.stringify(shown) !== JSON.stringify(article.isFinished ? undefined : state)) {
       store.update(events.editingChanged(state));
     }
+    // Until the start's session has the article, leaving the line would release it.
+    if (state.status === "held" || state.status === "stale") this.line.leave(article.id);
   }
 }

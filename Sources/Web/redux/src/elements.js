@@ -2,7 +2,6 @@
 // module also runs where there is no HTMLElement.
 
 import { listenWithFrames } from "./frames.js";
-import { followLanguage, languageWatchers } from "./language.js";
 import { LockBar } from "./lock-bar.js";
 import { LockControl } from "./lock-control.js";
 import { holderView } from "./lock-view.js";
@@ -54,13 +53,11 @@ const lockElementClass = (parts) => class extends HTMLElement {
     this.#bar.watch(signal);
     this.#submissions.watch(signal);
     parts.editor.watchFields(this, () => shownArticle(this), signal);
-    languageWatchers.add(this.#render);
     this.#plan();
   }
 
   disconnectedCallback() {
     this.#removal.abort();
-    languageWatchers.delete(this.#render);
     this.#plan();
   }
 
@@ -90,8 +87,6 @@ const lockElementClass = (parts) => class extends HTMLElement {
 
   #render = () => {
     const control = this.#control;
-    // The language can be ready before `#plan` has begun the claim.
-    if (!control && shownArticle(this)) return;
     // A new article has no id yet, so nobody else can have it.
     /** @type {LockView} */
     const view = control?.view ?? { state: "editing", text: "" };
@@ -109,14 +104,10 @@ const holderElementClass = ({ store }) => class extends HTMLElement {
 
   connectedCallback() {
     this.#unwatch = store.watch(this.#render);
-    languageWatchers.add(this.#render);
     this.#render();
   }
 
-  disconnectedCallback() {
-    this.#unwatch();
-    languageWatchers.delete(this.#render);
-  }
+  disconnectedCallback() { this.#unwatch(); }
 
   attributeChangedCallback() {
     if (this.isConnected) this.#render();
@@ -139,7 +130,6 @@ export function defineElements(parts) {
     throw new Error("another Byline client has defined the elements of this page; use one client for each page");
   }
   elementParts = parts;
-  followLanguage(document.documentElement, parts);
   customElements.define("byline-lock", lockElementClass(parts));
   customElements.define("byline-holder", holderElementClass(parts));
 }

@@ -55,7 +55,7 @@ const causes = (t) => ({
 const englishCauses = causes(untranslated);
 
 /**
- * Programs and other tabs get a cause in English, and only the elements translate it.
+ * Programs and other tabs get a cause in English, and only labels and the elements translate it.
  * @param {string} cause
  */
 export function translatedCause(cause) {
@@ -93,7 +93,7 @@ export function causeOf(error) {
 }
 
 /** @type {(error: unknown) => Status} */
-export const statusOf = (error) => ({
+export const statusAfter = (error) => ({
   status: error instanceof Refused ? "refused" : "away", cause: causeOf(error), code: codeOf(error),
 });
 

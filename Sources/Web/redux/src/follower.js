@@ -2,7 +2,7 @@
 
 import { retryPause, sleep } from "./async.js";
 import { mayHavePassed } from "./clock.js";
-import { statusOf } from "./errors.js";
+import { statusAfter } from "./errors.js";
 import { freshFor, readStream } from "./stream.js";
 
 /** @import { StateMessage, TabContext, TabMessage } from "./connector.js" */
@@ -98,7 +98,7 @@ export class Follower {
         break;
       } catch (error) {
         if (signal.aborted) return;
-        link.interrupt(statusOf(error));
+        link.interrupt(statusAfter(error));
         this.#retry = new AbortController();
         await sleep(retryPause(failures), this.#retry.signal);
         this.#backlog = [];

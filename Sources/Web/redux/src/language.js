@@ -1,4 +1,6 @@
-// The language of the custom elements. Its messages come from the daemon, so the module has only English.
+// The language of the labels and the elements. Its messages come from the daemon, so the module has only English.
+
+import { signals } from "./actions.js";
 
 /** @import { HTTPClient } from "./http.js" */
 /** @import { StoreBridge } from "./store.js" */
@@ -7,12 +9,11 @@
 
 /** @type {Record<string, unknown>} */
 let translations = {};
-
 /**
- * The elements to render again when the language changes.
- * @type {Set<() => void>}
+ * The language of `translations`; undefined for English, whose dates follow the browser's settings.
+ * @type {string | undefined}
  */
-export const languageWatchers = new Set();
+let locale;
 
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
@@ -35,6 +36,20 @@ export function t(message, values) {
   return untranslated(typeof translation === "string" ? translation : message, values);
 }
 
+/** @param {string} text */
+export const asSentence = (text) =>
+  `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?…]$/.test(text) ? "" : "."}`.replace(/\p{Bidi_Control}/gu, "");
+
+/** @param {unknown[]} sentences */
+export const joinSentences = (...sentences) => sentences.filter(Boolean).join(" ");
+
+/**
+ * It always has the day, so that the text is still true after midnight.
+ * @param {string} moment
+ */
+export const dateAndTime = (moment) =>
+  new Date(moment).toLocaleString(locale, { day: "numeric", month: "short", hour: "numeric", minute: "2-digit" });
+
 /** @type {(http: HTTPClient, tag: string) => Promise<Record<string, unknown>>} */
 async function fetchTranslations(http, tag) {
   const [language, ...subtags] = tag.toLowerCase().split(/[-_]/);
@@ -50,24 +65,29 @@ async function fetchTranslations(http, tag) {
  * Follows the attribute `lang` of `root`. After a failure, it tries again at the next connection.
  * @param {HTMLElement} root
  * @param {{http: HTTPClient, store: StoreBridge}} parts
+ * @param {AbortSignal} signal
  */
-export function followLanguage(root, { http, store }) {
-  let loadedTag = "";
+export function followLanguage(root, { http, store }, signal) {
   let wasLive = store.state.connection.status === "live";
   async function load() {
     const tag = root.lang;
-    if (tag === loadedTag) return;
+    if (tag === store.state.language) return;
     const fetched = await fetchTranslations(http, tag).catch(() => null);
     if (!fetched || tag !== root.lang) return;
-    loadedTag = tag;
     translations = fetched;
-    languageWatchers.forEach((render) => render());
+    locale = Object.keys(fetched).length > 0 ? tag.split(/[-_]/)[0] : undefined;
+    store.update(signals.languageChanged(tag));
   }
-  new MutationObserver(load).observe(root, { attributeFilter: ["lang"] });
-  store.watch(() => {
+  const observer = new MutationObserver(load);
+  observer.observe(root, { attributeFilter: ["lang"] });
+  const unwatch = store.watch(() => {
     const isLive = store.state.connection.status === "live";
     if (isLive && !wasLive) load();
     wasLive = isLive;
+  });
+  signal.addEventListener("abort", () => {
+    observer.disconnect();
+    unwatch();
   });
   load();
 }

@@ -2,7 +2,7 @@
 
 import { retryPause, sleep } from "./async.js";
 import { mayHavePassed } from "./clock.js";
-import { codeOf, statusOf } from "./errors.js";
+import { codeOf, statusAfter } from "./errors.js";
 import { overflow, readStream } from "./stream.js";
 
 /** @import { TabContext, TabMessage } from "./connector.js" */
@@ -62,7 +62,7 @@ export class Leader {
         this.#isConnecting = false;
         const { link } = this.#context;
         // After an overflow the tabs stay live, but no session is open until the next stream is.
-        if (error !== overflow) link.interrupt(statusOf(error));
+        if (error !== overflow) link.interrupt(statusAfter(error));
         else if (link.isLive) link.confirm(link.freshUntil, []);
         this.#publishState();
         await sleep(retryPause(failures++), signal);

@@ -1,14 +1,23 @@
-// This tab's places in the lines for articles. Each has a session, so that it ends with the tab.
+// Asking, waiting and answering. Each of this tab's places in a line has a session, so that it ends with the tab.
 
+import { signals } from "./actions.js";
 import { Waiters, randomID, retryPause, sleep } from "./async.js";
-import { codeOf, notDone, timeoutError } from "./errors.js";
+import { causeOf, codeOf, notDone, timeoutError } from "./errors.js";
+import { findEntity } from "./reducer.js";
+import { openRequest } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
+/** @import { StoreBridge } from "./store.js" */
+
+/** @typedef {"ask" | "wait" | "unwait" | "give" | "decline"} LineVerb */
 
 /** Seconds for which a place is kept until the question that follows it extends the time. */
 const askingTime = 10;
+
+/** Milliseconds within which the daemon releases the article of a session that no stream keeps open. */
+const releaseTimeout = 15_000;
 
 export class LinePlaces {
   /**
@@ -20,36 +29,68 @@ export class LinePlaces {
    * The articles for which the tab waits without a time limit.
    * @type {Set<string>}
    */
-  #awaited = new Set();
+  #unlimited = new Set();
   /** @type {Waiters<boolean>} */
   #changed = new Waiters();
   #parts;
 
-  /** @param {{http: HTTPClient, link: Link, onChange: () => void}} parts */
+  /** @param {{http: HTTPClient, link: Link, store: StoreBridge, onChange: () => void}} parts */
   constructor(parts) { this.#parts = parts; }
 
   get sessions() { return [...this.#sessions.values()]; }
 
-  /** Call this when the stream's sessions may have changed. */
+  /** Call this when the stream's sessions or the locks may have changed. */
   reconcile() { this.#changed.resolve(true); }
 
   /**
+   * The lock that this tab's place has led to, until a start has joined it.
    * @param {string} article
-   * @param {"ask" | "wait"} verb
-   * @returns {Promise<Answer>}
    */
-  async join(article, verb) {
-    const session = this.#sessions.get(article) ?? randomID();
-    this.#sessions.set(article, session);
-    this.#parts.onChange();
-    if (verb === "wait") this.#awaited.add(article);
-    // A question alone would lead to a lock that outlives the session.
-    const seconds = this.#awaited.has(article) ? undefined : askingTime;
-    const place = await this.#request(article, "wait", { session, seconds });
-    return verb === "ask" && place.outcome === "waiting" ? this.#request(article, verb, { session }) : place;
+  turnOf(article) { return this.#sessions.has(article) ? this.#ownLock(article) : undefined; }
+
+  /** @param {string} article */
+  #ownLock(article) {
+    const lock = findEntity(this.#parts.store.state.locks, article);
+    return lock?.holder.self ? lock : undefined;
   }
 
-  /** @type {(article: string, verb: string, body: {session: string, seconds?: number}) => Promise<Answer>} */
+  /**
+   * Carries out an action creator's request, or a button of the bar. The promise never fails.
+   * @param {LineVerb} verb
+   * @param {string} article
+   * @param {{message?: string}} [details]
+   * @returns {Promise<Answer>}
+   */
+  async perform(verb, article, { message } = {}) {
+    try {
+      if (verb === "ask" || verb === "wait") return await this.#join(article, verb, message);
+      if (verb === "unwait") return await this.#stopWaiting(article);
+      const to = openRequest(this.#parts.store.state, article)?.by?.member;
+      return await this.#post(article, "answer", { answer: verb, to, message });
+    } catch (error) {
+      return notDone("failed", causeOf(error));
+    }
+  }
+
+  /** @type {(article: string, verb: string, body: object) => Promise<Answer>} */
+  #post(article, verb, body) {
+    return this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, body);
+  }
+
+  /** @type {(article: string, verb: "ask" | "wait", message?: string) => Promise<Answer>} */
+  async #join(article, verb, message) {
+    const session = this.#sessions.get(article) ?? randomID();
+    this.#sessions.set(article, session);
+    this.#parts.store.update(signals.placeChanged({ article, isAwaited: true }));
+    this.#parts.onChange();
+    if (verb === "wait") this.#unlimited.add(article);
+    // A question alone would lead to a lock that outlives the session.
+    const seconds = this.#unlimited.has(article) ? undefined : askingTime;
+    const place = await this.#request(article, "wait", { session, seconds });
+    return verb === "ask" && place.outcome === "waiting" ? this.#request(article, verb, { session, message }) : place;
+  }
+
+  /** @type {(article: string, verb: string, body: {session: string, [more: string]: unknown}) => Promise<Answer>} */
   async #request(article, verb, body) {
     const { http, link } = this.#parts;
     const { session } = body;
@@ -60,7 +101,7 @@ export class LinePlaces {
         continue;
       }
       try {
-        return await http.request("POST", `/v1/locks/${encodeURIComponent(article)}/${verb}`, body);
+        return await this.#post(article, verb, body);
       } catch (error) {
         // The session is closed briefly whenever the stream is reopened.
         if (codeOf(error) !== "noSession" || Date.now() > end) throw error;
@@ -70,17 +111,31 @@ export class LinePlaces {
     return notDone("left", "you left the line");
   }
 
+  /** @type {(article: string) => Promise<Answer>} */
+  async #stopWaiting(article) {
+    // She may have joined the line on the board.
+    if (!this.turnOf(article)) return this.#post(article, "unwait", {}).finally(() => void this.leave(article));
+    await this.leave(article);
+    return { isDone: true, outcome: "released", text: `this tab has given up its turn for ${article}` };
+  }
+
   /**
    * Also releases the article, if its turn has come and no start has joined the claim.
    * @param {string} article
    */
-  leave(article) {
+  async leave(article) {
+    const { http, store, onChange } = this.#parts;
     const session = this.#sessions.get(article);
     if (!session) return;
     this.#sessions.delete(article);
-    this.#awaited.delete(article);
+    this.#unlimited.delete(article);
     // The daemon ends a session that no stream keeps open anyway.
-    this.#parts.http.request("DELETE", `/v1/sessions/${session}`).catch(() => {});
-    this.#parts.onChange();
+    const ending = http.request("DELETE", `/v1/sessions/${session}`).catch(() => ({ released: [article] }));
+    onChange();
+    // Until the store shows the release, `isMine` must not take the line's lock for that of another tab.
+    const isReleased = (await ending).released?.includes(article);
+    const end = Date.now() + releaseTimeout;
+    while (isReleased && this.#ownLock(article) && Date.now() < end) await this.#changed.add(end - Date.now(), () => false);
+    if (!this.#sessions.has(article)) store.update(signals.placeChanged({ article, isAwaited: false }));
   }
 }

@@ -2,15 +2,17 @@
 
 import { randomID } from "./async.js";
 import { causeOf, translatedCause } from "./errors.js";
-import { t } from "./language.js";
-import { asSentence, handoverText, lockView, named, openRequest } from "./lock-view.js";
+import { asSentence, t } from "./language.js";
+import { handoverText, lockView } from "./lock-view.js";
 import { findEntity } from "./reducer.js";
+import { named } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer, EditingDetails, Holder, LockElement } from "../byline-redux.js" */
 /** @import { StartDetails } from "./article.js" */
 /** @import { Editor } from "./editor.js" */
 /** @import { Load } from "./form-base.js" */
 /** @import { HTTPClient } from "./http.js" */
+/** @import { LineVerb } from "./line.js" */
 /** @import { LockProgress, LockView } from "./lock-view.js" */
 /** @import { StoreBridge } from "./store.js" */
 
@@ -50,6 +52,8 @@ export class LockControl {
   #hasBlockedSave = false;
   /** Whether the lock has stayed unverified after Edit anyway. */
   #isConfirmationRefused = false;
+  /** Whether her lock comes from Take over anyway, and has not been verified since. */
+  #wasTakenAnyway = false;
   #ended = new AbortController();
 
   /**
@@ -73,7 +77,7 @@ export class LockControl {
       step: this.#step, hasOwnText: this.#hasOwnText, loss: this.#loss, hasNewerSave, needsSubmission,
       mayTypeOn: this.#mayTypeOn, mayWaiveLock: this.#mayWaiveLock, isConfirmationRefused: this.#isConfirmationRefused,
       savesWithoutLock: this.#step === null && this.#open?.permits.savesWithoutLock, mayKeepText: this.#mayKeepText,
-      isConfirmingLoad: this.#isConfirmingLoad,
+      isConfirmingLoad: this.#isConfirmingLoad, wasTakenAnyway: this.#wasTakenAnyway,
     });
     const text = [view.text, this.#handoverNews, this.#answer, this.#remark].filter(Boolean).join(" ");
     // The app may have saved it in another way.
@@ -174,7 +178,6 @@ export class LockControl {
 
   /** @param {string} verb of a button */
   async press(verb) {
-    const to = openRequest(this.#parts.store.state, this.article)?.by?.member;
     const wasConfirmingLoad = this.#isConfirmingLoad;
     /** @type {Record<string, () => unknown>} */
     const commands = {
@@ -189,11 +192,11 @@ export class LockControl {
       load: () => this.#isConfirmingLoad || this.#replaceText(),
       loadNow: () => wasConfirmingLoad && this.#replaceText(),
       keep: () => this.#keepText(),
-      ask: () => this.#queue("ask"),
-      wait: () => this.#queue("wait"),
-      unwait: () => this.#leaveLine(),
-      give: () => this.#post("answer", { answer: "give", to }),
-      decline: () => this.#post("answer", { answer: "decline", to }),
+      ask: () => this.#useLine("ask"),
+      wait: () => this.#useLine("wait"),
+      unwait: () => this.#useLine("unwait"),
+      give: () => this.#useLine("give"),
+      decline: () => this.#useLine("decline"),
     };
     this.#remark = "";
     this.#answer = "";
@@ -233,11 +236,6 @@ export class LockControl {
     else if (!refusalsOfLock.includes(String(refusal))) this.#remark = editorText ?? asSentence(translatedCause(text));
   }
 
-  /** @type {(verb: string, body: object) => Promise<void>} */
-  async #post(verb, body) {
-    this.#explain(await this.#parts.http.request("POST", `/v1/locks/${encodeURIComponent(this.article)}/${verb}`, body));
-  }
-
   /** The daemon of an editor who is alone in the office takes her word. Anywhere else, she needs the server's check. */
   async #editAnyway() {
     const open = this.#open;
@@ -271,6 +269,7 @@ export class LockControl {
     this.#remark = "";
     this.#explain(answer);
     this.#isLoadDue = mayReplaceText;
+    this.#wasTakenAnyway = Boolean(details.takeAnyway && answer.isDone);
     this.#step = answer.outcome === "refused" ? null : "load";
     if (details.take && answer.refusal === "cutOff") this.#step = "takeAnyway";
     this.#follow();
@@ -311,17 +310,11 @@ export class LockControl {
     }
   }
 
-  /** @param {"ask" | "wait"} verb */
-  async #queue(verb) {
-    this.#isInLine = true;
-    this.#explain(await this.#parts.editor.line.join(this.article, verb));
+  /** @param {LineVerb} verb */
+  async #useLine(verb) {
+    this.#isInLine = verb === "ask" || verb === "wait";
+    this.#explain(await this.#parts.editor.line.perform(verb, this.article));
     this.#follow();
-  }
-
-  async #leaveLine() {
-    this.#isInLine = false;
-    // She may have joined the line on the board.
-    await this.#post("unwait", {}).finally(() => this.#parts.editor.line.leave(this.article));
   }
 
   async #withdraw() {
@@ -341,6 +334,7 @@ export class LockControl {
     const isGranted = ["held", "stale"].includes(status);
     const isUnverified = findEntity(locks, this.article)?.state === "unverified";
     this.#isConfirmationRefused &&= isUnverified;
+    this.#wasTakenAnyway &&= isUnverified;
     const isWarningOutdated = !isUnverified || this.#isHers;
     if (this.#step === "takeAnyway" && isWarningOutdated) this.#step = null;
     if (this.#isHers) this.#answer = "";

@@ -1,11 +1,11 @@
 // What the custom elements say and offer, as a function of the state.
 
-import { translatedCause } from "./errors.js";
-import { t } from "./language.js";
-import { findEntity, memberKey } from "./reducer.js";
-import { createSelectors, isActive, mayBeUnsaved } from "./selectors.js";
+import { joinSentences, t } from "./language.js";
+import { findEntity } from "./reducer.js";
+import { createSelectors } from "./selectors.js";
+import { absenceText, articleStatus, currentOutage, hasUnsavedChanges, mayBeUnsaved, named } from "./status.js";
 
-/** @import { Handover, Holder, Lock, NewsroomEvent, NewsroomState } from "../byline-redux.js" */
+/** @import { ArticleStatus, Handover, Lock, NewsroomEvent, NewsroomState, Offer } from "../byline-redux.js" */
 
 /**
  * What only the element knows.
@@ -22,6 +22,7 @@ import { createSelectors, isActive, mayBeUnsaved } from "./selectors.js";
  * @property {boolean} [mayWaiveLock] whether she may choose to go on without a lock
  * @property {boolean} [savesWithoutLock] whether she has chosen that
  * @property {boolean} [isConfirmationRefused] whether the daemon has declined to verify the lock on her word
+ * @property {boolean} [wasTakenAnyway] whether the unverified lock comes from her Take over anyway
  *
  * @typedef {object} LockView
  * @property {"editing" | "waiting" | "locked" | "lost" | "outdated" | "offline"} state
@@ -34,56 +35,11 @@ import { createSelectors, isActive, mayBeUnsaved } from "./selectors.js";
 
 const sliceSelectors = createSelectors((state) => state);
 
-/** @param {Holder} holder */
-export const named = ({ editor, agent }) =>
-  ({ name: agent ? t("{name}'s agent {agent}", { name: editor, agent }) : editor });
-
-/** @param {string} text */
-export const asSentence = (text) =>
-  `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?…]$/.test(text) ? "" : "."}`.replace(/\p{Bidi_Control}/gu, "");
-
-/** @param {unknown[]} sentences */
-const joinSentences = (...sentences) => sentences.filter(Boolean).join(" ");
-
-/** @param {Lock} lock */
-const hasUnsavedChanges = ({ changes }) => changes?.state === "unsaved";
-
-/** @param {NewsroomState} state */
-const isRemoved = ({ daemon }) => Boolean(daemon?.warningDetails?.some(({ code }) => code === "excluded"));
-
-/**
- * In a minority under the policy `quorum`, only `connectivity` says so.
- * @param {NewsroomState} state
- */
-const isCutOff = ({ daemon }) => Boolean(daemon?.cutOff) || daemon?.connectivity === "cutOff";
-
-/**
- * What is known about the colleague who has an active lock.
- * @type {(state: NewsroomState, lock: Lock) => "editing" | "gone" | "offline" | "unreachable" | "unconfirmed"}
- */
-function holderCondition({ members }, lock) {
-  const presence = findEntity(members, lock.holder.member)?.state;
-  if (lock.state === "unverified") return presence === "here" ? "unconfirmed" : "unreachable";
-  if (lock.state === "orphaned") return "offline";
-  return presence === "gone" ? "gone" : "editing";
-}
-
-/**
- * Says why a colleague is not known to be editing; null if she is.
- * @type {(state: NewsroomState, lock: Lock) => string | null}
- */
-function absenceText(state, lock) {
-  const holder = named(lock.holder);
-  switch (holderCondition(state, lock)) {
-    case "editing": return null;
-    case "gone": return t("{name} is gone.", holder);
-    case "unreachable": return t("{name} cannot be reached, and may still be editing.", holder);
-    case "unconfirmed": return t("{name}'s lock is not confirmed.", holder);
-    case "offline": return hasUnsavedChanges(lock)
-      ? t("{name} is offline, and has unsaved changes.", holder)
-      : t("{name} is offline, and may have unsaved changes.", holder);
-  }
-}
+/** @type {(offer: Offer) => [verb: string, label: string]} */
+const choiceOf = (offer) => [offer, {
+  edit: t("Edit"), ask: t("Ask"), wait: t("Wait"), unwait: t("Stop waiting"), take: t("Take over"),
+  takeAnyway: t("Take over anyway"), withdraw: t("Withdraw"), give: t("Give"), decline: t("Decline"),
+}[offer]];
 
 /**
  * @param {NewsroomState} state
@@ -91,23 +47,11 @@ function absenceText(state, lock) {
  * @returns {{state: "free" | "mine" | "locked" | "offline", text: string}}
  */
 export function holderView(state, article) {
-  const lock = findEntity(state.locks, article);
-  const isLive = state.connection.status === "live";
-  const isCurrent = isLive && !isCutOff(state) && !isRemoved(state);
-  if (!lock || !isActive(lock)) return { state: isCurrent ? "free" : "offline", text: "" };
-  const holder = named(lock.holder);
-  const isUnsaved = hasUnsavedChanges(lock);
-  const absence = isLive && !lock.holder.self && absenceText(state, lock);
-  // A label has no period.
-  if (absence) return { state: isCurrent ? "locked" : "offline", text: absence.replace(/\.$/, "") };
-  if (!isCurrent || lock.state === "unverified") {
-    return { state: "offline", text: lock.holder.self ? t("Last seen with you") : t("Last seen with {name}", holder) };
-  }
-  if (lock.holder.self) {
-    return { state: "mine", text: isUnsaved ? t("You are editing, with unsaved changes") : t("You are editing") };
-  }
-  const text = isUnsaved ? t("{name} is editing, with unsaved changes", holder) : t("{name} is editing", holder);
-  return { state: "locked", text };
+  const { code, holder, label } = articleStatus(state, article);
+  const text = holder ? label : "";
+  if (code === "unknown" || currentOutage(state)) return { state: "offline", text };
+  if (!holder) return { state: "free", text };
+  return { state: holder.self ? "mine" : "locked", text };
 }
 
 /** @param {Handover} handover */
@@ -124,10 +68,6 @@ export function handoverText({ from, state, note }) {
   return results[state] ?? t("It is unknown whether {name} had unsaved changes.", values);
 }
 
-/** @type {(state: NewsroomState, article: string) => NewsroomEvent | undefined} */
-export const openRequest = ({ questions }, article) =>
-  Object.values(questions.entities).find((question) => question.article === article);
-
 const copyAdvice = () => t("Your text is still below: copy what you want to keep.");
 
 /**
@@ -137,19 +77,25 @@ const copyAdvice = () => t("Your text is still below: copy what you want to keep
  * @returns {LockView}
  */
 export function lockView(state, article, progress) {
-  const { status, cause } = state.connection;
-  if (status !== "live") {
-    const text = cause ? asSentence(translatedCause(cause)) : t("Connecting to Byline…");
-    return unconfirmedView({ state: "offline", text, isBrief: !cause }, progress);
+  const outage = currentOutage(state);
+  if (outage && state.connection.status !== "live") {
+    return unconfirmedView({ state: "offline", text: outage.label, isBrief: !state.connection.cause }, progress);
   }
   const lock = findEntity(state.locks, article);
-  const colleagues = lock && !lock.holder.self && isActive(lock) ? lock : null;
-  if (isRemoved(state)) return removedView(colleagues && absenceText(state, colleagues), progress);
+  const status = articleStatus(state, article);
+  const isColleagues = lock !== undefined && status.holder?.self === false;
+  const absence = isColleagues && absenceText(state, lock);
+  if (outage?.code === "removed") {
+    const { hasOwnText } = progress;
+    return { state: "offline", text: joinSentences(absence, outage.label, hasOwnText && copyAdvice()), isUrgent: hasOwnText };
+  }
   const editing = findEntity(state.editing, article)?.status;
   const claiming = () => unconfirmedView({ state: "waiting", text: t("Claiming the article…"), isBrief: true }, progress);
   if (progress.step === "loading") return { state: "waiting", text: t("Loading the text…") };
-  const hasPendingClaim = state.self && findEntity(state.pending, memberKey(article, state.self));
-  if (colleagues && hasPendingClaim && isCutOff(state)) return pendingView(state, colleagues, progress);
+  if (isColleagues && status.offers.includes("withdraw")) {
+    const [text, choices] = [joinSentences(absence, status.detail), status.offers.map(choiceOf)];
+    return unconfirmedView({ state: "waiting", text, choices }, { mayTypeOn: progress.mayTypeOn });
+  }
   if (editing === "refused" || editing === "lost") return lockedView(state, article, progress, editing === "lost");
   if (editing === "yielding") {
     return { state: "waiting", text: t("This article is passing to a colleague…"), isUrgent: progress.hasOwnText };
@@ -157,29 +103,20 @@ export function lockView(state, article, progress) {
   if (progress.step === "busy" || editing !== "held" && editing !== "stale") return claiming();
   if (progress.step === "load" || editing === "stale") return outdatedView(progress);
   if (lock?.state === "unverified") {
-    const advice = progress.isConfirmationRefused && t("It must reach your colleagues first.");
-    const text = joinSentences(t("Byline cannot check whether a colleague has this article."), advice);
-    return unconfirmedView({ state: "offline", text, choices: [editAnyway()] }, progress);
+    return unconfirmedView({ state: "offline", text: unverifiedText(progress), choices: [editAnyway()] }, progress);
   }
   if (!sliceSelectors.isMine(state, article)) return claiming();
-  return editingView(openRequest(state, article), progress);
+  return editingView(status, progress);
 }
 
-/** @type {(absence: string | null, progress: LockProgress) => LockView} */
-function removedView(absence, { hasOwnText }) {
-  const removal = t("This machine is no longer in the newsroom. Ask for a new invitation.");
-  return { state: "offline", text: joinSentences(absence, removal, hasOwnText && copyAdvice()), isUrgent: hasOwnText };
-}
-
-/**
- * In a minority, opening a colleague's article can also leave a claim pending. The lock does not say which kind it is.
- * @type {(state: NewsroomState, lock: Lock, progress: LockProgress) => LockView}
- */
-function pendingView(state, lock, { mayTypeOn }) {
-  const outlook = t(
-    "Your claim waits for a majority of the newsroom. A take-over then gives {name} no time to save.", named(lock.holder));
-  const text = joinSentences(absenceText(state, lock), outlook);
-  return unconfirmedView({ state: "waiting", text, choices: [["withdraw", t("Withdraw")]] }, { mayTypeOn });
+/** @param {LockProgress} progress */
+function unverifiedText({ wasTakenAnyway, mayWaiveLock, isConfirmationRefused }) {
+  if (wasTakenAnyway) {
+    const outlook = !mayWaiveLock && t("You can save once it reaches your colleagues.");
+    return joinSentences(t("You have taken this article, but Byline cannot confirm that."), outlook);
+  }
+  const advice = isConfirmationRefused && t("It must reach your colleagues first.");
+  return joinSentences(t("Byline cannot check whether a colleague has this article."), advice);
 }
 
 /** @type {(progress: LockProgress) => LockView} */
@@ -218,18 +155,11 @@ function unconfirmedView(view, { mayTypeOn, mayWaiveLock, savesWithoutLock }) {
   return { ...offer, text: joinSentences(view.text, advice), allowsTyping: true, isUrgent: true };
 }
 
-/** @type {(request: NewsroomEvent | undefined, progress: LockProgress) => LockView} */
-function editingView(request, { needsSubmission }) {
-  if (!request?.by) return { state: "editing", text: "" };
-  const values = { ...named(request.by), message: request.message };
-  const question = request.message
-    ? t("{name} asks for this article: “{message}”", values) : t("{name} asks for this article.", values);
-  const outlook = request.ifUnanswered !== "kept" && t("If you do not answer, it may pass to them.");
+/** @type {(status: ArticleStatus, progress: LockProgress) => LockView} */
+function editingView({ detail, offers }, { needsSubmission }) {
+  if (!offers.includes("give")) return { state: "editing", text: "" };
   const advice = needsSubmission && t("Save your changes before you hand it over.");
-  return {
-    state: "editing", text: joinSentences(question, outlook, advice),
-    choices: [["give", t("Give")], ["decline", t("Decline")]], isUrgent: true,
-  };
+  return { state: "editing", text: joinSentences(detail, advice), choices: offers.map(choiceOf), isUrgent: true };
 }
 
 /** @param {NewsroomEvent | null} event */
@@ -254,12 +184,13 @@ function holdingText(lock, isLost) {
 /** @type {(state: NewsroomState, article: string, progress: LockProgress, isLost: boolean) => LockView} */
 function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
   const lock = findEntity(state.locks, article);
+  const { holder, detail, offers } = articleStatus(state, article);
   /** @type {(news: string, ...choices: [string, string][]) => LockView} */
   const view = (news, ...choices) => ({
     state: isLost ? "lost" : "locked", choices, isUrgent: isLost,
     text: joinSentences(isLost && lossText(loss), news, hasOwnText && copyAdvice()),
   });
-  if (!lock || !isActive(lock)) return view(t("Nobody is editing it now."), ["edit", t("Edit")]);
+  if (!lock || !holder) return view(t("Nobody is editing it now."), choiceOf("edit"));
   if (lock.holder.self) {
     // She has got it on the board or in another window, so the loss is no longer news.
     const text = joinSentences(
@@ -279,18 +210,5 @@ function lockedView(state, article, { step, hasOwnText, loss }, isLost) {
     const warning = joinSentences(absence, risk, question);
     return view(warning, ["takeAnywayNow", t("Take over anyway")], ["cancel", t("Cancel")]);
   }
-  const waiters = sliceSelectors.waitersOf(state, article);
-  const place = waiters.findIndex(({ who }) => who.self);
-  const hasAsked = waiters[place]?.asks;
-  const condition = holderCondition(state, lock);
-  const isPresent = condition === "editing" || condition === "unconfirmed";
-  /** @type {[string, string][]} */
-  const choices = [
-    place < 0 ? ["wait", t("Wait")] : ["unwait", t("Stop waiting")],
-    condition === "unreachable" ? ["takeAnyway", t("Take over anyway")] : ["take", t("Take over")],
-  ];
-  if (isPresent && !state.daemon?.cutOff && !hasAsked) choices.unshift(["ask", t("Ask")]);
-  const turn = place === 0 ? t("You are next.") : t("You are number {place} in line.", { place: place + 1 });
-  const holding = absence ?? holdingText(lock, isLost);
-  return view(joinSentences(holding, hasAsked && t("You have asked for it."), place >= 0 && turn), ...choices);
+  return view(joinSentences(absence || holdingText(lock, isLost), detail), ...offers.map(choiceOf));
 }

@@ -6,8 +6,9 @@
 import { safely } from "./async.js";
 import { warnDeveloper } from "./details.js";
 import { findEntity } from "./reducer.js";
-import { articleID, isActive } from "./selectors.js";
+import { articleID } from "./selectors.js";
 import { contextOf, objectOrEmpty } from "./sharing.js";
+import { isActive } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer, Holder, Lock, Locking } from "../byline-redux.js" */
 /** @import { DaemonClock } from "./clock.js" */

@@ -1,7 +1,7 @@
 // Whether a tab may save an article, by what it knows without asking the daemon.
 
 import { findEntity } from "./reducer.js";
-import { isActive } from "./selectors.js";
+import { isActive } from "./status.js";
 
 /** @import { Permit } from "../byline-redux.js" */
 /** @import { Article } from "./article.js" */

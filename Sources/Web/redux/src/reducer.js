@@ -1,6 +1,6 @@
 // The newsroom's state, folded from the daemon's events.
 
-import { events } from "./actions.js";
+import { events, signals } from "./actions.js";
 
 /** @import { Entities, Holder, Lock, Member, NewsroomEvent, NewsroomState } from "../byline-redux.js" */
 
@@ -11,7 +11,7 @@ export const noEntities = { ids: [], entities: {} };
 export const initialState = {
   connection: { status: "connecting", since: null, cause: null, code: null }, daemon: null,
   self: null, members: noEntities, locks: noEntities, pending: noEntities, line: noEntities,
-  notices: noEntities, questions: noEntities, editing: noEntities,
+  notices: noEntities, questions: noEntities, editing: noEntities, awaited: [], language: "",
 };
 
 /** @type {<Item>(items: Item[], key: (item: Item) => string) => Entities<Item>} */
@@ -70,6 +70,11 @@ export function reducer(state = initialState, { type, payload, meta }) {
     case events.connectionChanged.type: return { ...state, connection: payload };
     case events.stateRestored.type: return { ...state, ...payload };
     case events.synced.type: return applySnapshot(state, payload);
+    case signals.languageChanged.type: return { ...state, language: payload };
+    case signals.placeChanged.type: {
+      const others = state.awaited.filter((article) => article !== payload.article);
+      return { ...state, awaited: payload.isAwaited ? [...others, payload.article] : others };
+    }
     case events.editingChanged.type: {
       const editing = payload.status === "closed"
         ? removeEntity(state.editing, payload.article) : putEntity(state.editing, payload.article, payload);
@@ -134,7 +139,9 @@ function applyArticleEvent(next, article, event, now) {
     next.pending = putEntity(next.pending, memberKey(article, lock.holder), withoutLine(lock));
   }
   if (event.event === "withdrawn" && by) next.pending = removeEntity(next.pending, memberKey(article, by));
+  if (event.event === "lost") next.pending = withoutLostClaim(next, article, event);
   if (!lockEvents.has(event.event)) return;
+  if (lock?.holder.self && event.event !== "lost") next.notices = withoutUndo(next.notices, article);
   next.locks = lock ? putEntity(next.locks, article, withoutLine(lock)) : removeEntity(next.locks, article);
   if (lock) next.pending = removeEntity(next.pending, memberKey(article, lock.holder));
   const waiters = event.line ?? lock?.line;
@@ -148,6 +155,25 @@ function applyArticleEvent(next, article, event, now) {
   }
   next.questions = openQuestions(next, article);
 }
+
+/**
+ * The daemon reports no withdrawal of this editor's pending claim if it has lost. The notice has the id of the lost
+ * claim, which begins with its Lamport stamp. A new stream repeats the notices of earlier claims too.
+ * @type {(state: NewsroomState, article: string, loss: NewsroomEvent) => NewsroomState["pending"]}
+ */
+function withoutLostClaim({ self, pending }, article, { notice }) {
+  const key = self ? memberKey(article, self) : "";
+  const isLost = parseInt(findEntity(pending, key)?.claim ?? "") <= parseInt(notice ?? "");
+  return isLost ? removeEntity(pending, key) : pending;
+}
+
+/**
+ * She cannot take back an article that she has held again.
+ * @type {(notices: NewsroomState["notices"], article: string) => NewsroomState["notices"]}
+ */
+const withoutUndo = (notices, article) => notices.ids
+  .filter((id) => notices.entities[id].article === article && notices.entities[id].undoUntil)
+  .reduce((all, id) => putEntity(all, id, omit(notices.entities[id], "undoUntil")), notices);
 
 /**
  * A question stays open while its asker waits and this editor holds the article.

@@ -1,6 +1,7 @@
 // Selectors for the newsroom's state.
 
 import { findEntity, noEntities } from "./reducer.js";
+import { articleStatus, currentOutage, isActive, isAwaited } from "./status.js";
 
 /** @import { Byline, Lock, Member, NewsroomState } from "../byline-redux.js" */
 
@@ -10,14 +11,20 @@ import { findEntity, noEntities } from "./reducer.js";
  */
 export const articleID = (article) => String(article).normalize("NFC");
 
-/** @param {Lock} lock */
-export const mayBeUnsaved = ({ changes }) => changes?.state === "unsaved" || changes?.state === "possiblyUnsaved";
-
 /**
- * Whether a lock keeps others out. An orphaned one is free for anyone, unless it has unsaved changes.
- * @param {Lock} lock
+ * Returns a function that gives a key's last value again while the new one is equal. React takes a new object for a
+ * change.
+ * @returns {<Value>(key: string, value: Value) => Value}
  */
-export const isActive = (lock) => lock.state !== "orphaned" || mayBeUnsaved(lock);
+function keepingIdentity() {
+  /** @type {Map<string, {json: string, value: any}>} */
+  const known = new Map();
+  return (key, value) => {
+    const json = JSON.stringify(value);
+    if (known.get(key)?.json !== json) known.set(key, { json, value });
+    return known.get(key)?.value;
+  };
+}
 
 /**
  * @param {(root: any) => NewsroomState} sliceOf finds Byline's slice in the root state
@@ -30,9 +37,12 @@ export function createSelectors(sliceOf) {
   const lockOf = (root, article) => findEntity(sliceOf(root).locks, articleID(article));
   /** @type {Byline["selectors"]["editingOf"]} */
   const editingOf = (root, article) => findEntity(sliceOf(root).editing ?? noEntities, articleID(article));
+  const [keepStatus, keepOutage] = [keepingIdentity(), keepingIdentity()];
 
   return {
     editingOf,
+    statusOf: (root, article) => keepStatus(articleID(article), articleStatus(sliceOf(root), articleID(article))),
+    outageOf: (root) => keepOutage("", currentOutage(sliceOf(root))),
     changesOf: (root, article) => lockOf(root, article)?.changes,
     holderOf: (root, article) => lockOf(root, article)?.holder,
     isLocked(root, article) {
@@ -41,9 +51,9 @@ export function createSelectors(sliceOf) {
     },
     isMine(root, article) {
       const [lock, editing] = [lockOf(root, article), editingOf(root, article)];
-      return sliceOf(root).connection.status === "live"
-        && lock?.holder.self === true && lock.state !== "unverified"
-        && (!editing || editing.status === "held" && editing.claim === lock.claim);
+      if (sliceOf(root).connection.status !== "live" || !lock?.holder.self || lock.state === "unverified") return false;
+      if (!editing) return !isAwaited(sliceOf(root), articleID(article));
+      return editing.status === "held" && editing.claim === lock.claim;
     },
     waitersOf: (root, article) =>
       findEntity(sliceOf(root).line, articleID(article))?.waiters ?? /** @type {any[]} */ (noEntities.ids),

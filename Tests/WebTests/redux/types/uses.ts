@@ -3,11 +3,13 @@
 import {
   Refused, causeOf, converge, convergeOptimistically, createByline, emitAction, events, initialState, matchers, redeem,
   reducer, replayWindow, setUpByline, signIn, startEditingArticle, stopEditingArticle,
+  askForArticle, declineRequest, giveArticle, stopWaiting, waitForArticle,
 } from "byline-redux";
 import type {
   Action, Answer, Byline, BylineClient, BylineElements, Credentials, EditingDetails, Emission, EmittedAction,
   EventCreator, ExplainedAnswer, Holder, HolderAttributes, LockAttributes, LockElement, Member, NewsroomEvent,
   NewsroomState, Options, PayloadAction, Permit, RequestCreator, SetUpClient, StandardAction, StopCreator, Waiter,
+  ArticleStatus, Offer, Outage,
 } from "byline-redux";
 import socketDefault, { Socket, connect, io } from "byline-redux/socket";
 import type { Listener, SocketOptions } from "byline-redux/socket";
@@ -109,6 +111,17 @@ client.permit(7).token;
 is<ExplainedAnswer>()(client.saved(7, 42));
 // @ts-expect-error A save has a revision.
 client.saved("budget");
+const status = client.selectors.statusOf({}, 41);
+is<ArticleStatus>()(status);
+is<Offer[]>()(status.offers);
+is<Holder | null>()(status.holder);
+is<Outage | null>()(client.selectors.outageOf({}));
+// @ts-expect-error There is no such code.
+void (status.code === "locked");
+for (const create of [askForArticle, waitForArticle, stopWaiting, giveArticle, declineRequest]) {
+  dispatch(create("budget")).then(({ text }) => is<string>()(text));
+}
+dispatch(askForArticle("budget", { message: "Two minutes" }));
 export const select = (name: keyof Byline["selectors"]) => is<unknown>()(client.selectors[name]({}, "budget"));
 export const mock: BylineClient = { ...client, save: async () => ({ isDone: true, outcome: "saved", text: "" }) };
 

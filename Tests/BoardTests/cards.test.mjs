@@ -11,7 +11,8 @@ globalThis.window = globalThis;
 globalThis.addEventListener = () => {};
 globalThis.matchMedia = () => new EventTarget();
 
-const { noticeCards, pageReducer, send, whereabouts } = await load(["attention.js", "state.js", "acts.js", "people.js"]);
+const { noticeCards, pageReducer, requestCard, send, whereabouts } =
+  await load(["attention.js", "state.js", "acts.js", "people.js"]);
 const forGuest = await load("state.js", { isSeat: true });
 
 const lead = "Articles/lead.md";
@@ -61,6 +62,14 @@ test("the answer “later” has a card only while its author holds the article"
   const notices = [{ event: "answered", answer: "later", article: lead, by: grace, editorText: "In 10 min." }];
   const shown = (...locks) => headlines({ notices, locks });
   assert.deepEqual([shown(lock(lead, grace)), shown(lock(lead, ada)), shown()], [["In 10 min."], [], []]);
+});
+
+test("a request that she has answered with a promise says so", () => {
+  const ending = (line, until) =>
+    requestCard({ article: "lead", by: grace, until }, board()).ended(board({ locks: [lock("lead", ada, { line })] }));
+  const [waiting, later, earlier] = [[{ who: grace, asks: false }], Date.now() + 1000, Date.now() - 1000];
+  assert.equal(ending(waiting, later), "You have answered Grace's request for lead.");
+  for (const text of [ending([], later), ending(waiting, earlier)]) assert.equal(text, "Grace's request for lead has ended.");
 });
 
 test("an alert about a kept save leads to the earlier versions", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ada, board, grace, linus, load, local, lock, slice } from "./support.mjs";
 
-const { isWorkingOn, pageReducer, selectBoard } = await load("state.js");
+const { isWorkingOn, needsFirstFolder, pageReducer, selectBoard } = await load("state.js");
 
 const after = (...actions) => actions.reduce((page, action) => Object.freeze(pageReducer(page, action)), undefined);
 const ended = { type: "board/locksEnded", payload: { locks: [lock("lead", ada)], at: local("14:30") } };
@@ -29,6 +29,18 @@ test("a history that arrives late does not replace what the page has seen", () =
   const payload = [lock("lead", grace), lock("ferry", grace), lock("ferry", linus)];
   const { past } = after(ended, { type: "board/historyLoaded", payload });
   assert.deepEqual([past.get("lead").by, past.get("ferry").by], [ada, linus]);
+});
+
+test("after a conflict, the last holder is the one whose tenure ended last", () => {
+  const tenure = (holder, since, end) => ({ article: "lead", holder, since: local(since), end: { at: local(end) } });
+  const payload = [tenure(grace, "14:00", "14:30"), tenure(linus, "14:05", "14:10")];
+  assert.equal(after({ type: "board/historyLoaded", payload }).past.get("lead").by, grace);
+});
+
+test("the board asks for a first folder only once it knows that no site is allowed", () => {
+  const asks = (page) => needsFirstFolder(board({ hasSites: page.hasSites }));
+  const loaded = (...payload) => after({ type: "board/sitesLoaded", payload });
+  assert.deepEqual([after({ type: "init" }), loaded(), loaded({ origin: "https://cms.example" })].map(asks), [false, true, false]);
 });
 
 test("members are listed with the reader first, and with their held articles only", () => {

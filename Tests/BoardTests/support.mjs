@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { createByline, initialState } from "../../Sources/Web/redux/byline-redux.js";
 
 const web = new URL("../../Sources/Web/", import.meta.url);
 
@@ -56,10 +57,18 @@ export const lock = (article, holder, fields) =>
 
 export const folder = (files, fields) => ({ name: "Articles", path: "", files, openOutside: [], ...fields });
 
-export const board = (fields) => ({
-  daemon: {}, self: ada, members: [ada, grace], locks: [], notices: [], folders: [], documents: [],
-  past: new Map(), query: "", limit: 30, unopenable: [], ...fields,
-});
+export const { selectors } = createByline();
+
+export function board(fields) {
+  const whole = {
+    daemon: {}, self: ada, members: [ada, grace], locks: [], notices: [], folders: [], documents: [],
+    past: new Map(), query: "", limit: 30, unopenable: [], ...fields,
+  };
+  const locks = whole.locks.filter(({ state }) => state !== "pending");
+  const line = locks.map(({ article, line: waiters }) => ({ article, waiters }));
+  const byline = { ...slice({ locks, line, members: whole.members }), daemon: whole.daemon };
+  return { statusOf: (article) => selectors.statusOf({ byline }, article), ...whole };
+}
 
 const table = (items, key) =>
   ({ ids: items.map((item) => item[key]), entities: Object.fromEntries(items.map((item) => [item[key], item])) });
@@ -68,6 +77,7 @@ const table = (items, key) =>
 export const slice = ({
   locks = [], pending = [], line = [], members = [ada, grace], notices = [], questions = [], instance = 1,
 } = {}) => ({
+  ...initialState, connection: { status: "live" },
   daemon: { instance }, self: ada, locks: table(locks, "article"), pending: table(pending, "article"),
   line: table(line, "article"), members: table(members, "member"), notices: table(notices, "notice"),
   questions: table(questions, "article"),

@@ -6,7 +6,7 @@ import { make } from "./dom.js";
 import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
 import { t, tc } from "./language.js";
-import { hasTyped, isOutOfReach, isWorkingOn } from "./state.js";
+import { hasTyped, isWorkingOn } from "./state.js";
 import { openMerge } from "./merge.js";
 import { answerText } from "./messages.js";
 import { openVersions } from "./texts.js";
@@ -212,7 +212,7 @@ export class Acts {
    */
   #take(sheet, lock, isAnyway) {
     const values = { name: words.subject(lock.holder), time: words.time(lock.since) };
-    const isHere = lock.state === "held" && !isOutOfReach(lock, this.#board());
+    const isHere = this.#board().statusOf(lock.article).code === "editing";
     const atWork = hasTyped(lock)
       ? t("{name} has had it since {time}, and is working now.", values)
       : t("{name} has had it since {time}, and has it open now.", values);

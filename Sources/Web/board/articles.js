@@ -8,7 +8,7 @@ import { t, tc, tn } from "./language.js";
 import { avatar, faceOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
-import { isWithoutFolders } from "./state.js";
+import { needsFirstFolder } from "./state.js";
 import { openVersions } from "./texts.js";
 import { plain } from "./typed-names.js";
 import { articleName } from "./words.js";
@@ -139,7 +139,7 @@ export class Articles {
     const shown = rows.length;
     element("none").hidden = shown > 0;
     setText(element("none"), emptyText(board, selection));
-    element("no-folder").hidden = isSeat || !isWithoutFolders(board);
+    element("no-folder").hidden = !needsFirstFolder(board);
     element("first-folder").className = shown > 0 ? "quiet" : "primary";
     setText(element("count"), query.trim() ? tn("{count} found", "{count} found", shown + hidden) : "");
     element("more").hidden = hidden === 0;

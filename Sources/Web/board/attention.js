@@ -28,8 +28,8 @@ import * as words from "./words.js";
 /** @typedef {{label: string, verb: string, style?: string, run: () => unknown}} Choice */
 /**
  * @typedef {{key: string, kind: string, headline: string, advice?: string, who?: Holder | null, article?: string,
- *   choices: Choice[], ended?: string, asker?: string, until?: number | null}} Card `ended` is what its place says
- *   once it has gone
+ *   choices: Choice[], ended?: (board: Board) => string, asker?: string, until?: number | null}} Card `ended` gives
+ *   what its place says once it has gone
  */
 /** @typedef {Card & {rank: number, endedAt?: number}} PlacedCard */
 
@@ -46,11 +46,20 @@ const secondsUntil = (until) => Math.max(0, Math.ceil((until - Date.now()) / 100
 const requestKey = (article, member) => `request\n${article}\n${member}`;
 
 /**
+ * Whether a request has ended with a promise: its time has not run out, and its asker stays in line.
+ * @type {(question: Board["questions"][number], board: Board) => boolean}
+ */
+function isAnswered({ article, by, until }, { locks }) {
+  const line = locks.find((lock) => lock.article === article && lock.holder.self)?.line ?? [];
+  return Date.now() < (until ?? Infinity) && line.some(({ who }) => who.member === by?.member);
+}
+
+/**
  * @param {Board["questions"][number]} question
  * @param {Board} board
  * @returns {Card}
  */
-function requestCard(question, board) {
+export function requestCard(question, board) {
   const { article = "", by, message, until } = question;
   const names = { name: words.holder(by), article: words.articleName(article) };
   const asSubject = { ...names, name: words.subject(by) };
@@ -78,7 +87,10 @@ function requestCard(question, board) {
       ? t("{name} would like {article}. “{message}”", { ...asSubject, message })
       : t("{name} would like {article}.", asSubject),
     advice: requestAdvice(question, lock, secondsUntil(until ?? 0)),
-    ended: t("{name}'s request for {article} has ended.", asSubject),
+    ended: (present) =>
+      isAnswered(question, present)
+        ? t("You have answered {name}'s request for {article}.", names)
+        : t("{name}'s request for {article} has ended.", asSubject),
     choices: [
       { label: t("Give"), verb: "give", style: "primary", run: isGuestFile(lock, board) ? giveFile : give },
       { label: t("In 10 min"), verb: "later", run: () => answer({ answer: "later", seconds: 600 }) },
@@ -109,7 +121,7 @@ const yieldCards = ({ yields, locks }) =>
         name: words.holder(to),
         duration: words.countdown(secondsUntil(until)),
       }),
-      ended: t("The time to save {article} is over.", { article: words.articleName(article) }),
+      ended: () => t("The time to save {article} is over.", { article: words.articleName(article) }),
     }));
 
 /**
@@ -295,7 +307,8 @@ export class Strip {
     const problems = [...offerCards(board, this.#dispatch), ...ofKind("warning")];
     const groups = [requests, ofKind("alarm"), problems, ofKind("note"), advice];
     const before = this.#cards;
-    this.#arrange(new Map(groups.flatMap((cards, rank) => cards.map((card) => [card.key, { ...card, rank }]))));
+    const current = new Map(groups.flatMap((cards, rank) => cards.map((card) => [card.key, { ...card, rank }])));
+    this.#arrange(current, board);
     reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);
     // A finger may be on its way to the card whose place a more urgent one has taken.
     for (const [index, { key, rank }] of this.#cards.entries()) {
@@ -308,15 +321,17 @@ export class Strip {
    * Orders the cards by rank, and then by age. While the editor may be aiming at something, each keeps its place,
    * even if it has ended.
    * @param {Map<string, PlacedCard>} current
+   * @param {Board} board
    */
-  #arrange(current) {
+  #arrange(current, board) {
     const isAiming = isAimingAt("#work");
     const old = this.#cards.map(
       (card) =>
         current.get(card.key) ?? {
           ...card,
           kind: "ended",
-          headline: card.ended ?? card.headline,
+          headline: card.ended?.(board) ?? card.headline,
+          ended: undefined,
           advice: "",
           choices: [],
           endedAt: card.endedAt ?? performance.now(),

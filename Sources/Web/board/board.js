@@ -33,7 +33,7 @@ import { guarded } from "./pointer.js";
 import { unlessPressed } from "./press.js";
 import { followSites } from "./sites.js";
 import { politely, urgently } from "./speech.js";
-import { conflictsOf, isWithoutFolders, pageReducer, selectBoard } from "./state.js";
+import { conflictsOf, needsFirstFolder, pageReducer, selectBoard } from "./state.js";
 import { selectStatus } from "./status.js";
 import { attempt, say, unsay } from "./toast.js";
 import * as words from "./words.js";
@@ -56,7 +56,7 @@ class Page {
   /** @type {Byline} */
   #byline = createByline({ token: kept, accept: () => false });
   #store = this.#byline.createStore({ page: pageReducer });
-  #board = () => selectBoard(this.#store.getState());
+  #board = () => selectBoard(this.#store.getState(), this.#byline.selectors);
   /** @type {Dispatch} */
   #dispatch = (type, payload) => this.#store.dispatch({ type, payload });
   #loader = new Loader(this.#dispatch);
@@ -119,7 +119,7 @@ class Page {
 
   #followMachine() {
     new Links(request).start();
-    followSites();
+    followSites(this.#byline, this.#dispatch);
     const search = new FolderSearch(this.#dispatch);
     setInterval(() => {
       search.follow(this.#board());
@@ -223,7 +223,7 @@ class Page {
     if (sessionStorage.getItem("greeted")) return;
     if (board.folders?.length !== 0) return;
     const isUnused = board.members.length === 1 && board.locks.length === 0;
-    const isFounding = isWithoutFolders(board) && (isUnused || (this.#isFirstRun && board.isCaughtUp));
+    const isFounding = needsFirstFolder(board) && (isUnused || (this.#isFirstRun && board.isCaughtUp));
     if (!isFounding && board.daemon.protection?.code !== "folderMissing") return;
     markGreeted();
     this.#commands.choose();

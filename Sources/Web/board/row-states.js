@@ -1,7 +1,7 @@
 // What a row says about its article: a list of short facts, each of which is a message.
 
 import { t, tn } from "./language.js";
-import { hasTyped, isCutOff, isUnreachable, isWorkingOn } from "./state.js";
+import { hasTyped, isWorkingOn } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Handover, Waiter } from "../redux/byline-redux.js" */
@@ -96,10 +96,8 @@ export function lockState(lock, board) {
  * Whether the reader's claim of a colleague's article stays pending, because this machine reaches no majority.
  * @type {(lock: ListedLock, board: Board) => boolean}
  */
-const awaitsMajority = (lock, board) =>
-  lock.state === "unverified" &&
-  isCutOff(board) &&
-  board.locks.some(({ article, state, holder }) => article === lock.article && state === "pending" && holder.self);
+const awaitsMajority = ({ article, state }, board) =>
+  state === "unverified" && board.statusOf(article).offers.includes("withdraw");
 
 /** @param {Handover} handover */
 function handoverFacts({ from, note, state }) {
@@ -134,17 +132,17 @@ function colleagueState(lock, board) {
   const member = board.members.find((one) => one.member === lock.holder.member);
   const name = words.holder(lock.holder);
   if (lock.state === "pending") return t("{name}, claiming it", { name });
-  if (lock.state === "unverified") {
-    const doubt = isUnreachable(lock, board)
-      ? t("{name} cannot be reached, and may still be editing", { name })
-      : t("{name}, not confirmed", { name });
-    return lock.away ? `${doubt}; ${t("away: “{note}”", { note: lock.away.note })}` : doubt;
+  const { code } = board.statusOf(lock.article);
+  const when = member?.lastHeard && words.at(member.lastHeard);
+  const away = lock.away && t("away: “{note}”", { note: lock.away.note });
+  if (code === "unreachable") {
+    const doubt = t("{name} cannot be reached, and may still be editing", { name });
+    return [doubt, when && t("last seen {when}", { when }), away].filter(Boolean).join("; ");
   }
+  if (code === "unconfirmed") return [t("{name}, not confirmed", { name }), away].filter(Boolean).join("; ");
   if (lock.away) return t("{name}, away: “{note}”", { name, note: lock.away.note });
-  if (lock.state === "orphaned" || member?.state === "gone") {
-    const when = member?.lastHeard && words.at(member.lastHeard);
+  if (lock.state === "orphaned" || code === "gone")
     return when ? t("{name}, last seen {when}", { name, when }) : t("{name}, not connected", { name });
-  }
   if (lock.activity === "idle" && lock.lastActive)
     return t("{name}, idle since {time}", { name, time: words.time(lock.lastActive) });
   if (isWorkingOn(lock, board))

@@ -5,7 +5,7 @@ import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { articlesAt, parsePath } from "./paths.js";
 import { conflictState, freeState, lockState, saveSlack } from "./row-states.js";
-import { conflictsOf, hasWarning, isOutOfReach, isUnreachable } from "./state.js";
+import { conflictsOf, hasWarning } from "./state.js";
 import * as words from "./words.js";
 
 /** @import { Holder } from "../redux/byline-redux.js" */
@@ -253,13 +253,13 @@ function verbsOf({ article, lock, ownPending, isFile, conflict }, board) {
     const confirm = lock.state === "unverified" && daemon.connectivity === "alone" ? ["confirm"] : [];
     return [...confirm, ...merge, ...open, "release", "leaveNote", "give", ...rest];
   }
-  const line = lock.line.some(({ who }) => who.self) ? "unwait" : "wait";
   if (lock.state === "pending") return ["take", ...open, ...rest];
-  if (lock.state !== "orphaned") {
-    const ask = isOutOfReach(lock, board) ? [] : ["ask"];
-    const take = isUnreachable(lock, board) ? "takeAnyway" : "take";
-    return [...(line === "wait" ? [...ask, line] : [line, ...ask]), take, ...merge, ...open, ...rest];
-  }
-  if (words.isUnsaved(lock)) return ["take", line, ...merge, ...open, ...rest];
-  return [...merge, ...open, "claim", ...(line === "unwait" ? [line] : []), ...rest];
+  const { code, offers } = board.statusOf(article);
+  const place = lock.line.find(({ who }) => who.self);
+  if (offers.includes("edit")) return [...merge, ...open, "claim", ...(place ? ["unwait"] : []), ...rest];
+  // She can repeat a request here, with another message or time.
+  const ways = place?.asks && code === "editing" ? [...offers, "ask"] : offers;
+  // Waiting does not get her the article of an absent holder who has unsaved changes.
+  const order = code === "offline" ? ["take", "wait", "unwait"] : ["unwait", "ask", "wait", "take", "takeAnyway"];
+  return [...order.filter((verb) => ways.includes(verb)), ...merge, ...open, ...rest];
 }

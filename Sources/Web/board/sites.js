@@ -6,6 +6,8 @@ import { make } from "./dom.js";
 import { t } from "./language.js";
 import { attempt } from "./toast.js";
 
+/** @import { Byline } from "../redux/byline-redux.js" */
+/** @import { Dispatch } from "./state.js" */
 /** @typedef {{origin: string, fixed: boolean}} Site */
 
 /**
@@ -22,32 +24,38 @@ export function originOf(address) {
   throw new Error(t("This is not a site's address; type one such as https://cms.example."));
 }
 
-/** @type {(origin: string, allowed: boolean) => Promise<void>} */
-const setAllowed = async (origin, allowed) => showSites(await request("/v1/board/origins", { origin, allowed }));
+/** @type {(origin: string, allowed: boolean, dispatch: Dispatch) => Promise<void>} */
+const setAllowed = async (origin, allowed, dispatch) =>
+  showSites(await request("/v1/board/origins", { origin, allowed }), dispatch);
 
-/** @param {Site[]} sites */
-function showSites(sites) {
+/** @type {(sites: Site[], dispatch: Dispatch) => void} */
+function showSites(sites, dispatch) {
+  dispatch("board/sitesLoaded", sites);
   const items = sites.map(({ origin, fixed }) => {
     if (fixed) return make("li", {}, paragraph(t("{site}: allowed in this machine's settings", { site: origin })));
-    const remove = () => attempt(() => setAllowed(origin, false));
+    const remove = () => attempt(() => setAllowed(origin, false, dispatch));
     const label = t("Remove {name}", { name: origin });
     return make("li", {}, paragraph(origin), button(t("Remove"), remove, { class: "quiet", "aria-label": label }));
   });
   element("sites").replaceChildren(...items);
 }
 
-function openAddition() {
+/** @param {Dispatch} dispatch */
+function openAddition(dispatch) {
   new Sheet(t("Allow a site")).fill(
     [
       paragraph(t("Allow only your newsroom's CMS. The site can then ask to see and take locks in your name.")),
       field(t("The site's address"), "address", { required: true, inputmode: "url", spellcheck: "false" }),
     ],
-    [{ label: t("Allow"), run: ({ address = "" }) => setAllowed(originOf(address), true) }],
+    [{ label: t("Allow"), run: ({ address = "" }) => setAllowed(originOf(address), true, dispatch) }],
   );
 }
 
-export function followSites() {
-  element("add-site").addEventListener("click", openAddition);
+/** @type {(byline: Byline, dispatch: Dispatch) => void} */
+export function followSites(byline, dispatch) {
   // The status line reports a daemon that does not answer.
-  element("details").addEventListener("toggle", () => request("/v1/board/origins").then(showSites, () => {}));
+  const load = () => request("/v1/board/origins").then((sites) => showSites(sites, dispatch), () => {});
+  element("add-site").addEventListener("click", () => openAddition(dispatch));
+  element("details").addEventListener("toggle", load);
+  byline.listen(({ payload }) => payload?.event === "snapshot" && load());
 }

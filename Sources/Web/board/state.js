@@ -4,7 +4,7 @@ import { isSeat } from "./connection.js";
 import { t } from "./language.js";
 import { Newsroom } from "./newsroom.js";
 
-/** @import { Holder, Lock, Member, NewsroomEvent, NewsroomState, Waiter } from "../redux/byline-redux.js" */
+/** @import { ArticleStatus, Byline, Holder, Lock, Member, NewsroomEvent, NewsroomState, Waiter } from "../redux/byline-redux.js" */
 /** @import { Suggestions } from "./places.js" */
 /** @typedef {(type: string, payload?: unknown) => void} Dispatch */
 /** @typedef {{state: string, code?: string, folder?: string, path?: string, editorText: string}} Protection */
@@ -33,6 +33,7 @@ import { Newsroom } from "./newsroom.js";
  * @property {number} limit how many free articles are shown
  * @property {Folder[] | null} folders null until they are known
  * @property {NewsroomEvent[]} alerts those that the editor has not read
+ * @property {boolean | null} hasSites whether she has allowed a site, such as a CMS; null until that is known
  * @property {string[]} declined the colleagues' folders that the editor does not use
  * @property {Protection | null} hostProtection for a guest; null until it is known
  * @property {Suggestions | null} suggestions while a folder is missing
@@ -56,6 +57,7 @@ import { Newsroom } from "./newsroom.js";
  * @property {Person[]} members
  * @property {NewsroomEvent[]} notices
  * @property {(NewsroomEvent & {until: number | null})[]} questions
+ * @property {(article: string) => ArticleStatus} statusOf as last known, also while the daemon does not answer
  */
 /** @typedef {Room & Page & {connection: NewsroomState["connection"]}} Board */
 
@@ -73,6 +75,7 @@ const initialPage = () => ({
   limit: pageSize,
   folders: null,
   alerts: [],
+  hasSites: null,
   declined: [],
   hostProtection: null,
   suggestions: null,
@@ -113,6 +116,8 @@ export function pageReducer(page = initialPage(), { type, payload, meta }) {
       return { ...page, folderRefreshes: page.folderRefreshes + 1 };
     case "board/hostFailed":
       return { ...page, hostProtection: silentHost };
+    case "board/sitesLoaded":
+      return { ...page, hasSites: payload.length > 0 };
     case "board/suggested":
       return { ...page, suggestions: payload };
     case "board/openRefused":
@@ -126,7 +131,7 @@ export function pageReducer(page = initialPage(), { type, payload, meta }) {
     case "board/toured":
       return { ...page, isTouring: payload };
     case "board/historyLoaded":
-      return { ...page, past: new Map([...payload.map(pastOfTenure), ...page.past]) };
+      return { ...page, past: new Map([...payload.toSorted(byEnd).map(pastOfTenure), ...page.past]) };
     case "byline/caughtUp":
       return { ...page, isCaughtUp: true };
     case "byline/yieldRequested": {
@@ -143,6 +148,15 @@ export function pageReducer(page = initialPage(), { type, payload, meta }) {
       return page;
   }
 }
+
+/** @type {(tenure: any) => number} */
+const endOf = ({ since, end }) => (end ? Date.parse(end.at ?? since) : Number.MAX_SAFE_INTEGER);
+
+/**
+ * The history is in the order of beginnings. After a conflict, the loser's tenure may have begun last.
+ * @type {(one: unknown, other: unknown) => number}
+ */
+const byEnd = (one, other) => endOf(one) - endOf(other);
 
 /** @type {(tenure: any) => [string, Past]} */
 const pastOfTenure = ({ article, title, desk, holder, since, end }) => [
@@ -163,37 +177,20 @@ let last = { state: null, room: null };
 /**
  * Everything that the page shows. `daemon` is null until the daemon has answered.
  * @param {{byline: NewsroomState, page: Page}} state
+ * @param {Byline["selectors"]} selectors
  * @returns {Board}
  */
-export function selectBoard({ byline, page }) {
-  if (last.state !== byline) last = { state: byline, room: newsroom.look(byline) };
+export function selectBoard({ byline, page }, selectors) {
+  if (last.state !== byline) {
+    const asLive = { byline: { ...byline, connection: { ...byline.connection, status: "live" } } };
+    const statusOf = (/** @type {string} */ article) => selectors.statusOf(asLive, article);
+    last = { state: byline, room: { ...newsroom.look(byline), statusOf } };
+  }
   return { ...last.room, ...page, connection: byline.connection };
 }
 
 /** @type {(board: Board, code: string) => boolean} */
 export const hasWarning = ({ daemon }, code) => (daemon.warningDetails ?? []).some((one) => one.code === code);
-
-/**
- * In a minority under the policy `quorum`, only `connectivity` says so.
- * @type {(board: Board) => boolean}
- */
-export const isCutOff = ({ daemon }) => daemon.cutOff || daemon.connectivity === "cutOff";
-
-/** @type {(lock: Lock, board: Board) => string | undefined} */
-const holderPresence = ({ holder }, { members }) => members.find(({ member }) => member === holder.member)?.state;
-
-/**
- * Whether this machine cannot tell if the holder is still editing, and does not hear her.
- * @type {(lock: Lock, board: Board) => boolean}
- */
-export const isUnreachable = (lock, board) => lock.state === "unverified" && holderPresence(lock, board) !== "here";
-
-/**
- * Whether the holder cannot get a request from this machine.
- * @type {(lock: Lock, board: Board) => boolean}
- */
-export const isOutOfReach = (lock, board) =>
-  board.daemon.cutOff || isUnreachable(lock, board) || holderPresence(lock, board) === "gone";
 
 /**
  * Whether the holder is known to be at work on the article. Activity alone may be only her claim.
@@ -216,10 +213,11 @@ export const hasTyped = ({ changes }) => changes?.state === "unsaved" || changes
 export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => folder.conflicts ?? []);
 
 /**
- * Whether nobody in the newsroom has chosen a folder. That is in order if it uses only a CMS.
+ * Whether nobody in the newsroom has chosen a folder, and nothing suggests that it uses only a CMS.
  * @type {(board: Board) => boolean}
  */
-export const isWithoutFolders = (board) =>
+export const needsFirstFolder = (board) =>
+  board.hasSites === false &&
   board.folders?.length === 0 &&
   !hasWarning(board, "watcherStopped") &&
   !hasWarning(board, "excluded") &&

@@ -53,7 +53,8 @@ def finding(page, ada, grace):
 def articles(ada, grace):
     opened = use_recording_program(ada)
     page = Page.on(ada)
-    page.sees("#first-folder", "Choose your folder of articles")
+    page.sees("#none", "articles appear here")
+    steadily("with an allowed site, the board asks for no folder", lambda: not page.texts("#first-folder"), 1)
     page.check("empty")
     (ada.folder / "2026").mkdir()
     # The watcher reports only the newest files, and the search must find the others too.

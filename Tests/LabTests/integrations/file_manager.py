@@ -11,6 +11,7 @@ from notifications import Notifications
 from screen import Screen, patiently
 
 ASK, WAIT, STOP = "Ask for This Article", "Wait for This Article", "Stop Waiting"
+TAKE = "Take Over from Ada"
 SETTINGS = """[org/gnome/nautilus/preferences]
 default-folder-viewer='list-view'
 [org/gnome/nautilus/list-view]
@@ -43,12 +44,12 @@ class Files:
 
 def use_menu(files, notifications, ada, grace):
     files.choose(grace.story, WAIT)
-    files.shows(grace.story, "Ada (you are waiting)", ASK, STOP)
+    files.shows(grace.story, "Ada (you are waiting)", ASK, STOP, TAKE)
     notifications.sees("she learns her place", lambda one: "in line" in one.text)
     files.choose(grace.story, STOP)
-    files.shows(grace.story, "Ada", ASK, WAIT)
+    files.shows(grace.story, "Ada", ASK, WAIT, TAKE)
     files.choose(grace.story, ASK)
-    files.shows(grace.story, "Ada (you asked)", STOP)
+    files.shows(grace.story, "Ada (you asked)", STOP, TAKE)
     patiently("Ada is asked", lambda: any(waiter["asks"] for waiter in ada.lock()["line"]))
     ada.byline("give", STORY, "Grace")
     files.shows(grace.story, "You")
@@ -66,11 +67,11 @@ def survive_daemon_faults(files, held, grace):
         files.shows(grace.folder / "new.md", "")
     finally:
         os.kill(pid, signal.SIGCONT)
-    files.shows(held, "Ada", ASK, WAIT)
+    files.shows(held, "Ada", ASK, WAIT, TAKE)
     grace.stop_daemon()
     files.shows(held, "Ada (last known)")
     grace.start_daemon()
-    files.shows(held, "Ada", ASK, WAIT)
+    files.shows(held, "Ada", ASK, WAIT, TAKE)
 
 
 def locks(ada, grace):
@@ -88,10 +89,10 @@ def locks(ada, grace):
         notifications = Notifications(screen)
         files = Files(screen, grace.folder)
         for path in (*held, link):
-            files.shows(path, "Ada", ASK, WAIT)
+            files.shows(path, "Ada", ASK, WAIT, TAKE)
         files.shows(grace.story, "")
         ada.byline("claim", STORY)
-        files.shows(grace.story, "Ada", ASK, WAIT)
+        files.shows(grace.story, "Ada", ASK, WAIT, TAKE)
         use_menu(files, notifications, ada, grace)
         files.choose(held[1], WAIT)
         notifications.sees("a name is no markup", lambda one: "&lt;b&gt;100%" in one.text)

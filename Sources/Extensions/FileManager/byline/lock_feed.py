@@ -6,6 +6,7 @@ are held, or {"answer": SENTENCE}, with the result of an action.
 """
 
 import contextlib
+import dataclasses
 import http.client
 import itertools
 import json
@@ -23,10 +24,13 @@ import urllib.parse
 from pathlib import Path
 from typing import Any
 
+from badges import Newsroom, badge, request_of
 from languages import set_language, t
 
 # The event stream has a heartbeat every second.
 TIMEOUT_SECONDS = 5
+# A take-over first gives the holder 5 seconds to save.
+ACTION_SECONDS = 15
 RETRY_SECONDS = 1
 # A burst of events causes one refresh in this time.
 REFRESH_SECONDS = 0.2
@@ -38,23 +42,21 @@ PLAIN_ID_BYTES = 200
 UNDECODED_BYTE = re.compile("[\udc80-\udcff]")
 DAEMON_ERRORS = (OSError, http.client.HTTPException, ValueError)
 
-Lock = dict[str, Any]
-
 
 class DaemonConnection(http.client.HTTPConnection):
-    def __init__(self) -> None:
-        super().__init__("localhost")
+    def __init__(self, timeout: float = TIMEOUT_SECONDS) -> None:
+        super().__init__("localhost", timeout=timeout)
 
     def connect(self) -> None:
         state = Path(os.environ.get("XDG_STATE_HOME", ""))
         default = (state if state.is_absolute() else Path.home() / ".local/state") / "byline"
         self.sock = socket.socket(socket.AF_UNIX)
-        self.sock.settimeout(TIMEOUT_SECONDS)
+        self.sock.settimeout(self.timeout)
         self.sock.connect(f"{os.environ.get('BYLINE_HOME') or default}/byline.sock")
 
 
 def request(path: str, body: str | None = None) -> Any:
-    with contextlib.closing(DaemonConnection()) as connection:
+    with contextlib.closing(DaemonConnection(ACTION_SECONDS if body else TIMEOUT_SECONDS)) as connection:
         connection.request("POST" if body else "GET", path, body)
         response = connection.getresponse()
         if not body and response.status != http.client.OK:
@@ -101,40 +103,6 @@ def articles_in(directory: Path, names: set[str]) -> dict[str, str]:
     return articles | dict(zip(unusual, folder_ids([directory / name for name in unusual]), strict=True))
 
 
-def holder_name(holder: dict[str, Any]) -> str:
-    if not holder.get("agent"):
-        return t("You") if holder["self"] else holder["editor"]
-    return t("You, agent {agent}", holder) if holder["self"] else t("{editor}, agent {agent}", holder)
-
-
-def state_name(state: str) -> str:
-    names = {"pending": t("pending"), "unverified": t("unverified"), "orphaned": t("orphaned")}
-    return names.get(state, state)
-
-
-def badge(lock: Lock, connectivity: str | None) -> dict[str, object]:
-    """Describes a lock. `connectivity` is None while the daemon does not answer."""
-    holder = lock["holder"]
-    is_current = connectivity == "connected" or (connectivity == "alone" and holder["self"])
-    is_own = holder["self"] and not holder.get("agent")
-    remark = ""
-    place = next((one for one in lock["line"] if one["who"]["self"] and not one["who"].get("agent")), None)
-    emblem, actions = "changes-prevent-symbolic", ["ask", "wait"]
-    if not is_current or lock["state"] != "held":
-        emblem, actions = "dialog-question-symbolic", ["unwait"] if place else []
-        remark = state_name(lock["state"]) if is_current else t("last known")
-    elif is_own:
-        emblem, actions = "document-edit-symbolic", []
-    elif place:
-        actions = ["unwait"] if place["asks"] else ["ask", "unwait"]
-        remark = t("you asked") if place["asks"] else t("you are waiting")
-    text = holder_name(holder) + (f" ({remark})" if remark else "")
-    labels = {
-        "ask": t("Ask for This Article"), "wait": t("Wait for This Article"), "unwait": t("Stop Waiting"),
-    }
-    return {"text": text, "emblem": emblem, "actions": {verb: labels[verb] for verb in actions}}
-
-
 class Feed:
     """Joins files and locks. Each has its own thread, so a hung share or daemon does not stop the other."""
 
@@ -145,14 +113,13 @@ class Feed:
         # Guards the fields below, and standard output.
         self.mutex = threading.Lock()
         self.articles: dict[str, str] = {}
-        self.locks: dict[str, Lock] = {}
-        self.connectivity: str | None = None
+        self.newsroom = Newsroom()
         self.published: dict[str, dict[str, object]] = {}
 
     def publish(self) -> None:
         badges = {
-            uri: badge(self.locks[article], self.connectivity)
-            for uri, article in self.articles.items() if article in self.locks
+            uri: badge(article, self.newsroom)
+            for uri, article in self.articles.items() if article in self.newsroom.locks
         }
         if badges != self.published:
             self.published = badges
@@ -186,7 +153,7 @@ class Feed:
             with contextlib.suppress(*DAEMON_ERRORS), contextlib.closing(DaemonConnection()) as connection:
                 connection.request("GET", "/v1/events", headers={"Accept": "text/event-stream; heartbeat=1"})
                 for line in connection.getresponse():
-                    if line.startswith(b"data:") or not self.connectivity:
+                    if line.startswith(b"data:") or not self.newsroom.status:
                         self.is_outdated.set()
             self.is_outdated.set()
             time.sleep(RETRY_SECONDS)
@@ -194,23 +161,23 @@ class Feed:
     def follow_locks(self) -> None:
         while self.is_outdated.wait():
             self.is_outdated.clear()
-            locks, connectivity = self.locks, None
+            newsroom = dataclasses.replace(self.newsroom, status={})
             with contextlib.suppress(*DAEMON_ERRORS):
-                # A lock takes precedence over pending claims on its article.
-                ordered = sorted(request("/v1/locks"), key=lambda lock: lock["state"] != "pending")
-                locks = {lock["article"]: lock for lock in ordered}
-                status = request("/v1/status")
-                connectivity = status.get("connectivity")
-                set_language(status.get("language"))
+                newsroom = Newsroom.of(request("/v1/locks"), request("/v1/presence"), request("/v1/status"))
+                set_language(newsroom.status.get("language"))
             with self.mutex:
-                self.locks, self.connectivity = locks, connectivity
+                self.newsroom = newsroom
                 self.publish()
             time.sleep(REFRESH_SECONDS)
 
-    def perform(self, verb: str, article: str) -> None:
+    def perform(self, action: str, article: str) -> None:
         try:
-            answer = request(f"/v1/locks/{urllib.parse.quote(article, safe='')}/{verb}", "{}")
-            text = answer.get("editorText") or answer.get("text") or answer["detail"]
+            if offered := request_of(action, article, self.newsroom):
+                verb, body = offered
+                answer = request(f"/v1/locks/{urllib.parse.quote(article, safe='')}/{verb}", json.dumps(body))
+                text = answer.get("editorText") or answer.get("text") or answer["detail"]
+            else:
+                text = t("The lock has changed, so nothing was done. Open the menu again.")
         except DAEMON_ERRORS:
             text = t("Byline did not answer. Choose Byline in the application menu to find out why.")
         with self.mutex:

@@ -20,11 +20,11 @@ YIELD_SECONDS = 5
 class Windows:
     """The windows of one browser, by editor."""
 
-    def __init__(self, page, links):
+    def __init__(self, page, links, await_page):
         self.page, self.windows = page, {}
         for editor, link in links.items():
             page.new_tab(link, closes_last=False)
-            page.sees("#people .self", editor)
+            await_page(editor)
             self.windows[editor] = page.target, page.session
 
     def __getitem__(self, editor):
@@ -43,7 +43,7 @@ class InTheDemo(Canary):
         page.sees("main", "has expired", "terminal")
         page.reload()
         page.sees("main", "has expired", "terminal")
-        windows = Windows(page, links)
+        windows = Windows(page, links, lambda editor: page.sees("#people .self", editor))
         windows["Ada"].sees("#people", "Ada (you)GraceLinus")
         self.take_over(windows)
 

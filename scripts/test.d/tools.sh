@@ -7,7 +7,7 @@ packages_of() {
     for group; do
         case $group in
             quick) echo gettext shellcheck python3-venv nodejs node-redux zsh fish zbar-tools binutils ;;
-            default | long) packages_of quick && echo chromium vim xdg-utils python3-gi node-react-dom ;;
+            default | long) packages_of quick && echo chromium vim xdg-utils python3-gi node-react-dom esbuild ;;
             all)
                 packages_of default
                 echo systemd-container libpam-systemd lintian dpkg-dev rpm rpmlint python3-nftables \

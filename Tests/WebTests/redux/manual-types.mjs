@@ -18,9 +18,10 @@ const library = `${root}/Sources/Web/redux`;
 for (const file of ["package.json", ...JSON.parse(readFileSync(`${library}/package.json`)).files]) {
   cpSync(`${library}/${file}`, `${project}/node_modules/byline-redux/${file}`, { recursive: true });
 }
-for (const file of ["manual.d.ts", "elements.tsx", "types"]) {
+for (const file of ["manual.d.ts", "packages.d.ts", "elements.tsx", "types"]) {
   cpSync(new URL(file, import.meta.url), `${project}/${file}`, { recursive: true });
 }
+writeFileSync(`${project}/cms.d.ts`, "export const cms: Cms;");
 
 const pages = `${execFileSync("find", [`${root}/Sources/Documentation`, `${root}/README.md`, "-name", "*.md"])}`;
 // Blank lines before an example give an error the line number of its page.
@@ -50,7 +51,7 @@ for (const resolution of ["bundler", "node10"]) {
   test(`the manual's examples compile with moduleResolution ${resolution}`, () => {
     assert.ok(examples.length > 15);
     // The examples are JavaScript, so their own parameters have no types.
-    compile(`--noImplicitAny false --jsx preserve --moduleResolution ${resolution}`, "manual.d.ts",
+    compile(`--noImplicitAny false --jsx preserve --moduleResolution ${resolution}`, "manual.d.ts", "packages.d.ts",
       ...examples.filter((file) => file !== declaration));
   });
 }

@@ -45,16 +45,18 @@ declare global {
   function useId(): string;
   function useState<Value>(initial: Value): [Value, (value: Value) => void];
   namespace JSX {
+    interface IntrinsicAttributes { key?: unknown }
     interface IntrinsicElements { [tag: string]: object }
   }
 
   const byline: module.BylineClient, store: Store, url: string, token: string;
   const rootReducer: Reducer, flags: Reducer, storeText: module.SaveCallback;
   const editor: { text: string }, textarea: HTMLTextAreaElement;
-  const cms: Reducer & {
+  const cms: Reducer & Cms;
+  interface Cms {
     load(id: string): Promise<Article>;
     create(article: { text: string }): Promise<Article>;
     store(id: string, text: string, permit: { token: number; claim: string }): Promise<Article>;
-  };
+  }
   function warn(text: string): void;
 }

@@ -58,7 +58,7 @@ export function setUpList(byline, store, open) {
     const state = store.getState();
     const outage = byline.selectors.outageOf(state);
     show("#status", outage?.code === "cutOff" ? "offline" : outage?.code ?? "live");
-    show("#cause", outage?.code === "connecting" ? null : outage?.label);
+    show("#cause", outage && outage.code !== "connecting" ? outage.label : null);
     show("#problem", state.order.problem);
     const people = outage ? [] : [...byline.selectors.whoIsHere(state)];
     people.sort((one, other) => one.editor.localeCompare(other.editor));

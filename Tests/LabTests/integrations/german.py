@@ -55,9 +55,10 @@ def files(ada, grace):
         restart_in_german(grace)
         ada.byline("claim", STORY)
         window = Files(screen, grace.folder)
-        window.shows(grace.story, "Ada", "Diesen Artikel anfragen", "Auf diesen Artikel warten")
+        ask, take = "Diesen Artikel anfragen", "Von Ada übernehmen"
+        window.shows(grace.story, "Ada", ask, "Auf diesen Artikel warten", take)
         window.choose(grace.story, "Auf diesen Artikel warten")
-        window.shows(grace.story, "Ada (Sie warten)", "Diesen Artikel anfragen", "Nicht mehr warten")
+        window.shows(grace.story, "Ada (Sie warten)", ask, "Nicht mehr warten", take)
         notifications.sees("she learns her place", lambda one: "Nummer 1 in der Warteschlange" in one.text)
         ada.byline("release", STORY)
         notifications.sees("it is her turn", lambda one: f"Ada hat Ihnen {STORY} übergeben." in one.text)

@@ -5,6 +5,7 @@ import { afterEach, test } from "node:test";
 import { startEditingArticle } from "../../../Sources/Web/redux/byline-redux.js";
 import { Refused } from "../../../Sources/Web/redux/src/errors.js";
 import { LinePlaces } from "../../../Sources/Web/redux/src/line.js";
+import { StoreBridge } from "../../../Sources/Web/redux/src/store.js";
 import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { endAll, openStore } from "./support.mjs";
 
@@ -71,6 +72,6 @@ test("joining a line is repeated when the stream is back", async () => {
     reopen();
     throw new Refused(404, { error: "noSession" });
   };
-  const line = new LinePlaces({ http: { request, timeout }, link, onChange: reopen });
-  assert.equal((await line.join("budget", "wait")).outcome, "waiting");
+  const line = new LinePlaces({ http: { request, timeout }, link, store: new StoreBridge("byline"), onChange: reopen });
+  assert.equal((await line.perform("wait", "budget")).outcome, "waiting");
 });

@@ -319,7 +319,10 @@ export interface EditingDetails {
   revision?: Revision;
   /** Names the component. Only a stop with the same owner undoes this start, and repeating it counts once. */
   owner?: string;
-  /** Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the article, or had its turn. */
+  /**
+   * Declares the text current, and records its `revision`. Only for a text that was loaded while this tab held the
+   * article, or while its status was `needsText`.
+   */
   latest?: boolean;
   /**
    * The editor has just asked for the article, which verifies a lock while the daemon is alone. With

@@ -49,16 +49,16 @@ import Testing
     @Test func `a client can reformat the time in a message, even if a note has the same time`()
         throws
     {
-        var unsaved = claim
-        unsaved.changes = Changes(.unsaved, since: views.state.now.wall)
-        let event = try #require(views.event(.blocked(unsaved)))
+        let scene = try Scene(.unsaved)
+        let event = try #require(scene.views.event(.blocked(scene.claim)))
         let time = try #require(event.textTime)
         let later = Timestamp(milliseconds: time.at.milliseconds + 200_000_000)
         #expect(time.localize(event.text, now: later).contains("since \(time.at.dayAndMinute) ("))
         let note = "e\u{301} \(time.at.minute(now: time.at)) "
-        let words = TimedText("at ", time.at, now: time.at).after(note).then(".")
-        #expect(
-            words.time?.localize(words.text, now: later) == "\(note)at \(time.at.dayAndMinute).")
+        let words = Wording(terminalAbout: "", now: time.at)
+        let text = { (words: Wording) in "\(note)at \(words.time(time.at))." }
+        let place = words.place(of: time.at, in: text)
+        #expect(place?.localize(text(words), now: later) == "\(note)at \(time.at.dayAndMinute).")
     }
 
     @Test func `a new subscriber gets a snapshot of the members and locks`() {

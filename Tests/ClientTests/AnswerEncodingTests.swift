@@ -43,7 +43,7 @@ import Testing
             $0.notices = ["g"]
             $0.articles = ["h"]
             $0.unverified = ["i"]
-            $0.textTime = TextTime(noon, length: 5)
+            $0.textTime = TextTime(noon, offset: 0, length: 5)
             $0.sessions = ["j"]
             $0.hosts = ["k"]
             $0.undoUntil = noon

@@ -154,17 +154,20 @@ final class OpenFile {
             savePermission = SavePermission(allowed: refusal == nil, message: refusal)
         case .alert(let alert):
             let message = alert.text(about: document.article, words)
-            let withKeptText = words.join([message, keptText.take()])
+            let kept = keptText.take()
+            let withKeptText = words.join([message, kept])
+            let editor = runner.services.wording(document.article)
             switch alert {
             // A window shows these in its state.
             case .lost where showsBars, .note where showsBars: break
             case .yielding where showsState, .released where showsState: break
             case .lost:
-                loss = withKeptText
-                show(loss, .error)
+                let cause = runner.lastLoss ?? alert.text(about: document.article, editor)
+                loss = editor.join([cause, kept.map(editor.untranslated)])
+                show(withKeptText, .error)
             case .yielding, .released: show(withKeptText, .warning)
             case .note(let handover):
-                note = handover.text
+                note = editor.text(of: handover)
                 show(message, .information)
             default: show(message, .error)
             }

@@ -95,7 +95,7 @@ import Testing
             (["unwait", "mayor"], Int32(0), "You left the line for mayor.\n"),
             (["unwait", "budget"], 3, "not in line for budget (see `byline claim --wait`)\n"),
             (["give", "mayor", "Grace"], 3, "holds mayor, not you (see `byline locks`)\n"),
-            (["give", "budget", "Grace"], 3, "nobody holds budget"),
+            (["give", "budget", "Grace"], 3, "budget is free"),
             (["give", "mayor", "Linus"], 1, "was removed"),
             (["give", "mayor", "Eve"], 1, "nobody here is called \"Eve\"; name Grace"),
             (["give", "mayor"], 64, "name an article and a recipient"),
@@ -184,8 +184,8 @@ import Testing
         let texts = lines.map { String($0.dropFirst("14:03:07  ".count)) }
         try #require(texts.count == 4)
         #expect(texts[0].hasSuffix("held: budget (you), mayor (Grace on host-2)"))
-        #expect(texts[1].hasPrefix("you lost essay: Grace on host-2 took it over"))
-        #expect(texts[2].hasPrefix("Grace on host-2 asks you for budget"))
+        #expect(texts[1].hasPrefix("you lost essay: Grace on host-2 took over"))
+        #expect(texts[2].hasPrefix("Grace on host-2 would like budget"))
         #expect(texts[2].hasSuffix(" (see `byline answer`)") && texts[3] == "it rains")
     }
 

@@ -19,8 +19,8 @@ import Testing
         for _ in 1...2 {
             let kept = try await ada.command("notices", "--keep")
             #expect(kept.status == 0)
-            #expect(kept.output.contains("you lost essay: Grace on host-2 took it over"))
-            #expect(kept.output.contains("you lost poem: Grace on host-2 took it over"))
+            #expect(kept.output.contains("you lost essay: Grace on host-2 took over"))
+            #expect(kept.output.contains("you lost poem: Grace on host-2 took over"))
         }
         let shown = try await ada.command("notices", "--json")
         #expect(try shown.decoded([Event].self).map(\.article) == ["essay", "poem"])

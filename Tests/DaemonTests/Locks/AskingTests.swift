@@ -92,7 +92,7 @@ import Testing
         }
         try await ada.release("story")
         try await grace.start()
-        let text = "your request for story expired, and you are no longer in line; it is free now"
+        let text = "your request for story expired; you are no longer in line; it is free now"
         try await office.advance(until: "the notice describes the present", within: .seconds(10)) {
             try await grace.notices.map(\.text) == [text]
         }

@@ -56,7 +56,7 @@ import Testing
         for _ in ["before the lock is orphaned", "and after"] {
             for verb in [LockRequest.Verb.claim, .ask] {
                 let answer = try await ada.perform(verb, "ferry")
-                #expect(answer.text.contains("Grace is gone, and has unsaved changes in ferry"))
+                #expect(answer.text.contains("Grace has unsaved changes in ferry on host-2"))
                 #expect(answer.editorText?.contains("Only a take-over gets it") == true)
             }
             try await ada.byline("why ferry", saying: "is gone; only a take-over gets it")

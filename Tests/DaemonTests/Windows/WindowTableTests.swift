@@ -40,7 +40,7 @@ import Testing
     @Test(arguments: Situation.allCases)
     func `the diagnostic and the code actions follow the table`(situation: Situation) throws {
         let view = try lockView(in: situation)
-        expect(view.diagnostics.first?.text, in: situation, statesAsFact: "is held by")
+        expect(view.diagnostics.first?.text, in: situation, statesAsFact: "has had this document")
         let buttons = situation.row?.buttons ?? ["Wait", "Take over"]
         #expect(view.actions.count == buttons.count)
         for (offer, button) in zip(view.actions, buttons) {

@@ -94,7 +94,7 @@ extension LabSuite {
                 let zone = "TZ=ODD-5:17"
                 let time = try lab[1].run("env", zone, "date", "-d", since, "+%H:%M").lastWord
                 let notices = try lab[1].run("env", zone, "byline", "notices").output
-                #expect(notices.contains("took it over at \(time)"), "\(notices)")
+                #expect(notices.contains("took over at \(time)"), "\(notices)")
                 let history = try lab[1].succeed("history").output
                 #expect(history.contains(names[0]), "\(history)")
                 #expect(history.contains("taken by Grace Brewster Hopper"), "\(history)")

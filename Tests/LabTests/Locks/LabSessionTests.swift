@@ -96,7 +96,7 @@ extension LabSuite {
                 #expect(try await deaf.end(within: .seconds(6)) == .exit(128 + SIGKILL))
                 for edit in [warned, ended, deaf] {
                     try await eventually("it says who has it", within: .promptly) {
-                        edit.said.contains("Grace on host-2 took it over")
+                        edit.said.contains("Grace on host-2 took over")
                     }
                 }
                 try await steadily("the other command goes on", for: .seconds(1)) {

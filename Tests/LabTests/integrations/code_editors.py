@@ -65,7 +65,7 @@ def edit(ada, grace, terminal, insert, save, reload, take_over, look, write_othe
     terminal.type(*write_other)
     steadily("the editor sends the last keys", lambda: True, 1.5)
     assert grace.byline("take", STORY, "--yes")["lock"]["handover"]["state"] == "unsaved"
-    terminal.shows("The lock was lost", after=look)
+    terminal.shows("took over at", after=look)
     kept = ada.kept_text()
     assert b"One " in kept and b"Two " in kept and kept.endswith(b"draft.\n"), kept
 
@@ -74,7 +74,7 @@ def edit(ada, grace, terminal, insert, save, reload, take_over, look, write_othe
     grace.sync_to(ada)
     terminal.type(*reload)
     terminal.shows("Grace's text.")
-    terminal.shows("is held by Grace on host-2 since", after=look)
+    terminal.shows("Grace has had this document since", after=look)
     take_over()
     assert grace.sees("Ada")["token"] > token
     grace.sees("Ada", "unchanged")
@@ -185,7 +185,7 @@ def vim_beside_watcher(ada, grace):
     grace.sees_save(ada)
     grace.sees("Ada", "saved")
     asking = grace.start("ask", STORY, "--wait", stdout=subprocess.DEVNULL)
-    terminal.shows("is requested by Grace", after=(":echo ale#engine#GetLoclist(1)", "Enter"))
+    terminal.shows("Grace asks you for this document", after=(":echo ale#engine#GetLoclist(1)", "Enter"))
     terminal.type("Enter", ":ALECodeAction", "Enter")
     terminal.shows("Decline the request")
     terminal.type("3", "Enter")

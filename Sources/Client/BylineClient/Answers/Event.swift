@@ -7,7 +7,7 @@ public struct Event: Codable, Hashable, Sendable {
     public let name: EventName
     /// A description addressed to this machine's editor, without initial capital or final period.
     /// It has no control characters (``Swift/String/withoutControls``).
-    public let text: String
+    public package(set) var text: String
     /// The article; nil if the event is about members, several articles or the stream itself.
     public var article: String?
     /// The desk of the article's claim, if the claim has one.

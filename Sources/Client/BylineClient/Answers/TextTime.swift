@@ -4,15 +4,15 @@ public struct TextTime: Codable, Hashable, Sendable {
     /// The time that is named.
     public let at: Timestamp
     /// The number of Unicode scalars before it.
-    public package(set) var offset: Int
+    public let offset: Int
     /// The number of Unicode scalars that it takes.
     public let length: Int
     /// In a list of sentences, the index of the one that names it.
     public package(set) var sentence: Int?
 
-    package init(_ at: Timestamp, length: Int) {
+    package init(_ at: Timestamp, offset: Int, length: Int) {
         self.at = at
-        offset = 0
+        self.offset = offset
         self.length = length
     }
 

@@ -1,10 +1,16 @@
 /// The answers to an editor's requests about a lock.
 extension Wording {
     /// Nil for an outcome or a refusal without a wording of its own.
-    ///
-    /// - Parameter warnings: the editor's wording of the answer's warning.
-    package func text(of answer: LockAnswer, warnings: [String?] = []) -> String? {
-        (answer.outcome == .refused ? refusal(answer) : outcome(answer)).map { join($0 + warnings) }
+    package func text(of answer: LockAnswer, _ facts: AnswerFacts = AnswerFacts()) -> String? {
+        if let absence = facts.absence, let lock = answer.lock {
+            return text(of: answer, whileGone: absence, lock)
+        }
+        if let heard = detail(facts.heard) { return heard }
+        guard answer.outcome == .refused else { return outcome(answer, facts).map(join) }
+        let linking = "if that machine is yours, link it with `byline devices`"
+        return (detail(cause(of: answer, facts)).map { [$0] } ?? refusal(answer)).map {
+            join($0 + [facts.isNamesake ? detail(linking) : nil])
+        }
     }
 
     package func text(of explanation: Explanation) -> String {
@@ -40,31 +46,47 @@ extension Wording {
         }
     }
 
-    private func outcome(_ answer: LockAnswer) -> [String?]? {
+    private func outcome(_ answer: LockAnswer, _ facts: AnswerFacts) -> [String?]? {
         let lock = answer.lock
         let next = ["name": name(answer.next)]
+        let left = "your unsaved changes are only on this machine"
+        let unsaved = facts.leavesUnsavedChanges ? detail(left) : nil
         switch answer.outcome {
-        case .held:
-            let doubt =
-                lock?.state == .unverified
-                ? t("This is not confirmed, so a colleague may be editing it too.") : nil
-            let handover = lock?.handover.flatMap {
-                $0.state == .unknown && $0.note == nil ? nil : $0
-            }
-            return [t("You now hold {article}."), doubt, handover.map(text(of:))]
+        case .held: return held(lock, facts)
+        case .pending where isForTerminal:
+            return [
+                "your claim of \(article) is waiting for \(facts.missingAcks)",
+                "it stays pending until then, or until you release it",
+                facts.rival.map {
+                    "\($0.editor) may still be editing, and then gets no time to save"
+                },
+            ]
         case .pending:
             return [
-                t("Your claim of {article} is waiting until most colleagues' machines confirm it.")
+                facts.rival.flatMap { text(of: .claimPending, name: subject($0)) }
+                    ?? t(
+                        "Your claim of {article} is waiting until most colleagues' machines "
+                            + "confirm it.")
             ]
-        case .released where lock != nil: return [t("You withdrew your claim."), holding(lock)]
+        case .released where lock != nil:
+            return [t("You withdrew your claim."), holding(lock), unsaved]
         case .released:
             let nextInLine = answer.next.map { t("{name} is next in line.", ["name": subject($0)]) }
-            return [t("You released {article}."), nextInLine ?? t("It is free.")]
-        case .given: return [t("You gave {article} to {name}.", next)]
-        case .free: return [t("{article} is free.")]
+            return [t("You released {article}."), nextInLine ?? t("It is free."), unsaved]
+        case .given: return [t("You gave {article} to {name}.", next), unsaved]
+        case .free: return [t("{article} is free."), detail(step(atFreeArticle: facts))]
         case .waiting:
-            let place = ["place": "\(answer.place ?? 1)"]
-            return [t("You are number {place} in line for {article}.", place)]
+            let place = answer.place ?? 1
+            let isPending = lock?.state == .pending
+            return [
+                t("You are number {place} in line for {article}.", ["place": "\(place)"]),
+                detail(lock?.line.prefix(place - 1).last.map { "\(name($0.who)) is ahead of you" }),
+                detail(
+                    facts.doubt
+                        ?? lock.map {
+                            "\(holder(of: $0)) \(isPending ? "has a pending claim on" : "holds") it"
+                        }),
+            ]
         case .left: return [t("You left the line for {article}.")]
         case .asked:
             return [
@@ -75,10 +97,78 @@ extension Wording {
                 answer.ifUnanswered.map(outlook(forAsker:)),
             ]
         case .answered: return [t("You answered {name}.", next)]
-        case .saved: return [t("Your save of {article} is recorded.")]
+        case .saved:
+            let rest = facts.leavesUnsavedChanges ? detail("it still has unsaved changes") : nil
+            return [t("Your save of {article} is recorded."), rest]
+        case .reported where isForTerminal:
+            let isUnsaved = lock?.changes?.state.isUnsaved == true
+            return [
+                isUnsaved ? unsavedState(of: lock) : "you have no unsaved changes in \(article)"
+            ]
         case .reported:
             return [t("Your colleagues now know whether {article} has unsaved changes.")]
         default: return nil
+        }
+    }
+
+    private func held(_ lock: Lock?, _ facts: AnswerFacts) -> [String?] {
+        let isUnverified = lock?.state == .unverified
+        guard isForTerminal else {
+            let doubt = t("This is not confirmed, so a colleague may be editing it too.")
+            let handover = lock?.handover.flatMap {
+                $0.state == .unknown && $0.note == nil ? nil : $0
+            }
+            return [
+                t("You now hold {article}."), isUnverified ? doubt : nil, handover.map(text(of:)),
+            ]
+        }
+        return [
+            "you hold \(article) (token \(lock?.token ?? 0)\(isUnverified ? ", unverified" : ""))",
+            lock?.lastRevision.map {
+                "the last revision is \($0.revision), saved by \(name($0.by)) at \(time($0.at))"
+            },
+            facts.doubt,
+        ]
+    }
+
+    private func step(atFreeArticle facts: AnswerFacts) -> String {
+        switch facts.request {
+        case .release: "there is nothing to release"
+        case .answer: "there is nothing to answer"
+        case .save: "claim it before you record a save"
+        case .report: "claim it before you report changes"
+        case .give: "claim it before you hand it over"
+        case nil: facts.rival.map { "\(name($0)), who held it, is gone; claim it" } ?? "claim it"
+        }
+    }
+
+    /// A terminal's refusal, where it knows more than the refusal's word says.
+    private func cause(of answer: LockAnswer, _ facts: AnswerFacts) -> String? {
+        let askers = facts.askers.map(name).joined(separator: ", ")
+        return switch (facts.refusal, answer.refusal) {
+        case (.awaitedHere, _):
+            "another program on this machine is in line for \(article); try again later"
+        case (.leftLine, _): t("You left the line for {article}.")
+        case (.recipient(nil), _):
+            "the recipient of \(article) is no longer a member; name someone else"
+        case (.recipient(let who), _):
+            "\(name(who)) is not here to take \(article); release it, or give it to someone else"
+        case (.enoughGifts(let who, let limit), _):
+            "\(name(who)) still has \(limit) articles from you, which is the limit; release "
+                + "\(article), and ask them to claim it"
+        case (_, .cutOff?): facts.doubt
+        case (_, .agentMustForce?):
+            "\(holding(answer.lock)), and people have priority over agents; wait in line for it, "
+                + "or force the take-over"
+        case (_, .heldBySelf?) where facts.request == .give:
+            "you hold \(article) yourself; name someone else as the recipient"
+        case (_, .askedByMany?):
+            "several colleagues are asking for \(article); specify which one to answer: \(askers)"
+        case (_, .notAsked?) where askers.isEmpty: "nobody is asking you for \(article)"
+        case (_, .notAsked?): "that member is not asking for \(article); answer \(askers) instead"
+        case (_, .nothingToUndo?):
+            "you have not lost \(article) in the last 10 minutes; claim it, or take it over"
+        default: nil
         }
     }
 
@@ -116,7 +206,7 @@ extension Wording {
         case .expired: [t("Your request for {article} expired.")]
         case .superseded:
             [
-                t("Your claim of {article} has ended."),
+                t("Your claim of {article} has ended."), detail("it may have changed since"),
                 t("Keep a copy of your text, and reload the article."),
             ]
         case .unsaved: [blockage(by: answer.lock)]
@@ -130,7 +220,16 @@ extension Wording {
         }
     }
 
-    private func unsavedChanges(in lock: Lock?) -> String {
+    /// A terminal also learns on which machine they are, and since when.
+    package func unsavedChanges(in lock: Lock?) -> String {
+        guard isForTerminal, let lock else { return unsavedState(of: lock) }
+        let since = lock.changes.map { " since \(time($0.since)) (\(ago($0.since)))" }
+        let member = (lock.holder.editor, lock.holder.device)
+        let short = Wording(terminalAbout: article, now: now, members: [member])
+        return "\(short.unsavedState(of: lock)) on \(lock.holder.device)\(since ?? "")"
+    }
+
+    private func unsavedState(of lock: Lock?) -> String {
         let who = ["name": holder(of: lock)]
         return switch (isYou(lock?.holder), lock?.changes?.state == .unsaved) {
         case (true, true): t("You have unsaved changes in {article}.")

@@ -1,7 +1,7 @@
 /// The events that concern an editor personally.
 extension Wording {
     /// Nil for an event without a wording of its own.
-    package func text(of event: Event) -> String? {
+    package func text(of event: Event, _ facts: EventFacts = EventFacts()) -> String? {
         let values = values(of: event)
         switch event.name {
         case .asked:
@@ -10,15 +10,16 @@ extension Wording {
                 ? t("{name} would like {article}.", values)
                 : t("{name} would like {article}, \"{message}\".", values)
             return join([request, outlook(forHolder: event)])
-        case .answered: return answer(event)
+        case .answered: return answer(event, facts)
         case .given: return join([gift(event), event.lock?.handover.map(text(of:))])
         case .lost where event.reason == .takenOver:
-            return join([takeover(event)] + aftermath(of: event))
+            let subject = detail("you lost \(article): ") ?? ""
+            return join([subject + takeover(event)] + aftermath(of: event, facts))
         case .lost:
             guard let reason = event.reason, let loss = loss(reason, to: event.by) else {
                 return nil
             }
-            return join([loss] + aftermath(of: event))
+            return join([loss] + aftermath(of: event, facts))
         case .yield:
             let values = [
                 "name": name(event.to), "duration": length(seconds: event.seconds ?? 0),
@@ -30,18 +31,34 @@ extension Wording {
         case .blocked: return join([t("You stay in line."), blockage(by: event.lock)])
         case .moved where event.goesOn == .nowhere:
             return t("You no longer hold {article}, but a program still has it open.")
+        case .moved where isForTerminal:
+            return event.goesOn == .here
+                ? "\(article) has moved back to one of your earlier sessions"
+                : "\(article) has moved to another of your sessions until that session ends"
         case .moved: return t("{article} has moved to another of your windows.")
         case .revisionForked:
             guard let saves = event.saves, saves.count == 2 else { return nil }
             let fork = [
                 "name": name(event.by), "first": time(saves[0].at), "second": time(saves[1].at),
             ]
+            let revisions =
+                "you saved revision \(saves[0].revision) of \(article) and \(name(event.by)) saved "
+                + "\(saves[1].revision), both from "
+                + (saves[0].base.map { "revision \($0)" } ?? "the same revision")
+            return join([
+                detail(event.conflict == true ? nil : revisions)
+                    ?? t(
+                        "You saved {article} at {first} and {name} at {second}, both from the "
+                            + "same text.",
+                        fork),
+                t("Compare the two, because one may lack the other's changes."),
+            ])
+        case .overlapped where facts.isOwnMachine:
             return join([
                 t(
-                    "You saved {article} at {first} and {name} at {second}, both from the same "
-                        + "text.",
-                    fork),
-                t("Compare the two, because one may lack the other's changes."),
+                    "You also worked on {article} on {device} while this machine held it.",
+                    ["device": event.by?.device ?? ""]),
+                t("Check that your text has those changes before you save."),
             ])
         case .overlapped:
             return join([
@@ -51,16 +68,6 @@ extension Wording {
         case .cloned: return text(of: .copiedKey, about: event.by)
         default: return membership(event)
         }
-    }
-
-    /// The notice `overlapped` about one of her own linked machines.
-    package func overlap(onOwnDevice device: String) -> String {
-        join([
-            t(
-                "You also worked on {article} on {device} while this machine held it.",
-                ["device": device]),
-            t("Check that your text has those changes before you save."),
-        ])
     }
 
     private func values(of event: Event) -> [String: String] {
@@ -111,10 +118,10 @@ extension Wording {
         }
     }
 
-    private func answer(_ event: Event) -> String? {
+    private func answer(_ event: Event, _ facts: EventFacts) -> String? {
         let values = values(of: event)
-        let isInLine = event.lock?.line.contains(where: \.who.isSelf) == true
-        let line = isInLine ? t("You stay in line.") : nil
+        let line = facts.isInLine ? t("You stay in line.") : nil
+        let note = event.message.map { t("Note: \"{note}\"", ["note": $0]) }
         switch event.answer {
         case .decline? where event.message == nil:
             return t("{name} declines to hand over {article}.", values)
@@ -131,9 +138,18 @@ extension Wording {
                 event.lock?.changes?.state == .unsaved
                 ? t("{name} has unsaved changes in {article} and is keeping it.", who)
                 : t("{name} may have unsaved changes in {article} and is keeping it.", who)
-            return join([keeping, event.message.map { t("Note: \"{note}\"", ["note": $0]) }])
-        case .busy?: return t("{name} did not answer, and may be working on {article}.", values)
-        case .expired?: return join([t("Your request for {article} expired."), line])
+            return join([keeping, note])
+        case .busy?:
+            let silence = t("{name} did not answer, and may be working on {article}.", values)
+            return join([silence, detail(note)])
+        case .expired?:
+            let isHers = event.lock?.holder.isSelf == true
+            let holding = isHers ? "you hold" : event.lock.map { "\(name($0.holder)) holds" }
+            return join([
+                t("Your request for {article} expired."),
+                line ?? detail(isHers ? nil : "you are no longer in line"),
+                facts.isCurrent ? detail(holding.map { $0 + " it now" } ?? "it is free now") : nil,
+            ])
         default: return nil
         }
     }
@@ -161,7 +177,7 @@ extension Wording {
     }
 
     /// The message for a loss that is no take-over.
-    package func loss(_ reason: LossReason, to holder: Holder?) -> String? {
+    private func loss(_ reason: LossReason, to holder: Holder?) -> String? {
         let winner = ["name": name(holder), "device": holder?.device ?? ""]
         return switch reason {
         case .tie: t("You lost {article}: {name} had claimed it too.", winner)
@@ -184,7 +200,7 @@ extension Wording {
         }
     }
 
-    private func aftermath(of event: Event) -> [String?] {
+    private func aftermath(of event: Event, _ facts: EventFacts) -> [String?] {
         let own: String? =
             switch event.changes {
             case .saved?: t("Your changes were saved.")
@@ -192,6 +208,11 @@ extension Wording {
             case .possiblyUnsaved?: t("Any unsaved changes are only on this machine.")
             default: nil
             }
-        return [own, event.savedBy.map { t("{name} has saved it since.", ["name": subject($0)]) }]
+        guard let saver = event.savedBy else {
+            let isUnsaved = event.changes?.isUnsaved == true
+            return [own, isUnsaved ? detail("no newer revision is recorded") : nil]
+        }
+        let revision = facts.laterRevision.map { "\(name(saver)) has saved revision \($0) since" }
+        return [own, detail(revision) ?? t("{name} has saved it since.", ["name": subject(saver)])]
     }
 }

@@ -1,6 +1,6 @@
 /// What messages call a member. Only a terminal has "you" as a name.
 extension Wording {
-    /// For an editor, a machine is named only if its editor has two.
+    /// A machine is named only if its editor has two, or the members are unknown.
     ///
     /// - Parameter fullName: such as "Grace on host-2".
     package func name(ofMember fullName: String) -> String {
@@ -9,7 +9,7 @@ extension Wording {
 
     package func name(_ holder: Holder?) -> String {
         guard let holder else { return t("someone") }
-        if isForTerminal { return holder.description }
+        if isForTerminal, holder.isSelf { return holder.description }
         let member = name(of: (holder.editor, holder.device))
         guard let agent = holder.agent else {
             return holder.isNamedAsAgent ? t("the agent {name}", ["name": member]) : member

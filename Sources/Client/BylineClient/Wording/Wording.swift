@@ -4,7 +4,7 @@ internal import Languages
 /// Writes messages about one article from codes and fields.
 ///
 /// An editor gets whole sentences in her language, with short names. A terminal gets the same
-/// sentences in English, as the clauses of one sentence, with full names.
+/// sentences in English, as the clauses of one sentence, and more details, such as tokens.
 package struct Wording: Sendable {
     package typealias Member = (editor: String, device: String)
 
@@ -14,6 +14,8 @@ package struct Wording: Sendable {
     package let isForTerminal: Bool
     let language: Language
     let members: [Member]
+    /// Stands for every time of day while ``place(of:in:)`` looks for one.
+    private var timeMark: String?
 
     package static var terminal: Wording {
         Wording(terminalAbout: "", now: Timestamp(milliseconds: 0))
@@ -22,12 +24,12 @@ package struct Wording: Sendable {
     /// The wording for this process's editor, about no article.
     package static var editor: Wording { Wording(about: "") }
 
-    package init(terminalAbout article: String, now: Timestamp) {
+    package init(terminalAbout article: String, now: Timestamp, members: [Member] = []) {
         self.article = article
         self.now = now
         isForTerminal = true
         language = .english
-        members = []
+        self.members = members
     }
 
     /// The wording for an editor.
@@ -62,6 +64,9 @@ package struct Wording: Sendable {
         return (beginsWithName ? clause + "." : clause.asSentence).withoutControls
     }
 
+    /// A clause that only a terminal gets.
+    func detail(_ clause: String?) -> String? { isForTerminal ? clause : nil }
+
     /// Makes one message of several.
     package func join(_ messages: [String?]) -> String {
         messages.compactMap(\.self).joined(separator: isForTerminal ? "; " : " ")
@@ -79,7 +84,24 @@ package struct Wording: Sendable {
         return words.joined(separator: " ")
     }
 
-    package func time(_ time: Timestamp) -> String { time.minute(now: now) }
+    package func time(_ time: Timestamp) -> String { timeMark ?? time.minute(now: now) }
+
+    /// Returns where a message names `time`, which must be its only time of day.
+    package func place(of time: Timestamp?, in message: (Wording) -> String?) -> TextTime? {
+        var marking = self
+        marking.timeMark = "\0"
+        guard let time, let scalars = message(marking).map({ Array($0.unicodeScalars) }),
+            let offset = scalars.firstIndex(of: "\0")
+        else { return nil }
+        return TextTime(time, offset: offset, length: self.time(time).unicodeScalars.count)
+    }
+
+    /// Formats a time as an age, for a terminal.
+    package func ago(_ time: Timestamp) -> String {
+        let seconds = Int(max(0, now.milliseconds - time.milliseconds) / 1_000)
+        let days = seconds / 86_400
+        return (days < 2 ? length(seconds: seconds) : "\(days) days") + " ago"
+    }
 
     /// Formats a duration, such as "30 s", "20 min" or "2 h".
     package func length(seconds count: Int) -> String {

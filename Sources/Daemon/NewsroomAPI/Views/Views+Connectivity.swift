@@ -112,12 +112,7 @@ extension Views {
     }
 
     /// Formats a time as an age, because the reader may be in another time zone.
-    func ago(_ time: WallTime) -> String {
-        let now = state.now.wall.millisecondsSinceEpoch
-        let seconds = Int(max(0, now &- time.millisecondsSinceEpoch) / 1_000)
-        let days = seconds / 86_400
-        return (days < 2 ? Wording.terminal.length(seconds: seconds) : "\(days) days") + " ago"
-    }
+    func ago(_ time: WallTime) -> String { terminalWording(about: "").ago(timestamp(time)) }
 
     private func cause(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {

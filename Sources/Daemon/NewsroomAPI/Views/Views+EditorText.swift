@@ -2,32 +2,54 @@ internal import BylineClient
 internal import Newsroom
 internal import Replication
 
-/// Adds the editor's wording to events and warnings, for notifications and the board.
+/// Gives events and warnings their texts.
 extension Views {
     func wording(about article: String?) -> Wording {
-        let members = state.roster.orderedIDs
-        return Wording(
-            about: article ?? "",
-            members: members.map {
-                (people.editor($0) ?? "", people.names(of: $0)?.device.description ?? "")
-            },
-            folders: Set(members.flatMap(state.locking.folders).map(\.description)),
+        Wording(
+            about: article ?? "", members: names,
+            folders: Set(state.roster.orderedIDs.flatMap(state.locking.folders).map(\.description)),
             now: timestamp(state.now.wall))
     }
 
-    func addingEditorText(to event: Event) -> Event {
-        guard event.isPersonal else { return event }
-        var event = event
-        let words = wording(about: event.article)
-        var addition: String?
-        if let other = event.by, let article = event.article.flatMap({ try? ArticleID($0) }) {
-            if event.name == .lost { addition = absence(of: other, holding: article, in: words) }
-            if event.name == .overlapped, isLinkedMachine(other) {
-                event.editorText = words.overlap(onOwnDevice: other.device)
-                return event
-            }
+    func terminalWording(about article: String) -> Wording {
+        Wording(terminalAbout: article, now: timestamp(state.now.wall))
+    }
+
+    private var names: [Wording.Member] {
+        state.roster.orderedIDs.map {
+            (people.editor($0) ?? "", people.names(of: $0)?.device.description ?? "")
         }
-        event.editorText = words.join([words.text(of: event) ?? event.text.asSentence, addition])
+    }
+
+    /// Returns an event for this editor about an article, with its lock and both of its texts.
+    func personal(
+        _ name: EventName, of article: ArticleID, _ facts: EventFacts = EventFacts(),
+        fill: (inout Event) -> Void
+    ) -> Event {
+        var event = Event(name, "", of: "\(article)") {
+            $0.lock = lock(of: article)
+            fill(&$0)
+        }
+        let text = { [event] (words: Wording) in
+            words.join([
+                words.text(of: event, facts),
+                name == .lost
+                    ? event.by.flatMap { absence(of: $0, holding: article, in: words) } : nil,
+            ])
+        }
+        let terminal = terminalWording(about: "\(article)")
+        event.text = text(terminal).withoutControls
+        event.editorText = text(wording(about: "\(article)"))
+        let time = name == .blocked ? event.lock?.changes?.since : event.since
+        event.textTime = terminal.place(of: time, in: text)
+        return event
+    }
+
+    /// For a personal event whose `text` is meant for an administrator.
+    func addingEditorText(to event: Event) -> Event {
+        guard event.isPersonal, event.editorText == nil else { return event }
+        var event = event
+        event.editorText = wording(about: nil).text(of: event) ?? event.text.asSentence
         return event
     }
 

@@ -24,7 +24,7 @@ extension Views {
                 $0.locks = locks(of: claim.article)
             }
         case .yield(let claim, let recipient): return yield(claim, to: recipient)
-        case .blocked(let claim): return blocked(by: claim)
+        case .blocked(let claim): return personal(.blocked, of: claim.article) { _ in }
         case .unverified(let claim): return unverified(claim)
         case .revisionForked(let fork): return notice(of: fork)
         case .verified(let claim): return change(.verified, claim)
@@ -39,8 +39,8 @@ extension Views {
             }
         case .taken(let claim, _):
             let text =
-                "\(holder(of: claim)) took \(claim.article) \(direction(of: claim))"
-                + saying(claim.reason)
+                "\(holder(of: claim)) took \(claim.article) "
+                + (claim.takesBack == true ? "back" : "over") + saying(claim.reason)
             return event(.taken, text, of: claim)
         case .offered(let claim, let recipient):
             let recipient = holder(recipient)
@@ -61,7 +61,12 @@ extension Views {
             return Event(.forked, Warnings.fork(by: id, in: state)) { $0.by = holder(id) }
         case .inviteOverused(let redeemers):
             return Event(.inviteOverused, overuse(by: redeemers))
-        case .moved(let article, let session, let place): return move(article, session, to: place)
+        case .moved(let article, let session, let place):
+            return personal(.moved, of: article) {
+                $0.lock = nil
+                $0.session = session.description
+                $0.goesOn = .init(place)
+            }
         case .caughtUp: return Event(.caughtUp, "your daemon is in sync with the newsroom")
         case .membership(let id, let fact): return membership(of: id, by: fact)
         case .renamed(let id, let names): return renaming(of: id, from: names)
@@ -82,7 +87,7 @@ extension Views {
     func initialEvents(_ filters: [EventFilter], of daemon: DaemonSummary, isGap: Bool) -> [Event] {
         let snapshot = snapshot(filters, of: daemon, isGap: isGap)
         guard filters.contains(where: \.hasNews) else { return [snapshot] }
-        return [snapshot] + unseen + state.locking.allOpenAsks.map(question).map(addingEditorText)
+        return [snapshot] + unseen + state.locking.allOpenAsks.map(question)
             + (state.peers.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
     }
 
@@ -166,43 +171,18 @@ extension Views {
         }
     }
 
-    private func move(
-        _ article: ArticleID, _ session: SessionID, to place: Newsroom.SessionPlacement
-    ) -> Event {
-        let text =
-            switch place {
-            case .elsewhere:
-                "\(article) has moved to another of your sessions until that session ends"
-            case .here: "\(article) has moved back to one of your earlier sessions"
-            case .nowhere: "your claim of \(article) has ended while a program still had it open"
-            }
-        return Event(.moved, text, of: "\(article)") {
-            $0.session = session.description
-            $0.goesOn = .init(place)
-        }
-    }
-
     private func member(_ id: MemberID, isHere: Bool) -> Event? {
         state.locking.presence(of: id).map { .member(presence($0), isHere: isHere) }
     }
 
     private func gift(_ claim: Claim, by giver: MemberID?) -> Event {
-        // A take-over also ends her wait, and the programs that wait must hear of it.
-        if giver == nil, claim.isTakeover {
-            let text = "you took over \(claim.article)" + handoverRemark(claim)
-            return event(.given, text, of: claim) { $0.reason = .takenOver }
-        }
-        let given = giver.flatMap { state.claim(of: claim.article, by: $0) }
-        let isUnanswered = given?.loss?.reason == .unanswered
-        let text = giver.map {
-            isUnanswered
-                ? "\(holder($0)) did not answer, so \(claim.article) is yours"
-                : "\(holder($0)) handed \(claim.article) over to you"
-        }
-        let turn = "you waited for \(claim.article), and it is your turn"
-        return event(.given, (text ?? turn) + handoverRemark(claim), of: claim) {
+        personal(.given, of: claim.article) {
+            $0.desk = claim.desk?.description
             $0.by = giver.map { holder($0) }
-            $0.reason = isUnanswered ? .unanswered : nil
+            // A take-over also ends her wait, and the programs that wait must hear of it.
+            if giver == nil, claim.isTakeover { $0.reason = .takenOver }
+            let given = giver.flatMap { state.claim(of: claim.article, by: $0) }
+            if given?.loss?.reason == .unanswered { $0.reason = .unanswered }
         }
     }
 
@@ -232,72 +212,42 @@ extension Views {
     }
 
     private func question(_ waitRequest: WaitEntry) -> Event {
-        let asker = holder(waitRequest.member, agent: waitRequest.agent?.description)
-        let isYielded = state.locking.yieldsToPerson(waitRequest)
         let time =
-            isYielded ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: waitRequest)
-        let seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
-        let within = seconds.map { " within \(Wording.terminal.length(seconds: $0))" } ?? ""
-        let request = "for \(waitRequest.article)\(quoted(waitRequest.ask?.message))"
-        let outlook = outlook(for: waitRequest)
-        let text =
-            if isYielded {
-                "\(asker) asks your agent \(request); the lock passes to them\(within)"
-            } else if outlook == .kept {
-                "\(asker) asks you \(request); you keep it unless you give it"
-            } else if outlook == .keptWhileUnsaved {
-                "\(asker) asks you \(request); you keep it while you may have unsaved changes, "
-                    + "so give it or close the document when you have finished"
-            } else {
-                "\(asker) asks you \(request); if you stay idle and don't answer\(within), the "
-                    + "lock passes to them"
-            }
-        return Event(.asked, text, of: "\(waitRequest.article)") {
-            $0.by = asker
-            $0.ifUnanswered = outlook
+            state.locking.yieldsToPerson(waitRequest)
+            ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: waitRequest)
+        return personal(.asked, of: waitRequest.article) {
+            $0.by = holder(waitRequest.member, agent: waitRequest.agent?.description)
+            $0.ifUnanswered = outlook(for: waitRequest)
             $0.message = waitRequest.ask?.message?.description
-            $0.seconds = seconds
-            $0.lock = lock(of: waitRequest.article)
+            $0.seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
         }
     }
 
+    /// The notice of an expired request describes the article as it is when the notice is read.
     func answer(_ heard: ReceivedAnswer) -> Event {
-        guard !heard.isExpiry else { return expiry(heard) }
-        let answer = heard.answer
-        let holder = holder(heard.by)
-        let article = "\(answer.article)"
-        let said = quoted(answer.message)
-        let (word, text): (AnswerWord, String)
-        var seconds: Int?
-        switch answer.word {
-        case .declined:
-            word = .decline
-            text = "\(holder) declines to hand over \(article)\(said)"
-        case .busy where state.locking.claims.lock(of: answer.article)?.claim.isUnsaved == true:
-            let verb =
-                state.locking.claims.lock(of: answer.article)?.claim.mayHave(or: "has")
-                ?? "may have"
-            word = .busy
-            text = "\(holder) \(verb) unsaved changes in \(article) and is keeping it\(said)"
-        case .busy:
-            word = .busy
-            text = "\(holder) did not answer, and may be working on \(article)\(said)"
-        case .later(let span):
-            let count = Int(span.milliseconds / 1_000)
-            let time = Wording.terminal.length(seconds: count)
-            seconds = count
-            let line = state.ownWait(for: answer.article) == nil ? "" : "; you stay in line"
-            word = .later
-            text = "\(holder) will hand over \(article) in \(time)\(said)\(line)"
-        }
-        return Event(.answered, text, of: article) {
-            $0.by = holder
-            $0.answer = word
-            $0.message = answer.message?.description
-            $0.seconds = seconds
-            $0.lock = lock(of: answer.article)
+        let detector = state.peers.detector
+        var facts = EventFacts()
+        facts.isInLine = state.ownWait(for: heard.answer.article) != nil
+        facts.isCurrent =
+            detector.isVerified && detector.isCaughtUp
+            && state.peers.connectivity.cutOffReason == nil
+        return personal(.answered, of: heard.answer.article, facts) {
             $0.notice = "\(heard.id)"
             $0.at = timestamp(heard.at)
+            guard !heard.isExpiry else {
+                $0.by = $0.lock?.holder ?? holder(state.member)
+                $0.answer = .expired
+                return
+            }
+            $0.by = holder(heard.by)
+            $0.message = heard.answer.message?.description
+            switch heard.answer.word {
+            case .declined: $0.answer = .decline
+            case .busy: $0.answer = .busy
+            case .later(let span):
+                $0.answer = .later
+                $0.seconds = Int(span.milliseconds / 1_000)
+            }
         }
     }
 
@@ -323,11 +273,5 @@ extension Views {
 
     // MARK: Formatting
 
-    func direction(of takeover: Claim?) -> String {
-        takeover?.takesBack == true ? "back" : "over"
-    }
-
     func saying(_ reason: Text?) -> String { reason.map { ", saying \"\($0)\"" } ?? "" }
-
-    private func quoted(_ message: Text?) -> String { message.map { ", \"\($0)\"" } ?? "" }
 }

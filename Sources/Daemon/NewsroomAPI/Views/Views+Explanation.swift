@@ -34,10 +34,13 @@ extension Views {
         var explanation = Explanation(
             article: "\(article)", sentences: sentences, lock: lock(of: article),
             rule: decision.map { .init($0.rule) }, lost: lost, check: outcome)
-        if let unsaved = claim.map({ unsavedChanges(in: $0) }),
-            let index = sentences.firstIndex(of: unsaved.text)
+        let terminal = terminalWording(about: "\(article)")
+        if let lock = explanation.lock,
+            let index = sentences.firstIndex(of: terminal.unsavedChanges(in: lock))
         {
-            explanation.textTime = unsaved.time
+            explanation.textTime = terminal.place(of: lock.changes?.since) {
+                $0.unsavedChanges(in: lock)
+            }
             explanation.textTime?.sentence = index
         }
         let words = wording(about: "\(article)")
@@ -60,12 +63,13 @@ extension Views {
         if let handover = state.locking.handover(before: claim) {
             sentences.append(report(handover).text)
         }
-        if claim.isUnsaved { sentences.append(unsavedChanges(in: claim).text) }
+        let words = Wording(terminalAbout: "\(claim.article)", now: timestamp(state.now.wall))
+        if claim.isUnsaved { sentences.append(words.unsavedChanges(in: lock(claim))) }
         if let changes = claim.changes, changes.state == .saved {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")
         }
-        if let absence = absence(ofHolder: claim, in: terminalWording(about: claim.article)) {
+        if let absence = absence(ofHolder: claim, in: words) {
             sentences.append(absence)
         }
         return sentences

@@ -6,30 +6,25 @@ internal import Replication
 extension Views {
     func loss(_ notice: Notice) -> Event {
         let winner = notice.winner
-        let who = winner.map(holder(of:)) ?? recipient(of: notice) ?? remover(of: notice)
-        let since = winner.map { timestamp(state.peers.localTime($0.began, of: $0.member)) }
-        var words = TimedText(text(of: notice, to: who))
-        if notice.reason == .takenOver, let since {
-            words = TimedText(words.text + " at ", since, now: timestamp(state.now.wall)).then(
-                saying(winner?.reason))
+        let own = state.claim(of: notice.article, by: state.member).flatMap {
+            $0.id == notice.claim ? $0 : nil
         }
-        let own = state.claim(of: notice.article, by: state.member)
-        let terminal = Wording(terminalAbout: "\(notice.article)", now: timestamp(state.now.wall))
-        let advice = who.flatMap { absence(of: $0, holding: notice.article, in: terminal) }
-        let text = terminal.join([words.text + aftermath(of: notice), advice])
-        return Event(.lost, text, of: "\(notice.article)") {
-            $0.textTime = words.time
+        let save = own.flatMap(laterSave)
+        var facts = EventFacts()
+        facts.laterRevision = save?.revision
+        return personal(.lost, of: notice.article, facts) {
             $0.takenBack = winner?.takesBack == true ? true : nil
-            if let own, own.id == notice.claim {
+            if let own {
                 $0.changes = own.changes.map { .init($0.state) }
-                $0.savedBy = laterSave(than: own)?.by
+                $0.savedBy = save?.by
                 $0.undoUntil = state.locking.undoDeadline(of: notice.article).map(timestamp)
             }
-            $0.lock = lock(of: notice.article)
-            $0.by = who
+            $0.by =
+                winner.map(holder(of:)) ?? own?.offer.map { holder($0.member) }
+                ?? remover(of: notice)
             $0.reason = .init(notice.reason)
             $0.why = winner?.reason?.description
-            $0.since = since
+            $0.since = winner.map { timestamp(state.peers.localTime($0.began, of: $0.member)) }
             $0.sessions = state.sessions(thatLost: notice.claim).map(\.description)
             $0.session = $0.sessions?.first
             $0.notice = "\(notice.claim)"
@@ -60,18 +55,17 @@ extension Views {
         return words.join([absence, advice])
     }
 
-    /// Returns a loss message, such as "you lost budget-2025: Grace on host-2 took it over".
-    private func text(of notice: Notice, to holder: Holder?) -> String {
-        let wording = Wording(terminalAbout: "\(notice.article)", now: timestamp(state.now.wall))
-        return wording.loss(.init(notice.reason), to: holder)
-            ?? "you lost \(notice.article): \(wording.name(holder)) took it "
-            + "\(direction(of: notice.winner))"
-    }
-
-    /// Returns the member to whom this daemon handed the article after an unanswered ask.
-    private func recipient(of notice: Notice) -> Holder? {
-        let last = state.claim(of: notice.article, by: state.member)
-        return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
+    /// Returns the last save by a colleague since this member's claim ended.
+    private func laterSave(than mine: Claim) -> (by: Holder, revision: String?)? {
+        if let last = state.locking.claims.lastRevision(of: mine.article),
+            last.member != state.member, last != mine.revision
+        {
+            return (holder(last.member), "\(last.name)".isFileRevision ? nil : "\(last.name)")
+        }
+        // order-free: a maximum
+        let last = state.contests[mine.article]?.contenders.values.map(\.claim)
+            .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
+        return last.map { (holder($0.member), nil) }
     }
 
     /// Returns the author of the removal that has ended the claim.

@@ -61,46 +61,21 @@ extension Views {
     }
 
     func notice(of fork: RevisionFork) -> Event {
-        let article = fork.article
-        let own = fork.own
-        let other = fork.other
-        let colleague = holder(other.member)
-        let base = own.base.map { "revision \($0.name)" } ?? "the same revision"
-        let saves = [own, other].map { revision($0, of: article) }
-        let times = saves.map { $0.at.minute(now: timestamp(state.now.wall)) }
-        let isFile = saves.allSatisfy(\.revision.isFileRevision)
-        let facts =
-            isFile
-            ? "you saved \(article) at \(times[0]) and \(colleague) at \(times[1]), "
-                + "both from the same text"
-            : "you saved revision \(own.name) of \(article) and \(colleague) saved \(other.name), "
-                + "both from \(base)"
-        let text = facts + "; compare the two, because one may lack the other's changes"
-        return Event(.revisionForked, text, of: "\(article)") {
-            $0.by = colleague
+        personal(.revisionForked, of: fork.article) {
+            let saves = [fork.own, fork.other].map { revision($0, of: fork.article) }
+            $0.by = holder(fork.other.member)
             $0.saves = saves
-            $0.conflict = isFile ? true : nil
-            $0.lock = lock(of: article)
+            $0.conflict = saves.allSatisfy(\.revision.isFileRevision) ? true : nil
             $0.notice = "\(fork.id)"
             $0.at = timestamp(fork.at)
         }
     }
 
-    func isLinkedMachine(_ other: Holder) -> Bool {
-        Bytes32(hex: other.member).map { person(of: MemberID($0)) } == person(of: state.member)
-    }
-
     func overlap(with release: Claim, at time: WallTime) -> Event {
-        let colleague = holder(of: release)
-        let words = Wording(terminalAbout: "\(release.article)", now: timestamp(state.now.wall))
-        let text =
-            isLinkedMachine(colleague)
-            ? words.overlap(onOwnDevice: colleague.device)
-            : "\(colleague) also worked on \(release.article) while you held it; "
-                + "check that your text has their changes before you save"
-        return Event(.overlapped, text, of: "\(release.article)") {
-            $0.by = colleague
-            $0.lock = lock(of: release.article)
+        var facts = EventFacts()
+        facts.isOwnMachine = person(of: release.member) == person(of: state.member)
+        return personal(.overlapped, of: release.article, facts) {
+            $0.by = holder(of: release)
             $0.notice = "\(release.id)"
             $0.at = timestamp(time)
         }

@@ -36,7 +36,8 @@ package final class DocumentRunner {
     }
 
     private final class Mailbox: Sendable {
-        let state = Mutex((events: [SessionEvent](), last: SessionEvent?.none))
+        let state = Mutex(
+            (events: [SessionEvent](), last: SessionEvent?.none, loss: String?.none))
     }
 
     package let file: FolderFile
@@ -76,6 +77,9 @@ package final class DocumentRunner {
                 .compactMap(perform)
         }
     }
+
+    /// What the editor was told of the session's last lost lock, in her language.
+    package var lastLoss: String? { mailbox.state.withLock { $0.loss } }
 
     /// Passes the session's queued events to the model.
     package func receiveEvents() {
@@ -206,6 +210,9 @@ package final class DocumentRunner {
                 }
             guard let event else { return }
             let isNews = mailbox.state.withLock { state in
+                if case .item(let told) = update, told.name == .lost {
+                    state.loss = told.editorText
+                }
                 guard exchange(&state.last, with: event) != event || event != .disconnected else {
                     return false
                 }

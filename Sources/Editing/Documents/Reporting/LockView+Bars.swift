@@ -35,7 +35,7 @@ extension LockView {
         ]
     }
 
-    private var absenceBar: Message {
+    var absenceBar: Message {
         let text = words.join([
             words.t("Byline is not running, so a colleague may be editing this document too."),
             file.articleView.blockingLock.map { words.t("{name} had it last.", values($0.holder)) },
@@ -85,9 +85,13 @@ extension LockView {
             let advice = isDirty ? nil : words.t("Reload the file before you edit it.")
             return Message(.stale, .warning, words.join([changeText, advice]))
         }
-        guard buffer.isBaseGuessed,
-            let save = file.othersSave(of: file.revision)
-        else { return nil }
+        return guessedBaseBar
+    }
+
+    var guessedBaseBar: Message? {
+        guard buffer.isBaseGuessed, let save = file.othersSave(of: file.revision) else {
+            return nil
+        }
         let text = words.t(
             "Your text may lack what {name} saved at {time}.",
             ["name": words.name(save.by), "time": words.time(save.at)])
@@ -106,7 +110,7 @@ extension LockView {
         return words.t("The document was not saved, because {name} holds it.", ["name": name])
     }
 
-    private var changeText: String {
+    var changeText: String {
         guard let save = file.othersSave(of: file.revision) else {
             return words.t("The file may have changed since you opened it.")
         }
@@ -115,7 +119,7 @@ extension LockView {
         return words.t("{name} saved a newer version at {time}.", values)
     }
 
-    private var holderBar: Message? {
+    var holderBar: Message? {
         guard let lock = file.articleView.blockingLock else { return nil }
         let holder = values(lock.holder, at: lock.since, note: lock.away?.note)
         let hasSaved = buffer.window?.savedForTenure == lock.since && !isDirty
@@ -169,7 +173,7 @@ extension LockView {
         return bar
     }
 
-    private func text(ofMissing save: Revision) -> String {
+    func text(ofMissing save: Revision) -> String {
         let values = values(save.by, at: save.at)
         if save.isUnnamed {
             return words.t(
@@ -197,7 +201,7 @@ extension LockView {
     }
 
     /// The bar for a claim of this editor that is unverified, pending or has failed.
-    private var claimBar: Message? {
+    var claimBar: Message? {
         guard file.articleView.blockingLock == nil else { return nil }
         if lock?.state == .unverified {
             return Message(
@@ -235,7 +239,7 @@ extension LockView {
             .note, changes == nil ? .information : .warning, words.join([changes, note]))
     }
 
-    private func bar(for asker: Holder) -> Message {
+    func bar(for asker: Holder) -> Message {
         let message = messages[asker.member]
         let values = values(asker, note: message)
         let text =

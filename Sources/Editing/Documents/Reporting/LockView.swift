@@ -40,6 +40,10 @@ package struct LockView {
             self.severity = severity
             self.text = text.safeForEditor
         }
+
+        func adding(_ sentence: String?) -> Message {
+            Message(code, severity, sentence.map { "\(text) \($0)" } ?? text)
+        }
     }
 
     /// An action that the editor can choose now.
@@ -59,7 +63,7 @@ package struct LockView {
     }
 
     let buffer: Buffer
-    /// The cause of the last loss of the lock, as a phrase for the editor.
+    /// The last loss of the lock, in the editor's sentences.
     package var loss = ""
     /// The last holder's note.
     package var note: String?
@@ -67,7 +71,7 @@ package struct LockView {
     package var messages: [String: String] = [:]
     /// The names of the editors who use more than one machine.
     package var namesakes: Set<String> = []
-    /// The language code for the bars; diagnostics are always in English.
+    /// The code of the messages' language.
     package var language = "en"
     /// When a buffer's unsaved text was last kept as a version.
     package var keptAt: Timestamp?
@@ -100,101 +104,46 @@ package struct LockView {
         lock?.line.firstIndex(where: \.who.isThisEditor).map { $0 + 1 }
     }
 
+    /// The bars' messages, with the advice that a window's buttons would give.
     package var diagnostics: [Message] {
         guard !file.isDaemonAway else {
-            let text =
-                "Your lock on \(article) is unverified, because the Byline daemon is not running. "
-                + "Run `byline daemon start`."
-            guard file.claim.isHeld || isDirty else { return [] }
-            return [Message(.unverified, .warning, text)]
+            let advice = words.t("Run `{command}`.", ["command": "byline daemon start"])
+            return file.claim.isHeld || isDirty ? [absenceBar.adding(advice)] : []
         }
-        let note =
-            file.claim.isHeld
-            ? self.note.map { Message(.note, .information, $0 + ".") } : nil
-        return [lockDiagnostic, staleDiagnostic, note].compactMap(\.self) + askers.map(diagnostic)
+        let note = file.claim.isHeld ? self.note.map { Message(.note, .information, $0) } : nil
+        let advice = words.t("Answer with a code action.")
+        return [lockDiagnostic, staleDiagnostic, note].compactMap(\.self)
+            + askers.map { bar(for: $0).adding(advice) }
     }
 
     private var lockDiagnostic: Message? {
-        let holding = file.articleView.blockingLock.map(describe)
-        if file.claim.isLost {
-            let text = ["The lock was lost: \(loss).", holding].compactMap(\.self)
-            return Message(.lost, .error, text.joined(separator: " "))
-        }
-        if let holding {
-            return Message(
-                .held, isDirty ? .error : .warning,
-                holding + (isDirty ? " Do not save: you would overwrite their work." : ""))
+        if file.claim.isLost { return Message(.lost, .error, loss).adding(holderBar?.text) }
+        if let holderBar {
+            return holderBar.adding(
+                isDirty ? words.t("Do not save: you would overwrite their work.") : nil)
         }
         if let outside = file.openOutside, file.claim.held?.handover == nil {
-            return Message(.held, .warning, outside.warning.withoutControls + ".")
+            return Message(.held, .warning, outside.warning(in: words))
         }
-        if lock?.state == .unverified {
-            return Message(
-                .unverified, .warning,
-                "Your lock on \(article) is unverified: a colleague may have taken it. Run `byline "
-                    + "why \(article.quotedForShell)` before you save.")
+        guard let claimBar else { return nil }
+        let command = ["command": "byline why \(article.quotedForShell)"]
+        return switch claimBar.code {
+        case .unverified: claimBar.adding(words.t("Run `{command}` before you save.", command))
+        case .unprotected: claimBar.adding(file.claim.problem.map(words.untranslated))
+        default: claimBar
         }
-        if file.claim.isPending {
-            return Message(
-                .pending, .information,
-                "Your claim of \(article) is pending until a majority acknowledges it.")
-        }
-        guard let problem = file.claim.problem, file.claim.isRequested else { return nil }
-        return Message(.unprotected, .error, "You do not hold \(article): \(problem).")
-    }
-
-    private func describe(_ lock: Lock) -> String {
-        let state = HolderState(lock, file.articleView.holderFacts)
-        let hasChanges = lock.changes?.state == .unsaved && state.isVerified
-        let details = [
-            hasChanges ? "with unsaved changes" : nil,
-            lock.isUnsaved && !hasChanges ? "who may have unsaved changes" : nil,
-            state == .offline ? "and is offline" : nil,
-            lock.away.map { "and is away: \"\($0.note)\"" },
-        ]
-        let fact =
-            state.isVerified
-            ? "\(article) is held by \(lock.holder) since \(lock.since.minute(now: now))"
-            : "\(article) was last held by \(lock.holder)"
-        let english = Wording(about: article, now: now, language: "en")
-        let sentences = [
-            ([fact] + details.compactMap(\.self)).joined(separator: ", ") + ".",
-            state == .offline ? nil : english.text(of: state, name: lock.holder.editor),
-            placeInLine.map { "You are number \($0) in line." },
-        ]
-        return english.join(sentences).withoutControls
     }
 
     private var staleDiagnostic: Message? {
-        let text: String
         if let save = file.missingSave {
-            text =
-                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which "
-                + "\(save.absence). Wait for it, then reload the file."
-        } else if buffer.isBehindFile {
-            let save = file.othersSave(of: file.revision)
-            text =
-                (save.map { "\($0.by) saved a newer version at \($0.at.minute(now: now))" }
-                    ?? "the file has changed on disk") + ". Reload the file before you edit it."
-        } else if buffer.isBaseGuessed,
-            let save = file.othersSave(of: file.revision)
-        {
-            return Message(
-                .stale, .warning,
-                "This copy may be stale: \(save.by) saved the file at \(save.at.minute(now: now)). "
-                    + "Compare your text with it before you save.")
-        } else {
-            return nil
+            return Message(.stale, .warning, text(ofMissing: save))
+                .adding(words.t("Wait for it, then reload the file."))
         }
-        return Message(.stale, .warning, "This copy is stale: " + text.withoutControls)
-    }
-
-    private func diagnostic(for asker: Holder) -> Message {
-        let message = messages[asker.member].map { ": \"\($0)\"" } ?? ""
-        return Message(
-            .asked, .warning,
-            "\(article) is requested by \(asker)\(message). Answer with a code action."
-                .withoutControls)
+        guard buffer.isBehindFile else {
+            return guessedBaseBar?.adding(words.t("Compare your text with it before you save."))
+        }
+        return Message(.stale, .warning, changeText)
+            .adding(words.t("Reload the file before you edit it."))
     }
 
     /// The actions that the editor can choose for the current lock.

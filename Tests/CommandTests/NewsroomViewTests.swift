@@ -22,4 +22,23 @@ import Testing
         #expect(named == min(count, 18) && lines.last == "the last event")
         #expect(lines.contains { $0.hasSuffix("and \(count - named) more") } == (named < count))
     }
+
+    @Test(arguments: [3, 15, 60])
+    func `locks get the room before events, and hers come first if some are left out`(count: Int) {
+        var view = NewsroomView()
+        view.locks = (1...count).map {
+            let who = Holder(member: "\($0)", editor: "Ada", device: "host", isSelf: $0 == count)
+            return Lock(
+                article: "story-\($0)", desk: nil, title: nil, state: .held, holder: who, term: 1,
+                token: 1, claim: "1", since: Timestamp(milliseconds: 0), note: nil,
+                established: true, seenBy: SeenBy(count: 1, of: 1), missing: nil, reason: nil,
+                activity: nil, lastActive: nil, lastRevision: nil, line: [])
+        }
+        view.log = (1...20).map { "event \($0)" }
+        let lines = view.lines(within: (24, 80), now: Timestamp(milliseconds: 0))
+        let rows = lines.filter { $0.contains("story-") }
+        #expect(rows.count == min(count, 15) && lines.last == "event 20")
+        #expect(rows[0].contains(count > 15 ? "story-60" : "story-1"))
+        #expect(lines.contains("and 45 more: see `byline locks`") == (count > 15))
+    }
 }

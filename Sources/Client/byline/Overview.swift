@@ -3,10 +3,13 @@ internal import DocumentIO
 internal import EditorActions
 internal import PrivateFiles
 
-/// The output of `byline` without a command: setup instructions, or who is here, the editor's
-/// locks, and pending requests and notices.
+/// The output of `byline` without a command: setup instructions, or who is here, what needs the
+/// editor, and who has which article, on one screen.
 struct Overview {
     let home: HomeOption
+    private let screen = Terminal.size ?? (lines: 24, columns: 80)
+
+    init(home: HomeOption) { self.home = home }
 
     func show() async throws {
         let location = try home.location()
@@ -21,7 +24,7 @@ struct Overview {
                 "Or choose Byline in the application menu, which does both in your browser.",
             ])
         }
-        let lines = try await home.ask { client -> [String] in
+        let (lines, locks) = try await home.ask { client -> ([String], [Lock]?) in
             let first = try await client.status()
             if !first.cutOff || [.listening, .syncing].contains(first.cutOffReason) {
                 try await Progress.during("finding out who is here") {
@@ -33,19 +36,52 @@ struct Overview {
             async let members = client.presence()
             let status = try await client.status()
             if let caveat = status.caveat, caveat.isRemoval {
-                return ["\(status.name): \(caveat.text)."]
+                return (["\(status.name): \(caveat.text)."], nil)
             }
             let hasOtherWarnings = status.warnings.contains { $0 != status.caveat?.text }
             let warning = hasOtherWarnings ? ["There are warnings: see `byline status`."] : []
             let alerts = await client.openAlerts().map { Hints.text($0).asSentence }
-            return try await [newsroom(status, members)] + articles(locks, notices, status)
-                + alerts + missingFolders(members, in: location) + warning
+            let (all, present) = try await (locks, members)
+            let news = try await requests(all, status) + self.news(notices) + alerts
+            let advice = missingFolders(present, in: location) + warning
+            return ([newsroom(status, present)] + fitting(news) + advice, all)
         }
         let names = ((try? await LocalConflict.all(in: location)) ?? []).map(\.article)
         let conflicts =
             names.isEmpty
             ? [] : ["Two texts compete in \(Phrases.list(names)): see `byline conflicts`."]
-        try Output.lines(lines + conflicts + ["", "Run `byline help` to list all commands."])
+        try Output.lines(lines + conflicts + [""])
+        if let locks {
+            // Two blank lines, the last line and the shell's prompt need room too.
+            let room = screen.lines - height(of: lines + conflicts) - 4
+            let table = NewsroomView.table(
+                of: locks, within: (room, screen.columns), now: Clock.now())
+            try Output.write((table + [""]).map { $0 + "\n" }.joined())
+        }
+        try Output.lines(["Run `byline help` to list all commands."])
+    }
+
+    private func height(of lines: some Sequence<String>) -> Int {
+        lines.reduce(0) { $0 + $1.broken(atCells: screen.columns).count }
+    }
+
+    /// Leaves half of the screen to the locks.
+    private func fitting(_ news: [String]) -> [String] {
+        var shown = news.prefix(screen.lines / 2)
+        while shown.count > 1, height(of: shown) > screen.lines / 2 - 2 { shown.removeLast() }
+        let more = news.count - shown.count
+        return shown
+            + (more > 0 ? ["And \(more) more: see `byline notices` and `byline watch`."] : [])
+    }
+
+    /// The newest first.
+    private func news(_ notices: [Event]) -> [String] {
+        let now = Clock.now()
+        Output.keepWhole(notices.compactMap(\.article))
+        return notices.reversed().map { notice in
+            notice.at.map { "\($0.minute(now: now)): \(Hints.text(notice))." }
+                ?? Hints.text(notice).asSentence
+        }
     }
 
     private func missingFolders(_ members: [Presence], in location: HomeLocation) -> [String] {
@@ -95,31 +131,23 @@ struct Overview {
         }
     }
 
-    private func articles(_ locks: [Lock], _ notices: [Event], _ status: Status) -> [String] {
+    private func requests(_ locks: [Lock], _ status: Status) -> [String] {
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
-        let held = mine.isEmpty ? "no articles" : Phrases.list(mine.map(\.article))
         Output.keepWhole(mine.map(\.article))
-        var lines = ["You hold \(held)."]
+        var lines: [String] = []
         for lock in mine {
             if lock.state == .unverified && status.connectivity == .alone {
                 let check = "byline check " + lock.article.quotedForShell
                 lines.append("\(lock.article) is unverified: see `\(check)`.")
             }
-            for waiter in lock.line {
+            for waiter in lock.line where waiter.asks {
                 let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")
-                lines.append(
-                    waiter.asks
-                        ? "\(waiter.who) asks you for \(request) (see `byline answer`)."
-                        : "\(waiter.who) is waiting for \(lock.article).")
+                lines.append("\(waiter.who.editor) would like \(request) (see `byline answer`).")
             }
         }
         for lock in locks {
             guard let place = lock.line.firstIndex(where: \.who.isSelf) else { continue }
-            lines.append(
-                "You are number \(place + 1) in line for \(lock.article); \(lock.holder) holds it.")
-        }
-        if !notices.isEmpty {
-            lines.append("You have unseen notices: see `byline notices`.")
+            lines.append("You are number \(place + 1) in line for \(lock.article).")
         }
         return lines
     }

@@ -49,15 +49,15 @@ import Testing
     }
 
     @Test func `commands filter by desk, and report an empty result`() async throws {
-        let locks = try await ada.command("locks", "--desk", "sports")
+        let locks = try await ada.command("locks", "--desk", "SPORTS")
         #expect(locks.output.contains("match") && !locks.output.contains("mayor"))
-        let who = try await ada.command("who", "--desk", "politics")
+        let who = try await ada.command("who", "--desk", "Politics")
         #expect(who.output.contains("Grace") && !who.output.contains("Ada"))
         let none = try await ada.command("locks", "--desk", "nope")
         #expect(none.status == 0 && none.output == "No article of the desk nope is held.\n")
         let nobody = try await ada.command("who", "--desk", "nope")
         #expect(nobody.output == "Nobody is editing an article of the desk nope.\n")
-        let watch = ada.spawn("watch", "--desk", "sports")
+        let watch = ada.spawn("watch", "--desk", "Sports")
         try await watch.prints("held:")
         try await grace.claim("essay")
         try await ada.release("match")

@@ -83,9 +83,10 @@ import Testing
         try await grace.perform(.ask, "budget")
         try await ada.lose("essay", to: grace)
         let text = try await ada.command().output
-        #expect(text.contains("Example: Grace is here.\nYou hold budget.\n"), "\(text)")
-        #expect(text.contains("Grace on host-2 asks you for budget"))
-        #expect(text.contains("byline notices"))
+        #expect(text.contains("Example: Grace is here.\nGrace would like budget"), "\(text)")
+        #expect(text.contains(/\d\d:\d\d: you lost essay: Grace.* took over/), "\(text)")
+        #expect(text.contains(/essay +held +Grace/) && text.contains(/budget +held +you/))
+        #expect(try await ada.client.notices().count == 1)
     }
 
     @Test func `a version mismatch warning names both versions`() async throws {

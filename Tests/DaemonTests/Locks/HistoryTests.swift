@@ -70,7 +70,8 @@ extension PastTenure.Change {
         async throws
     {
         try await claimTakeAndRelease()
-        #expect(try await ada.history("--desk sports").map(\.article) == ["match"])
+        // U+017F is a long s, which SQLite's NOCASE does not know.
+        #expect(try await ada.history("--desk \u{17F}PORTS").map(\.article) == ["match"])
         #expect(try await ada.history("--editor Ada").map(\.article) == ["story"])
         let tenures = try await ada.history("--since 1h")
         #expect(tenures.count == 3)

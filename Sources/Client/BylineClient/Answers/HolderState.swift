@@ -1,7 +1,7 @@
 /// What this machine knows about a colleague who has an article.
 ///
-/// Every window takes its words and its buttons from this state. The board and the elements have
-/// the same table in JavaScript.
+/// Notifications, bars and diagnostics take their words and buttons from this state. Pages have the
+/// same table in status.js, and GNOME Files in badges.py.
 package enum HolderState: Hashable, Sendable {
     case editing
     /// She has left or crashed, and her grace period is running.

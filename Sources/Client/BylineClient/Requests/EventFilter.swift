@@ -1,3 +1,5 @@
+internal import Vocabulary
+
 /// A filter for an event stream: the query of `GET /v1/events`.
 ///
 /// Presence events and events that concern the editor personally pass any article or desk filter.
@@ -29,7 +31,7 @@ public struct EventFilter: Hashable, Sendable {
         guard hasNews else { return false }
         if event.article == nil || event.isPersonal { return true }
         return (article ?? event.article) == event.article
-            && (desk.map { $0 == event.desk || $0 == event.lock?.desk } ?? true)
+            && (desk.map { [event.desk, event.lock?.desk].contains(where: $0.isSameDesk) } ?? true)
     }
 
     /// Returns whether an action of this type passes the filter.

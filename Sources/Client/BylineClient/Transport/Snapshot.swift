@@ -109,6 +109,10 @@ package struct Snapshot: Sendable {
         let before = places.map { locks[$0] }
         let line = lines[article] ?? []
         if event.name == .withdrawn, event.by != nil { locks[places[1]] = nil }
+        // A pending claim that has lost is not also announced as withdrawn.
+        if event.name == .lost {
+            locks = locks.filter { $0.key.claimant == nil || $0.value.claim != event.notice }
+        }
         if Self.lockChanges.contains(event.name) { setLock(event.lock, of: article) }
         if let line = event.line { lines[article] = line.map(\.who.member) }
         return lines[article] ?? [] != line

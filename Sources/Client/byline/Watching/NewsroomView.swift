@@ -22,11 +22,11 @@ struct NewsroomView {
         var lines = [Cell(title.cut(toCells: size.columns), .strong).rendered]
         lines += warningLines(columns: size.columns) + [""]
         lines += noticeLines(within: size)
-        // The locks get half of the remaining lines; the other half is for members and events.
-        let room = max(1, (size.lines - lines.count) / 2 - 3)
-        lines += locks.isEmpty ? ["No article is held."] : table(room, size.columns, now)
-        lines.append("")
         let listed = knowsPresence ? everyone.filter { $0.state != .gone } : []
+        // The locks come first. They leave a few lines to the members, and two to the events.
+        let reserved = people(listed, max(1, size.lines / 8), size.columns, now).count + 4
+        let room = size.lines - lines.count - reserved
+        lines += Self.table(of: locks, within: (room, size.columns), now: now) + [""]
         // The members may use all remaining lines, but leave up to a third to the events.
         let left = size.lines - lines.count - 1
         lines += people(listed, max(1, left - min(log.count, left / 3)), size.columns, now)
@@ -70,17 +70,26 @@ struct NewsroomView {
         return cells.map { $0.cut(toCells: size.columns).rendered } + [""]
     }
 
-    private func table(_ room: Int, _ columns: Int, _ now: Timestamp) -> [String] {
-        var rows = locks.prefix(room).map { LockRow(lock: $0, now: now) }.map {
-            $0.main + [$0.about]
+    /// If not all locks fit, the editor's own come first, and a last line counts the rest.
+    static func table(of locks: [Lock], within size: (lines: Int, columns: Int), now: Timestamp)
+        -> [String]
+    {
+        func lines(_ shown: some Collection<Lock>) -> [String] {
+            let rows = shown.map { LockRow(lock: $0, now: now) }.map { $0.main + [$0.about] }
+            let more = locks.count - rows.count
+            let header = ["ARTICLE", "STATE", "HOLDER", "SINCE", "ABOUT"]
+            return Table.lines(header, rows, within: size.columns)
+                + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
         }
-        var lines: [String] {
-            Table.lines(["ARTICLE", "STATE", "HOLDER", "SINCE", "ABOUT"], rows, within: columns)
+        guard !locks.isEmpty else { return ["No article is held."] }
+        if locks.count < size.lines, case let all = lines(locks), all.count <= size.lines {
+            return all
         }
+        var shown = (locks.filter(\.holder.isSelf) + locks.filter { !$0.holder.isSelf })
+            .prefix(max(1, size.lines - 2))
         // A row can have a second line with remarks.
-        while rows.count > 1, lines.count > room + 1 { rows.removeLast() }
-        let more = locks.count - rows.count
-        return lines + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
+        while shown.count > 1, lines(shown).count > size.lines { shown.removeLast() }
+        return lines(shown)
     }
 
     /// Returns as many of these members' names as fit into `room` lines, and counts the rest.

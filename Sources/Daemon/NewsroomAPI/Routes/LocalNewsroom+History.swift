@@ -142,7 +142,8 @@ struct HistoryAnswer {
     private func require(
         anyOf desks: [String], among known: [String]
     ) throws(APIError) {
-        guard let desk = desks.last, !desks.contains(where: known.contains) else { return }
+        let isKnown = desks.contains { known.contains(where: $0.isSameDesk) }
+        guard let desk = desks.last, !isKnown else { return }
         let remedy =
             known.isEmpty
             ? "no claim has a desk yet" : "use one of \(known.joined(separator: ", "))"

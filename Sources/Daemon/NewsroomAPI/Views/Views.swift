@@ -150,7 +150,8 @@ struct Views {
     func locks(desks: [String] = [], among articles: [ArticleID]? = nil) -> [Lock] {
         let wanted = articles ?? state.contests.keys.sorted()
         let all = wanted.flatMap { locks(of: $0) }
-        return desks.isEmpty ? all : all.filter { $0.desk.map(desks.contains) == true }
+        return desks.isEmpty
+            ? all : all.filter { lock in desks.contains { $0.isSameDesk(as: lock.desk) } }
     }
 
     /// Returns the article's lock and its pending claims.
@@ -214,7 +215,7 @@ struct Views {
             guard !desks.isEmpty else { return presence(view) }
             let editing = view.editing.filter { article in
                 let desk = state.heldClaim(of: article)?.desk
-                return desk.map { desks.contains($0.description) } == true
+                return desks.contains { $0.isSameDesk(as: desk?.description) }
             }
             return editing.isEmpty ? nil : presence(view, editing: editing)
         }

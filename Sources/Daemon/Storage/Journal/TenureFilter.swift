@@ -61,7 +61,13 @@ public struct TenurePage: Sendable {
 
 extension TenureIndex {
     func page(_ filter: TenureFilter, in db: Database) throws -> TenurePage {
-        var page = TenurePage()
+        var (page, filter) = (TenurePage(), filter)
+        // SQLite's NOCASE knows only ASCII, so look for each spelling that is in use.
+        let all = "SELECT DISTINCT desk FROM past_tenures WHERE desk IS NOT NULL ORDER BY 1"
+        let known = filter.desks.isEmpty ? nil : try String.fetchAll(db, sql: all)
+        filter.desks += (known ?? []).filter { [filter] in
+            filter.desks.contains(where: $0.isSameDesk)
+        }
         var source: SQL = "past_tenures WHERE \(filter.condition)"
         var limit = Int(Int32.max)
         switch filter.extent {
@@ -95,11 +101,7 @@ extension TenureIndex {
         page.tenures.reverse()
         page.begins = try Int64.fetchOne(db, sql: "SELECT min(learned) FROM changes")
             .map { WallTime(millisecondsSinceEpoch: $0) }
-        if !filter.desks.isEmpty, page.tenures.isEmpty {
-            page.desks = try String.fetchAll(
-                db,
-                sql: "SELECT DISTINCT desk FROM past_tenures WHERE desk IS NOT NULL ORDER BY 1")
-        }
+        if page.tenures.isEmpty { page.desks = known }
         return page
     }
 }

@@ -1,4 +1,4 @@
-// An article's status, as every window shows it. HolderState.swift and lock_feed.py have the same table, and
+// An article's status, as every window shows it. HolderState.swift and badges.py have the same table, and
 // Tests/Situations tests all three.
 
 import { translatedCause } from "./errors.js";

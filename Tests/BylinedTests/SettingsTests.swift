@@ -1,5 +1,6 @@
 import ArgumentParser
 import BylineClient
+import Foundation
 import Testing
 
 @testable import bylined
@@ -15,6 +16,14 @@ import Testing
 
     private func setting(_ name: String, of settings: Settings) -> Setting? {
         settings.all.first { $0.name == name }
+    }
+
+    @Test func `a file over 1 MiB is refused unread`() throws {
+        let file = URL.temporaryDirectory.appending(path: UUID().uuidString)
+        try Data(repeating: 0x0a, count: 1_048_577).write(to: file)
+        defer { try? FileManager.default.removeItem(at: file) }
+        let error = #expect(throws: Obstacle.self) { try SettingsFile.text(at: file.path) }
+        #expect(error?.description.contains("over 1 MiB") == true)
     }
 
     @Test func `the command line overrides the environment, the file and the default`() throws {

@@ -57,6 +57,10 @@ import Testing
         #expect(throws: JSONText.Problem.notUTF8) { try JSONText(checking: [0x22, 0xff, 0x22]) }
         #expect(throws: JSONText.Problem.notUTF8) { try checked("{\0}\0") }
         #expect(throws: JSONText.Problem.tooDeep(limit: 512)) { try checked(nested(50_000)) }
+        let error = #expect(throws: DecodingError.self) {
+            try APICoding.decode(LockRequest.self, from: .init(nested(30_000).utf8))
+        }
+        #expect("\(error, default: "")".contains("more than 512 levels"))
     }
 
     @Test(arguments: [

@@ -129,4 +129,12 @@ import Testing
         let others = ["C", "POSIX", "de_DE.ISO-8859-1", "ja_JP.eucJP"]
         #expect((unicode + others).filter(Terminal.usesUTF8) == unicode)
     }
+
+    @Test func `folder id skips the parser only for plain paths`() {
+        func paths(_ line: String) -> [String]? {
+            FolderIDCommand(plain: line.split(separator: " ").map(String.init)[...])?.paths
+        }
+        #expect(paths("folder id a b") == ["a", "b"] && paths("folder id -- -a") == ["-a"])
+        #expect(paths("folder id a --help") == nil && paths("folder add a b") == nil)
+    }
 }

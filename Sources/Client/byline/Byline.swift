@@ -178,6 +178,8 @@ enum Program {
         {
             return
         }
+        // After a failure, the usual path repeats it and reports it.
+        if (try? FolderIDCommand(plain: CommandLine.arguments.dropFirst())?.run()) != nil { return }
         Task {
             await Byline.parseAndRun()
             Glibc.exit(EXIT_SUCCESS)

@@ -11,9 +11,10 @@ enum Limits {
     static let headerBytes = 16 * 1024
     /// Maximum number of headers in a request.
     static let headers = 64
-    /// Maximum concurrent connections, enough for tabs, scripts and watchers. More wait in the
-    /// backlog.
+    /// Maximum concurrent connections, enough for tabs, scripts and watchers. More must wait.
     static let connections = 512
+    /// How long a further connection to the socket waits: long enough for a burst of commands.
+    static let connectionWait = TimeAmount.seconds(1)
     /// The length of the listen backlog.
     static let backlog: Int32 = 256
     /// The buffer for one read from a connection. A stream keeps its buffer, so it starts small.

@@ -230,7 +230,9 @@ paths:
     get:
       tags: [Locks]
       summary: Lists every article that is held or has a pending claim (state `pending`).
-      parameters: [{ $ref: '#/components/parameters/desk' }]
+      parameters:
+        - { $ref: '#/components/parameters/desk' }
+        - { name: mine, in: query, schema: { type: boolean, default: false }, description: Only this member's locks and pending claims }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The locks, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Lock' } } } } }

@@ -97,6 +97,7 @@ extension LSPServer {
                 mirror.view.wording(about: $0, in: mirror.language(in: home))
             }
             let open = OpenFile(file, home: home, services: services, show: connection.show)
+            open.markers = markers
             open.showsState = states != nil
             open.runner.writer = "lsp " + ((editor ?? .caller(skippingScripts: true))?.key ?? "")
             return open

@@ -20,6 +20,7 @@ public actor LSPServer {
     /// By URI. Files outside a folder are not listed.
     var documents: [String: OpenFile] = [:]
     let mirror = NewsroomMirror()
+    let markers = OutsideMarkers()
     var hasReportedAbsence = false
     /// The messages of colleagues' requests, by article and member id.
     var askMessages: [String: [String: String]] = [:]

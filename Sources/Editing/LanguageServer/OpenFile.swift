@@ -29,6 +29,7 @@ final class OpenFile {
     var showsState = false
     /// When its unsaved text was last kept as a version.
     private(set) var keptAt: Timestamp?
+    var markers = OutsideMarkers()
     /// The passes in which the daemon has answered.
     var livePasses = 0
 
@@ -110,7 +111,9 @@ final class OpenFile {
         }
         guard isDue else { return }
         if !isSafeToRead { status.metadata = file.metadata }
-        if !isCopy { status.outside = file.findOutsideMarker(isTextEditor: true) }
+        if !isCopy {
+            status.outside = markers.find(of: file, isTextEditor: true, isUrgent: isUrgent)
+        }
         nextListing =
             .now + max(DocumentLimits.idlePause, start.duration(to: .now) * FolderLimits.pollFactor)
     }

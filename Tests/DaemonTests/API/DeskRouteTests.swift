@@ -18,6 +18,8 @@ import Testing
     @Test func `locks and presence are filtered by desk`() async throws {
         let lock = try await ada.lock(of: "match")
         #expect(try await ada.client.locks(desk: "sports") == [lock])
+        let mine = try await ada.http("GET /v1/locks?mine=true")
+        #expect(mine.contains("match") && !mine.contains("mayor"))
         #expect(try await ada.client.locks(desk: "a&b=c").isEmpty)
         #expect(try await ada.client.locks().count == 3)
         let politics = try await ada.client.presence(desk: "politics")

@@ -28,11 +28,11 @@ struct PromptCommand: ParsableCommand {
     }
 
     func run() throws {
-        let locks: [Lock] = QuickRequest.get("/v1/locks", at: try home.location()) ?? []
+        let locks: [Lock] = QuickRequest.get("/v1/locks?mine=true", at: try home.location()) ?? []
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         guard let first = mine.first else { return }
         let questions = mine.flatMap(\.line).count(where: \.asks)
-        let name = first.article.shortPath(among: locks.map(\.article))
+        let name = first.article.shortPath(among: mine.map(\.article))
         let limit = CommandLimits.promptCells
         let words = [
             name.contains("/") ? name.pathEnd(inCells: limit) : name.cut(toCells: limit),

@@ -17,6 +17,19 @@ struct FolderIDCommand: ParsableCommand {
     var paths: [String]
 
     func run() throws {
-        try Output.write(paths.map { try (FolderFile.at($0)?.article ?? "") + "\n" }.joined())
+        try Output.write(FolderFile.all(at: paths).map { ($0?.article ?? "") + "\n" }.joined())
+    }
+}
+
+extension FolderIDCommand {
+    /// Takes a command line that has only paths. The parser's time grows with their square.
+    init?(plain words: ArraySlice<String>) {
+        let rest = words.dropFirst(2)
+        let isEscaped = rest.first == "--"
+        guard words.starts(with: ["folder", "id"]), rest.count > 1,
+            isEscaped || !rest.contains(where: { $0.hasPrefix("-") })
+        else { return nil }
+        self.init()
+        paths = Array(rest.dropFirst(isEscaped ? 1 : 0))
     }
 }

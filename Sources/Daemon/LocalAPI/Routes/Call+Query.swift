@@ -48,12 +48,7 @@ extension Call {
             }
             query.limit = limit
         }
-        if let evidence = fields["evidence"] {
-            guard let isWanted = Bool(evidence) else {
-                throw .badRequest("the query's evidence must be true or false")
-            }
-            query.evidence = isWanted
-        }
+        query.evidence = try flag("evidence", in: fields)
         return query
     }
 
@@ -74,9 +69,14 @@ extension Call {
         try readings(of: ["type"], eventFilter)
     }
 
-    /// Returns the readings of the requested desk; none for all desks.
-    public func desks() throws(APIError) -> [String] {
-        try readings(of: ["desk"], eventFilter).compactMap(\.desk)
+    /// Returns the readings of the requested desk, none for all desks, and whether only this
+    /// member's locks are wanted.
+    public func locksQuery() throws(APIError) -> (desks: [String], isMine: Bool) {
+        let known: Set = ["desk", "mine"]
+        return (
+            try readings(of: known, eventFilter).compactMap(\.desk),
+            try flag("mine", in: fields(known))
+        )
     }
 
     /// Returns the readings of a query that may name a desk and an editor.
@@ -113,6 +113,13 @@ extension Call {
             throw .badRequest("the query's \(name) is empty; name one, or leave it out")
         }
         return text.normalFormC
+    }
+
+    private func flag(_ name: String, in fields: Fields) throws(APIError) -> Bool {
+        guard let value = Bool(fields[name] ?? "false") else {
+            throw .badRequest("the query's \(name) must be true or false")
+        }
+        return value
     }
 
     private func time(

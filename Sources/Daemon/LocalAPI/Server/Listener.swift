@@ -13,6 +13,8 @@ package struct Listener: Sendable {
     let owner: PeerCheck.Owner?
     /// The maximum number of concurrent connections.
     var capacity = Limits.connections
+    /// How long a further connection waits until it is refused; nil for no limit.
+    var patience: TimeAmount?
     /// The time after which a connection is closed, even if it is in use; nil for no limit.
     var lifetime: TimeAmount?
     /// How long a client has to send each request; nil for no limit.
@@ -27,7 +29,7 @@ package struct Listener: Sendable {
     package func run(_ bind: (ServerBootstrap) async throws -> [any Channel]) async throws {
         let eventLoop = responder.api.eventLoop
         let connections = NIOLoopBoundBox.makeBoxSendingValue(
-            Connections(capacity: capacity), eventLoop: eventLoop)
+            Connections(capacity: capacity, patience: patience), eventLoop: eventLoop)
         let channels = try await bind(
             ServerBootstrap(group: eventLoop)
                 .serverChannelOption(.backlog, value: Limits.backlog)
@@ -43,7 +45,13 @@ package struct Listener: Sendable {
                 .childChannelOption(.recvAllocator, value: Limits.readBuffer)
                 .childChannelOption(.writeBufferWaterMark, value: Limits.unsentBytes)
                 .childChannelInitializer { channel in
-                    eventLoop.makeCompletedFuture { try prepare(channel) }
+                    eventLoop.makeCompletedFuture {
+                        guard connections.value.admits(channel) else {
+                            return try channel.pipeline.syncOperations.addHandler(
+                                Overflow(capacity: capacity))
+                        }
+                        try prepare(channel)
+                    }
                 })
         try? await gracefulShutdown()
         for channel in channels { try? await channel.close() }
@@ -91,50 +99,5 @@ extension Listener {
         self.init(
             responder: Responder(api: api, gate: gate), owner: nil, capacity: capacity,
             requestTime: requestTime, accept: accept)
-    }
-}
-
-/// The open connections of a listener. Connections beyond the limit wait in the kernel's backlog.
-private final class Connections: ChannelDuplexHandler {
-    typealias InboundIn = any Channel
-    typealias OutboundIn = Never
-
-    private let capacity: Int
-    private var open: [ObjectIdentifier: any Channel] = [:]
-    /// One context for each listening socket.
-    private var sockets: [ChannelHandlerContext] = []
-
-    init(capacity: Int) { self.capacity = capacity }
-
-    func handlerAdded(context: ChannelHandlerContext) { sockets.append(context) }
-
-    func handlerRemoved(context: ChannelHandlerContext) { sockets.removeAll { $0 === context } }
-
-    func read(context: ChannelHandlerContext) {
-        if open.count < capacity { context.read() }
-    }
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let channel = unwrapInboundIn(data)
-        let id = ObjectIdentifier(channel)
-        open[id] = channel
-        channel.closeFuture.assumeIsolated().whenComplete { _ in
-            self.open[id] = nil
-            // Any of the sockets may have paused at the limit.
-            for socket in self.sockets { self.read(context: socket) }
-        }
-        context.fireChannelRead(data)
-    }
-
-    /// Starts closing all connections, and returns their close futures.
-    func end(gracefully: Bool) -> [EventLoopFuture<Void>] {
-        open.values.map { channel in
-            if gracefully {
-                channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
-            } else {
-                channel.close(promise: nil)
-            }
-            return channel.closeFuture
-        }
     }
 }

@@ -49,7 +49,7 @@ public struct LocalServer: Service {
     private func runSocket() async throws {
         let listener = Listener(
             responder: Responder(api: api, gate: SocketGate(version: version)),
-            owner: PeerCheck.ofSocket)
+            owner: PeerCheck.ofSocket, patience: Limits.connectionWait)
         let socket = try SocketFile(at: socketPath)
         // Remove the file, so that clients see immediately that no daemon is listening.
         defer { socket.file.remove() }

@@ -64,8 +64,12 @@ public struct LocalNewsroom: Sendable {
                 try await presence(call.presenceQuery())
             },
             Route(.get, "/v1/locks", openTo: .writers) { call in
-                let desks = try call.desks()
-                return await read { $0.locks(desks: desks) }
+                let (desks, isMine) = try call.locksQuery()
+                return await read {
+                    $0.locks(desks: desks, among: isMine ? $0.ownArticles : nil).filter {
+                        !isMine || $0.holder.isSelf
+                    }
+                }
             },
             Route(.get, "/v1/locks/{article}", openTo: .writers) { call in
                 let article = try id(call.article)

@@ -154,6 +154,12 @@ struct Views {
             ? all : all.filter { lock in desks.contains { $0.isSameDesk(as: lock.desk) } }
     }
 
+    /// The articles that this member holds or claims.
+    var ownArticles: [ArticleID] {
+        state.contests.keys.filter { state.claim(of: $0, by: state.member)?.isHeld == true }
+            .sorted()
+    }
+
     /// Returns the article's lock and its pending claims.
     func locks(of article: ArticleID) -> [Lock] {
         (lock(of: article).map { [$0] } ?? [])

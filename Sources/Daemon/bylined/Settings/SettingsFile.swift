@@ -11,13 +11,17 @@ struct SettingsFile {
         let place: String
     }
 
+    /// Far more than all settings with hundreds of peers need.
+    private static let bytesLimit = 1 << 20
+
     let entries: [Entry]
 
     /// Parses the text of the file at `path`.
     init(_ text: String, at path: String) throws(Obstacle) {
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         let table = try Self.table(of: lines, at: path)
-        let names = table.keys.map { (line: Self.line(of: $0, in: lines), name: $0) }
+        let places = Self.keyLines(in: lines)
+        let names = table.keys.map { (line: places[$0[...]], name: $0) }
         var entries: [Entry] = []
         for (line, name) in names.sorted(by: { $0.line ?? .max < $1.line ?? .max }) {
             guard let value = table[name] else { continue }
@@ -34,6 +38,12 @@ struct SettingsFile {
     /// Reads the file at `path`. A missing file is empty.
     static func text(at path: String) throws(Obstacle) -> String {
         guard FileManager.default.fileExists(atPath: path) else { return "" }
+        let size = try? FileManager.default.attributesOfItem(atPath: path)[.size] as? Int
+        guard size ?? 0 <= bytesLimit else {
+            throw Obstacle(
+                "\(path) has over \(bytesLimit >> 20) MiB, so it is no settings file; fix or remove it"
+            )
+        }
         // An unreadable file is an error: the daemon must not silently run with other settings.
         guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
             throw Obstacle("\(path) is not readable or is not UTF-8 text; fix or remove it")
@@ -79,12 +89,13 @@ struct SettingsFile {
         }
     }
 
-    /// The number of the line that defines a top-level key. The library does not report positions.
-    private static func line(of name: String, in lines: [Substring]) -> Int? {
-        let index = lines.firstIndex { line in
-            line.prefixMatch(of: /[\s\[]*["']?([^\s"'=.\]]+)["']?\s*[=.\]]/)?.1 == name[...]
+    /// The number of the line that defines each top-level key. The library reports no positions.
+    private static func keyLines(in lines: [Substring]) -> [Substring: Int] {
+        let key = /[\s\[]*["']?([^\s"'=.\]]+)["']?\s*[=.\]]/
+        let found = zip(lines, 1...).compactMap { line, number in
+            line.prefixMatch(of: key).map { ($0.1, number) }
         }
-        return index.map { $0 + 1 }
+        return Dictionary(found) { first, _ in first }
     }
 
     private static func text(

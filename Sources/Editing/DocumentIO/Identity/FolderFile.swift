@@ -34,13 +34,26 @@ public struct FolderFile: Hashable, Sendable {
 
     /// The file at a path, with symbolic links resolved; nil outside a folder.
     public static func at(_ path: String) throws(FolderError) -> FolderFile? {
-        try Path.checkLength(of: path)
-        fillCache(for: path)
-        let resolved = Path.resolved(path)
-        guard let folder = try Folder.containing(Path.split(resolved).directory),
-            let relative = Path.relative(resolved, to: folder.root)
-        else { return nil }
-        return FolderFile(folder: folder, relativePath: folder.spelling(of: relative))
+        try all(at: [path])[0]
+    }
+
+    /// The same for many paths. It looks at each directory once.
+    package static func all(at paths: [String]) throws(FolderError) -> [FolderFile?] {
+        var listed: Set<String> = []
+        var folders: [String: Folder?] = [:]
+        return try paths.map { path throws(FolderError) in
+            try Path.checkLength(of: path)
+            if listed.insert(Path.split(path).directory).inserted { fillCache(for: path) }
+            let resolved = Path.resolved(path)
+            let directory = Path.split(resolved).directory
+            if folders[directory] == nil {
+                folders[directory] = .some(try Folder.containing(directory))
+            }
+            guard case let folder?? = folders[directory],
+                let relative = Path.relative(resolved, to: folder.root)
+            else { return nil }
+            return FolderFile(folder: folder, relativePath: folder.spelling(of: relative))
+        }
     }
 
     /// The file that a command's argument names; nil if the argument is an id.

@@ -28,24 +28,67 @@ extension SeenMarker {
     }
 }
 
-extension FolderFile {
+/// Finds the markers of other users and machines. A language server's tabs share its listings.
+package final class OutsideMarkers {
+    private struct Directory {
+        let metadata: FileMetadata?
+        let listed = Duration.wallClock
+        let markers: [String]
+        var table: MarkerTable
+    }
+
+    private var directories: [String: Directory] = [:]
+
+    package init() {}
+
+    private func table(beside file: FolderFile, isUrgent: Bool) -> MarkerTable {
+        let relative = Path.split(file.relativePath).directory
+        let path = file.folder.absolute(relative)
+        func list() -> Directory {
+            let mount = Mount(of: path)
+            return Directory(
+                metadata: mount.isOnNetwork ? nil : FileMetadata(path),
+                markers: Files.names(in: path).filter { MarkerName($0) != nil }
+                    .map { Path.join(relative, $0) },
+                table: MarkerTable(folder: file.folder, listings: Listings(on: mount)))
+        }
+        var known =
+            directories[path].flatMap { isCurrent($0, at: path, isUrgent) ? $0 : nil } ?? list()
+        known.table.refresh(known.markers)
+        directories[path] = known
+        return known.table
+    }
+
+    /// A listing serves the other tabs of its pass. On a local disk, it lasts until the directory
+    /// changes, unless it was made so soon after a change that the next may have the same time.
+    private func isCurrent(_ known: Directory, at path: String, _ isUrgent: Bool) -> Bool {
+        let age = Duration.wallClock - known.listed
+        guard let metadata = known.metadata, known.listed - metadata.changed > .seconds(2) else {
+            return !isUrgent && (.zero..<DocumentLimits.settle).contains(age)
+        }
+        return FileMetadata(path) == metadata
+    }
+
     /// Looks for the marker of another user or machine that may be editing the file.
     ///
     /// - Parameter isTextEditor: the caller serves a text editor, whose own marker cannot be told
     ///   from another on SMB.
-    package func findOutsideMarker(isTextEditor: Bool) -> FolderReport.OpenOutside? {
-        let directory = Path.split(relativePath).directory
-        var table = MarkerTable(folder: folder, listings: Listings(on: Mount(of: path)))
-        let names = Files.names(in: folder.absolute(directory)).filter { MarkerName($0) != nil }
-        table.refresh(names.map { Path.join(directory, $0) })
-        return table.markers.sorted { $0.key < $1.key }.lazy.map(\.value).filter { seen in
+    package func find(of file: FolderFile, isTextEditor: Bool, isUrgent: Bool = true)
+        -> FolderReport.OpenOutside?
+    {
+        let table = table(beside: file, isUrgent: isUrgent)
+        return table.markers.values.filter { $0.documents.contains(file.relativePath) }.sorted {
+            $0.path < $1.path
+        }.lazy.filter { seen in
             let mayBeOwn =
                 seen.marker?.wasRead == false && seen.name.kind.program.rules.changes != .hidden
             return !seen.isOnlyViewed
                 && !(isTextEditor && mayBeOwn)
-        }.compactMap { $0.openOutside(relativePath, in: folder, user: .current) }.first
+        }.compactMap { $0.openOutside(file.relativePath, in: file.folder, user: .current) }.first
     }
+}
 
+extension FolderFile {
     /// Whether the file has a LibreOffice marker that this user's LibreOffice did not write.
     package var hasForeignOfficeMarker: Bool {
         let (directory, name) = Path.split(relativePath)

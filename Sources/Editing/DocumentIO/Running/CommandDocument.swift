@@ -50,7 +50,7 @@ package final class CommandDocument {
         defer { isBusy = false }
         var status = runner.file.folder.isAvailable ? FileScan(runner.file.metadata) : nil
         if status != nil, !isCopy {
-            status?.outside = runner.file.findOutsideMarker(isTextEditor: false)
+            status?.outside = OutsideMarkers().find(of: runner.file, isTextEditor: false)
         }
         runner.lastFailure = nil
         runner.observe(.writer(event, status))

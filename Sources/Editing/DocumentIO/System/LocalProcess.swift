@@ -121,6 +121,8 @@ public struct LocalProcess: Hashable, Sendable {
         }
     }
 
+    package var openPaths: [String] { descriptors.map(\.path) }
+
     /// Whether it has a folder's file open, even one that was deleted, replaced or moved since.
     ///
     /// - Parameter known: the identity of the file that it had open before; it is updated.

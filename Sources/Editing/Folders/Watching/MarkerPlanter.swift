@@ -59,11 +59,13 @@ final class MarkerPlanter {
     /// Plants the markers for these files' locks, and removes all other planted ones.
     func plant(for files: [WatchedFile], in table: inout MarkerTable, user: LocalUser) {
         var wanted: [String: PlantedMarker] = [:]
+        let markers = Dictionary(grouping: table.markers.values, by: \.document)
         for file in files {
             guard let lock = file.document.shownLock else { continue }
             let directory = Path.split(file.path).directory
             let verdict = verdict(on: directory)
-            if let problem = verdict.problem ?? travelling(to: file, in: table, user) {
+            if let problem = verdict.problem ?? travelling(to: file, markers[file.path] ?? [], user)
+            {
                 problems.append(problem)
                 continue
             }
@@ -152,11 +154,11 @@ final class MarkerPlanter {
 
     /// Returns a warning if the holder's own marker has arrived from her machine, which shows that
     /// the sync tool copies markers.
-    private func travelling(to file: WatchedFile, in table: MarkerTable, _ user: LocalUser)
+    private func travelling(to file: WatchedFile, _ markers: [SeenMarker], _ user: LocalUser)
         -> String?
     {
-        let hasArrived = table.markers.values.contains { seen in
-            guard seen.document == file.path, let marker = seen.marker, marker.author == .editor,
+        let hasArrived = markers.contains { seen in
+            guard let marker = seen.marker, marker.author == .editor,
                 marker.host != nil, let since = file.document.shownLock?.since.since1970
             else { return false }
             return seen.metadata.changed > since - FolderLimits.newMarker

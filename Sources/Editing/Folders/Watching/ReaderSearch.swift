@@ -4,12 +4,6 @@ internal import Documents
 /// Finds the programs that open a colleague's file without creating a marker, such as read-only
 /// viewers.
 struct ReaderSearch {
-    /// The names of programs that open files in the background, without an action by the user.
-    private static let backgroundPrograms = [
-        "byline", "syncthing", "nextcloud", "dropbox", "git", "rsync", "tracker", "localsearch",
-        "baloo", "thumbnail", "tumbler", "restic", "borg", "clam",
-    ]
-
     private var readers: Set<LocalProcess> = []
     /// When the next search through all processes is due; nil if none is scheduled.
     private var due: ContinuousClock.Instant?
@@ -24,33 +18,29 @@ struct ReaderSearch {
     mutating func findsNewReader(
         of file: FolderFile, wasOpened: Bool, in context: WatchContext
     ) -> Bool {
-        let notes = context.services.notes
+        let table = context.processes
         // The kernel reports openings only once the watcher has seen the lock, so search anyway if
         // the first pass comes late.
         let isLate =
             since == nil && context.gap > DocumentLimits.idlePause + DocumentLimits.pollPause
         let start = since ?? .wallClock - context.gap - FolderLimits.newMarker
         since = start
-        readers = readers.filter { $0.isRunning && $0.hasOpen(file.relativePath, in: file.folder) }
+        readers = Set(table.readers(of: file, among: readers.filter(\.isRunning)))
         var candidates: [LocalProcess] = []
         if wasOpened || isLate {
             due = due ?? context.now + DocumentLimits.pollPause
             // A read-only LibreOffice closes the file as soon as it has loaded it.
-            candidates = LocalProcess.all.filter { $0.executable.hasPrefix("soffice") }
+            candidates = table.offices
         }
         if due.map({ $0 <= context.now }) == true {
             due = nil
-            candidates = LocalProcess.all
+            candidates = table.foreground
         }
-        let found = candidates.filter { process in
-            guard !Self.backgroundPrograms.contains(where: process.executable.contains),
-                !Self.reportsItself(process, notes)
-            else {
-                return false
-            }
-            return process.hasOpen(file.relativePath, in: file.folder)
-                || process.started > start
-                    && process.wasStarted(with: file.relativePath, in: file.folder)
+        let started = candidates.filter {
+            $0.started > start && $0.wasStarted(with: file.relativePath, in: file.folder)
+        }
+        let found = (table.readers(of: file, among: candidates) + started).filter {
+            !Self.reportsItself($0, in: context)
         }
         if !found.isEmpty { skipRunningPrograms() }
         defer { readers.formUnion(found) }
@@ -65,11 +55,12 @@ struct ReaderSearch {
     ///
     /// LibreOffice's launchers count too, because their arguments also name the file. An installed
     /// extension is enough, because a LibreOffice that is starting has not registered yet.
-    private static func reportsItself(_ process: LocalProcess, _ notes: DocumentNotes) -> Bool {
-        notes.isRegistered(process)
+    private static func reportsItself(_ process: LocalProcess, in context: WatchContext) -> Bool {
+        let notes = context.services.notes
+        return notes.isRegistered(process)
             || ["soffice", "oosplash", "libreoffice"].contains(
                 where: (process.name ?? "").hasPrefix)
                 && (OfficeExtension.isInstalled
-                    || LocalProcess.all.contains(where: notes.isRegistered))
+                    || context.processes.all.contains(where: notes.isRegistered))
     }
 }

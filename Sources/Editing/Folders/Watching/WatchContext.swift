@@ -26,6 +26,7 @@ final class WatchContext {
     private(set) var pause = DocumentLimits.idlePause
     /// The time between the start of the previous pass and the start of this one.
     private(set) var gap = Duration.zero
+    private(set) var processes = ProcessTable()
     private var lastPass: ContinuousClock.Instant?
     private var readConflicts = (metadata: FileMetadata?.none, all: [ConflictStore.Entry]())
 
@@ -107,6 +108,7 @@ final class WatchContext {
         }
         gap = exchange(&lastPass, with: now).map { now - $0 } ?? .zero
         self.newsroom = newsroom
+        processes = ProcessTable()
         pause = DocumentLimits.idlePause
         services.wording = newsroom.wording
     }

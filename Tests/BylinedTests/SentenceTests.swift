@@ -68,7 +68,7 @@ import Testing
         let first = views.initialEvents([EventFilter()], of: daemon, isGap: false)
         #expect(first.map(\.name) == [.snapshot, .caughtUp])
         #expect(first[0].text.contains("Editor 0 (you)"))
-        #expect(first[0].text.hasSuffix("; held: budget (Editor 1 on host-1)"))
+        #expect(first[0].text.hasSuffix("; held: budget (Editor 1)"))
         #expect(first[0].locks?.count == 1 && first[0].presence?.count == 3)
         #expect(first[0].daemon == daemon)
     }

@@ -137,4 +137,9 @@ import Testing
         #expect(paths("folder id a b") == ["a", "b"] && paths("folder id -- -a") == ["-a"])
         #expect(paths("folder id a --help") == nil && paths("folder add a b") == nil)
     }
+
+    @Test func `an article that is named twice counts once`() {
+        #expect(UsageHints.remark(aboutClaiming: ["d", "d"]) == nil)
+        #expect(UsageHints.remark(aboutClaiming: ["a", "b", "a"])?.contains("2 separate") == true)
+    }
 }

@@ -75,8 +75,8 @@ import Testing
             (["answer", "mayor", "--in", "soon"], 64, "soon"),
             (["ask", "mayor", "--within", "x"], 64, "x"),
             (["ask", "budget"], 3, "no need to ask"),
-            (["answer", "budget", "--in", "20m"], 0, "You answered Grace on host-2.\n"),
-            (["answer", "budget", "--give"], 0, "You gave budget to Grace on host-2.\n"),
+            (["answer", "budget", "--in", "20m"], 0, "You answered Grace.\n"),
+            (["answer", "budget", "--give"], 0, "You gave budget to Grace.\n"),
         ] {
             try await grace.perform(.ask, "budget")
             let said = try await ada.command(arguments)
@@ -106,7 +106,7 @@ import Testing
         }
         try await ada.claim("budget")
         let given = try await ada.command("give", "budget", "Grace")
-        #expect(given.output == "You gave budget to Grace on host-2.\n")
+        #expect(given.output == "You gave budget to Grace.\n")
     }
 
     @Test func `take requires --yes if it cannot prompt for confirmation`()
@@ -183,9 +183,9 @@ import Testing
         let lines = try await watch.result(interrupting: true).output.split(separator: "\n")
         let texts = lines.map { String($0.dropFirst("14:03:07  ".count)) }
         try #require(texts.count == 4)
-        #expect(texts[0].hasSuffix("held: budget (you), mayor (Grace on host-2)"))
-        #expect(texts[1].hasPrefix("you lost essay: Grace on host-2 took over"))
-        #expect(texts[2].hasPrefix("Grace on host-2 would like budget"))
+        #expect(texts[0].hasSuffix("held: budget (you), mayor (Grace)"))
+        #expect(texts[1].hasPrefix("you lost essay: Grace took over"))
+        #expect(texts[2].hasPrefix("Grace would like budget"))
         #expect(texts[2].hasSuffix(" (see `byline answer`)") && texts[3] == "it rains")
     }
 

@@ -19,8 +19,8 @@ import Testing
         for _ in 1...2 {
             let kept = try await ada.command("notices", "--keep")
             #expect(kept.status == 0)
-            #expect(kept.output.contains("you lost essay: Grace on host-2 took over"))
-            #expect(kept.output.contains("you lost poem: Grace on host-2 took over"))
+            #expect(kept.output.contains("you lost essay: Grace took over"))
+            #expect(kept.output.contains("you lost poem: Grace took over"))
         }
         let shown = try await ada.command("notices", "--json")
         #expect(try shown.decoded([Event].self).map(\.article) == ["essay", "poem"])
@@ -34,7 +34,7 @@ import Testing
         try await ada.perform(.ask, "mayor")
         try await grace.perform(.answer, "mayor") { $0.answer = .decline }
         let shown = try await ada.command("notices")
-        #expect(shown.output.contains("Grace on host-2 declines"), "\(shown)")
+        #expect(shown.output.contains("Grace declines"), "\(shown)")
         #expect(try await ada.client.notices().isEmpty)
     }
 

@@ -84,7 +84,7 @@ import Testing
         try await laptop.byline("claim weather")
         await office.advance(by: .seconds(2))
         try await ada.byline("claim leader")
-        try await ada.byline("give leader grace", saying: "Grace Hopper on host-3")
+        try await ada.byline("give leader grace", saying: "Grace Hopper")
         try await laptop.byline("give weather '\u{200E}Ada\u{A0} Lovelace'", saying: "on host-1")
     }
 

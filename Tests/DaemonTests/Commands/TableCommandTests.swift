@@ -46,7 +46,7 @@ import Testing
         let (ada, _) = try await TestOffice.pair()
         for (words, line) in [
             (["release", "--all"], "You released budget; it is free.\n"),
-            (["give", "--all", "Grace"], "You gave budget to Grace on host-2.\n"),
+            (["give", "--all", "Grace"], "You gave budget to Grace.\n"),
         ] {
             for article in ["budget", "essay"] {
                 try await ada.claim(article)

@@ -54,7 +54,7 @@ import Testing
         let other = try await ada.command("claim", "budget", "--revision", "41")
         #expect(other.status == 0)
         #expect(
-            other.errors == "byline: warning: Grace on host-2 saved revision 42 of budget, "
+            other.errors == "byline: warning: Grace saved revision 42 of budget, "
                 + "but you have 41; fetch the latest revision before you edit\n")
         let json = try await ada.command("claim", "budget", "--revision", "41", "--json")
         let answer = try json.decoded(LockAnswer.self)

@@ -139,12 +139,12 @@ import Vocabulary
         let asked = try await ada.command("ask", "mayor", "please", "--within", "90s")
         #expect(asked.status == 0, "\(asked)")
         #expect(
-            asked.output.contains("Grace on host-2 for mayor") && asked.output.contains("90 s"))
+            asked.output.contains("Grace for mayor") && asked.output.contains("90 s"))
         let declined = ada.spawn("ask", "mayor", "--wait")
         try await declined.prints("number 1 in line")
         try await grace.perform(.answer, "mayor") { $0.answer = .decline }
         let no = try await declined.result()
-        #expect(no.status == 3 && no.errors.contains("Grace on host-2 declines"), "\(no)")
+        #expect(no.status == 3 && no.errors.contains("Grace declines"), "\(no)")
 
         let waiting = ada.spawn("ask", "mayor", "--wait")
         try await waiting.prints("number 1 in line")

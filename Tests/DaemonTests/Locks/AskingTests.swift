@@ -78,7 +78,7 @@ import Testing
         #expect(ada.events(.asked).count == 1)
         try await grace.restart(isCrash: true)
         try await grace.byline(
-            "notices", saying: "Ada on host-1 declines to hand over story, \"not now\"")
+            "notices", saying: "Ada declines to hand over story, \"not now\"")
         #expect(try await grace.notices.isEmpty)
     }
 

@@ -46,7 +46,7 @@ import Testing
         let asked = try await ada.byline("ask ferry", saying: "is gone; it passes to you in 15 s")
         #expect(!asked.contains("to answer"))
         let refused = try await linus.claim("ferry").text
-        #expect(refused.contains("it passes to Ada on host-1, who is next in line, in 15 s"))
+        #expect(refused.contains("it passes to Ada, who is next in line, in 15 s"))
         try await office.agree(that: "Ada", holds: "ferry", within: .seconds(17))
     }
 
@@ -79,7 +79,7 @@ import Testing
         let lock = try await ada.lock(of: "ferry")
         for name in [EventName.unverified, .verified] {
             let text = Event.change(name, of: "ferry", lock: lock).text
-            #expect(text.hasSuffix("Grace on host-2 holds it"))
+            #expect(text.hasSuffix("Grace holds it"))
         }
     }
 }

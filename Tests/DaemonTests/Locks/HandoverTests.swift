@@ -44,7 +44,7 @@ import Vocabulary
         await ada.wake(isAnnounced: false)
         await ada.plugIn(isNoticed: false)
         try await office.agree()
-        try await ada.byline("notices --keep", saying: "Grace on host-2 has saved revision 9 since")
+        try await ada.byline("notices --keep", saying: "Grace has saved revision 9 since")
         try await ada.byline("claim weather")
         #expect(try await !grace.byline("who").contains("away"))
     }

@@ -89,9 +89,8 @@ import Testing
 
         let loss = try #require(ada.events(.lost).first)
         let advice = try #require(loss.editorText)
-        #expect(advice.contains("The machine of Cy is not here."), "\(advice)")
-        #expect(advice.contains("Take over") == isUnsaved && advice.contains("Wait") != isUnsaved)
-        #expect(loss.text.contains(isUnsaved ? "`byline take`" : "`byline claim --wait`"))
+        #expect(advice.hasPrefix("You lost story: Cy ") && !advice.contains("Wait"), "\(advice)")
+        #expect(advice.contains("unsaved changes") == isUnsaved)
         _ = try await ada.perform(.wait, "story")
         await office.advance(by: .seconds(60))
         #expect(try await ada.holder(of: "story") == (isUnsaved ? "Cy" : "Ada"))

@@ -60,7 +60,7 @@ import Testing
         try await ada.byline("unwait essay", exits: 3, saying: "see `byline claim --wait`")
         try await ada.byline("release essay", exits: 3, saying: "essay is free")
         for command in ["give story Linus", "release story"] {
-            try await grace.byline(command, exits: 3, saying: "Ada on host-1 holds story, not you")
+            try await grace.byline(command, exits: 3, saying: "Ada holds story, not you")
         }
     }
 

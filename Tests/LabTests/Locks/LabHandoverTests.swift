@@ -34,7 +34,7 @@ extension LabSuite {
                 let back = try ada.succeed("undo").output
                 #expect(
                     back.contains("unknown whether Grace on host-2 had unsaved changes"), "\(back)")
-                try await grace.shows("Ada on host-1 took it back at", in: "notices", "--keep")
+                try await grace.shows("Ada took it back at", in: "notices", "--keep")
                 try await ada.shows("This machine may save", in: "why", "story")
                 #expect(try ada.byline("undo").status == 3)
             }

@@ -53,7 +53,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 try lab[1].succeed("claim", "front-page")
                 _ = try await lab.agreeOnLock(of: "front-page", within: .seconds(5))
-                let warning = "Ada on host-1 holds front-page, which looks like"
+                let warning = "Ada holds front-page, which looks like"
                 #expect(try lab[2].claim("Front-Page").warning?.hasPrefix(warning) == true)
                 #expect(try lab[2].succeed("take", "./front-page").errors.contains(warning))
                 let edited = try lab[2].succeed("edit", "front-page.md", "--", "true")
@@ -61,7 +61,7 @@ extension LabSuite {
                 #expect(try lab[2].claim("front-page-2").warning == nil)
                 let late = try lab[2].byline("claim", "front-page", "--wait", "1s")
                 #expect(late.status == 3)
-                #expect(late.errors.contains("the wait timed out: Ada on host-1 holds front-page"))
+                #expect(late.errors.contains("the wait timed out: Ada holds front-page"))
             }
         }
 

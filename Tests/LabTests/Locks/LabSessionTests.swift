@@ -22,7 +22,7 @@ extension LabSuite {
                         == 77)
                 let grace = try Editing(lab[2], "story", "-w", "20s")
                 try await eventually("Grace is told why she waits", within: .promptly) {
-                    grace.said.contains("Ada on host-1 holds it")
+                    grace.said.contains("Ada holds it")
                 }
                 ada.send(SIGTERM)
                 #expect(try await ada.end() == .exit(5), "the command's own exit status")
@@ -96,7 +96,7 @@ extension LabSuite {
                 #expect(try await deaf.end(within: .seconds(6)) == .exit(128 + SIGKILL))
                 for edit in [warned, ended, deaf] {
                     try await eventually("it says who has it", within: .promptly) {
-                        edit.said.contains("Grace on host-2 took over")
+                        edit.said.contains("Grace took over")
                     }
                 }
                 try await steadily("the other command goes on", for: .seconds(1)) {

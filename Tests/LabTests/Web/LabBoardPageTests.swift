@@ -192,7 +192,7 @@ extension LabSuite {
                 for (number, window) in try browser.windows().enumerated() {
                     try browser.show(window)
                     try await eventually("each window hears of it") {
-                        try events(in: browser).contains("Grace on host-2 claimed story.")
+                        try events(in: browser).contains("Grace claimed story.")
                             && browser.showsLiveBoard
                     }
                     try await reserve("own-\(number)", in: browser)

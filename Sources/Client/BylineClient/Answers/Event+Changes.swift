@@ -12,7 +12,14 @@ extension Event {
     public static func change(
         _ name: EventName, of article: String, desk: String? = nil, lock: Lock?, by: Holder? = nil
     ) -> Event {
-        Event(name, sentence(name, article, lock, by), of: article) {
+        change(name, of: article, desk: desk, lock: lock, by: by, naming: \.description)
+    }
+
+    package static func change(
+        _ name: EventName, of article: String, desk: String?, lock: Lock?, by: Holder?,
+        naming: (Holder) -> String
+    ) -> Event {
+        Event(name, sentence(name, article, lock, by, naming), of: article) {
             $0.desk = desk
             $0.lock = lock
             $0.by = by
@@ -20,9 +27,10 @@ extension Event {
     }
 
     private static func sentence(
-        _ name: EventName, _ article: String, _ lock: Lock?, _ by: Holder?
+        _ name: EventName, _ article: String, _ lock: Lock?, _ by: Holder?,
+        _ naming: (Holder) -> String
     ) -> String {
-        let holder = lock.map { "\($0.holder)" } ?? "someone"
+        let holder = lock.map { naming($0.holder) } ?? "someone"
         let isOwn = lock?.holder.isSelf == true
         let holds = isOwn || lock == nil ? "you hold" : "\(holder) holds"
         let isUnsaved = lock?.changes?.state.isUnsaved == true
@@ -45,7 +53,7 @@ extension Event {
             return "\(holder) claimed \(article), and "
                 + (acks.map { "\($0) missing" } ?? "is waiting for acks")
         case .withdrawn:
-            let who = by.map { "\($0) \($0.isSelf ? "have" : "has")" } ?? "someone has"
+            let who = by.map { "\(naming($0)) \($0.isSelf ? "have" : "has")" } ?? "someone has"
             return "\(who) withdrawn a claim of \(article)"
         default: return "\(article): \(name.rawValue)"
         }

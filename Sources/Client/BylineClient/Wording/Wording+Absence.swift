@@ -14,8 +14,8 @@ extension Wording {
             : t("You are number {place} in line for {article}.", values)
         let isUnsaved = lock.changes?.state.isUnsaved == true
         return join([
-            fact, isRefused ? prospect(absence, lock) : text(of: absence, from: lock),
-            isUnsaved ? detail(blockage(by: lock)) : nil,
+            fact, isRefused ? nil : t("{name} is gone.", ["name": subject(absence.holder)]),
+            detail(isUnsaved ? blockage(by: lock) : nil) ?? prospect(absence, lock),
             isRefused && !isUnsaved ? t("Wait in line, or take it over.") : nil,
         ])
     }

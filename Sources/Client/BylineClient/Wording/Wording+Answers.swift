@@ -157,6 +157,9 @@ extension Wording {
             "\(name(who)) still has \(limit) articles from you, which is the limit; release "
                 + "\(article), and ask them to claim it"
         case (_, .cutOff?): facts.doubt
+        case (_, .pendingOther?):
+            "\(holder(of: answer.lock)) claimed \(article) and is waiting for acknowledgements; "
+                + "wait, or take it over"
         case (_, .agentMustForce?):
             "\(holding(answer.lock)), and people have priority over agents; wait in line for it, "
                 + "or force the take-over"
@@ -183,7 +186,7 @@ extension Wording {
         case .keptForOther:
             [
                 t("{article} is reserved for {name}.", ["name": name(answer.next)]),
-                t("Wait in line, or take it over."),
+                detail("they are next in line"), t("Wait in line, or take it over."),
             ]
         case .cutOff:
             [

@@ -19,7 +19,9 @@ extension Wording {
             guard let reason = event.reason, let loss = loss(reason, to: event.by) else {
                 return nil
             }
-            return join([loss] + aftermath(of: event, facts))
+            let lock = event.lock?.holder == event.by && reason != .continued ? event.lock : nil
+            let theirs = lock.flatMap { changes(under: $0, name: subject($0.holder)) }
+            return join([loss] + aftermath(of: event, facts) + [theirs])
         case .yield:
             let values = [
                 "name": name(event.to), "duration": length(seconds: event.seconds ?? 0),
@@ -121,7 +123,9 @@ extension Wording {
     private func answer(_ event: Event, _ facts: EventFacts) -> String? {
         let values = values(of: event)
         let line = facts.isInLine ? t("You stay in line.") : nil
-        let note = event.message.map { t("Note: \"{note}\"", ["note": $0]) }
+        let note = event.message.map {
+            detail("they said \"\($0)\"") ?? t("Note: \"{note}\"", ["note": $0])
+        }
         switch event.answer {
         case .decline? where event.message == nil:
             return t("{name} declines to hand over {article}.", values)

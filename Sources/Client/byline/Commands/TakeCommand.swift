@@ -112,7 +112,9 @@ struct TakeCommand: AsyncParsableCommand {
     /// Prompts on standard error, so that standard output contains only the result.
     private static func confirm(_ lock: Lock) throws(Failure) {
         let now = Clock.now()
-        let active = lock.lastActive.map { ", and was active \(Clock.ago($0, now: now))" } ?? ""
+        let active =
+            lock.lastActive.map { ". \(lock.holder.editor) was active \(Clock.ago($0, now: now))" }
+            ?? ""
         let question = "\(Phrases.heldBy(lock, now: now))\(active). Take it over? [y/N]"
         let reply = Prompt.ask(question.withoutControls)?.lowercased()
         guard reply == "y" || reply == "yes" else {

@@ -21,8 +21,11 @@ enum UsageHints {
 
     /// Returns a remark for several articles that look like one name without its quotes.
     static func remark(aboutClaiming words: [String]) -> String? {
-        guard !words.contains(where: { $0.contains(where: "-_./".contains) }) else { return nil }
-        return "these are \(words.count) separate articles; for one article, run `byline claim "
+        let count = Set(words).count
+        guard count > 1, !words.contains(where: { $0.contains(where: "-_./".contains) }) else {
+            return nil
+        }
+        return "these are \(count) separate articles; for one article, run `byline claim "
             + "\(quoted(words.joined(separator: " ")))`"
     }
 

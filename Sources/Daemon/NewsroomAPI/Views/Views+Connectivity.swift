@@ -99,7 +99,7 @@ extension Views {
             return "\(lastKnown(lock)); wait for a colleague, or take it over anyway"
         }
         return """
-            \(cause(reason)), and \(holder(of: lock)) was the last known holder of \
+            \(cause(reason)), and \(short(holder(of: lock))) was the last known holder of \
             \(lock.article); wait until this machine is connected, or take the article over \
             anyway
             """
@@ -107,7 +107,7 @@ extension Views {
 
     private func lastKnown(_ lock: Claim) -> String {
         let heard = state.peers[lock.member]?.heardWall.map { " (\(ago($0)))" }
-        return "\(holder(of: lock)) held \(lock.article) when last seen\(heard ?? ""), "
+        return "\(short(holder(of: lock))) held \(lock.article) when last seen\(heard ?? ""), "
             + "and may still be working on it"
     }
 

@@ -12,8 +12,11 @@ extension Views {
     }
 
     func terminalWording(about article: String) -> Wording {
-        Wording(terminalAbout: article, now: timestamp(state.now.wall))
+        Wording(terminalAbout: article, now: timestamp(state.now.wall), members: names)
     }
+
+    /// What a terminal's sentence calls a member.
+    func short(_ holder: Holder) -> String { terminalWording(about: "").name(holder) }
 
     private var names: [Wording.Member] {
         state.roster.orderedIDs.map {
@@ -30,13 +33,7 @@ extension Views {
             $0.lock = lock(of: article)
             fill(&$0)
         }
-        let text = { [event] (words: Wording) in
-            words.join([
-                words.text(of: event, facts),
-                name == .lost
-                    ? event.by.flatMap { absence(of: $0, holding: article, in: words) } : nil,
-            ])
-        }
+        let text = { [event] (words: Wording) in words.text(of: event, facts) ?? "" }
         let terminal = terminalWording(about: "\(article)")
         event.text = text(terminal).withoutControls
         event.editorText = text(wording(about: "\(article)"))

@@ -15,7 +15,7 @@ extension Views {
         case .released(let claim): return change(.released, claim)
         case .uncertified(let claim):
             let text =
-                "the claim of \(claim.article) by \(holder(of: claim)) needs a majority again"
+                "the claim of \(claim.article) by \(short(holder(of: claim))) needs a majority again"
             return event(.released, text + "; nobody holds it until then", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
@@ -35,16 +35,17 @@ extension Views {
             }
             return view.map {
                 .change(
-                    .pending, of: "\(claim.article)", desk: claim.desk?.description, lock: lock($0))
+                    .pending, of: "\(claim.article)", desk: claim.desk?.description, lock: lock($0),
+                    by: nil, naming: short)
             }
         case .taken(let claim, _):
             let text =
-                "\(holder(of: claim)) took \(claim.article) "
+                "\(short(holder(of: claim))) took \(claim.article) "
                 + (claim.takesBack == true ? "back" : "over") + saying(claim.reason)
             return event(.taken, text, of: claim)
         case .offered(let claim, let recipient):
             let recipient = holder(recipient)
-            let text = "\(claim.article) was released, and goes to \(recipient)"
+            let text = "\(claim.article) was released, and goes to \(short(recipient))"
             return event(.offered, text, of: claim) { $0.to = recipient }
         case .given(let claim, let giver): return gift(claim, by: giver)
         case .asked(let waitRequest): return question(waitRequest)
@@ -110,8 +111,9 @@ extension Views {
         let locks = locks(desks: desks, among: articles.isEmpty ? nil : articles)
         let here = presence.filter { $0.state == .here }
             .map { $0.editor + ($0.isSelf ? " (you)" : "") }
+        let words = terminalWording(about: "")
         let held = locks.map { lock in
-            "\(lock.article) (\(lock.holder)\(lock.state == .pending ? ", pending" : ""))"
+            "\(lock.article) (\(words.name(lock.holder))\(lock.state == .pending ? ", pending" : ""))"
         }
         let text =
             "here: \(Self.list(here, "members")); held: \(Self.list(held, "articles"))"
@@ -137,7 +139,7 @@ extension Views {
     private func change(_ name: EventName, _ claim: Claim, by: Holder? = nil) -> Event {
         .change(
             name, of: "\(claim.article)", desk: claim.desk?.description,
-            lock: lock(of: claim.article), by: by)
+            lock: lock(of: claim.article), by: by, naming: short)
     }
 
     private func event(
@@ -162,7 +164,7 @@ extension Views {
 
     private func line(_ article: ArticleID) -> Event {
         let waiters = line(of: article)
-        let names = waiters.map { "\($0.who)\($0.asks ? " (asks)" : "")" }
+        let names = waiters.map { "\(short($0.who))\($0.asks ? " (asks)" : "")" }
         let who = names.isEmpty ? "nobody" : names.joined(separator: ", ")
         return Event(.line, "in line for \(article): \(who)", of: "\(article)") {
             $0.desk = state.contests[article]?.deciding?.claim.desk?.description

@@ -23,11 +23,6 @@ extension Views {
         let own = ["article": "\(article)"]
         let advice = words.t(
             "If it is the same article, release {article} and ask for that one.", own)
-        if words.isForTerminal {
-            let held = locks.map { "\(holder(of: $0)) holds \($0.article)" }.joined(
-                separator: " and ")
-            return "\(held), which looks like \(article) but is a separate lock; \(advice)"
-        }
         let facts = locks.map { lock -> String? in
             var values = own
             values["name"] = words.subject(holder(of: lock))

@@ -32,29 +32,6 @@ extension Views {
         }
     }
 
-    /// Says how to get an article back whose new holder's machine is not here; nil if it is.
-    ///
-    /// Cy's laptop sleeps at home. Ada is first in and claims his article, and Bo brings Cy's lock.
-    func absence(of winner: Holder, holding article: ArticleID, in words: Wording) -> String? {
-        guard let lock = state.locking.claims.lock(of: article)?.claim,
-            "\(lock.member)" == winner.member, !state.peers.hears(lock.member)
-        else { return nil }
-        let name = ["name": words.name(winner)]
-        let absence = words.t("The machine of {name} is not here.", name)
-        guard words.isForTerminal else {
-            let advice =
-                lock.isUnsaved
-                ? words.t("It may have unsaved changes, so only Take over gets you the article.")
-                : words.t("Choose Wait. If that machine stays away, you get the article soon.")
-            return words.join([absence, advice])
-        }
-        let advice =
-            lock.isUnsaved
-            ? "it may have unsaved changes, so only `byline take` gets you the article"
-            : "`byline claim --wait` gets you the article once that lock is orphaned"
-        return words.join([absence, advice])
-    }
-
     /// Returns the last save by a colleague since this member's claim ended.
     private func laterSave(than mine: Claim) -> (by: Holder, revision: String?)? {
         if let last = state.locking.claims.lastRevision(of: mine.article),

@@ -45,7 +45,7 @@ extension Views {
     func warning(aboutCopy copy: Text?, of article: ArticleID) -> String? {
         guard let copy else { return nil }
         func saved(_ last: Newsroom.Revision) -> String {
-            "\(holder(last.member)) saved revision \(last.name) of \(article), but you "
+            "\(short(holder(last.member))) saved revision \(last.name) of \(article), but you "
                 + "have \(copy); fetch the latest revision before you edit"
         }
         switch state.locking.claims.status(ofCopy: copy, of: article) {

@@ -88,7 +88,10 @@ struct Views {
         lock(
             view.claim, .pending, false,
             missing: view.missing.map { count in
-                let members = view.waitingFor.map { holder($0) }
+                // The claimant's own ack only waits for her disk.
+                let others = view.waitingFor.filter { $0 != state.member }
+                let count = others.count < view.waitingFor.count ? max(1, count - 1) : count
+                let members = others.map { holder($0) }
                     .sorted { ($0.editor, $0.device) < ($1.editor, $1.device) }
                 return MissingAcks(count: count, members: members)
             })

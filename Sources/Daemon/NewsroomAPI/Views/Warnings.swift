@@ -316,6 +316,7 @@ public enum Warnings {
         guard let missing else { return "acknowledgements from a majority" }
         let count =
             missing.count == 1 ? "1 more acknowledgement" : "\(missing.count) more acknowledgements"
+        guard !missing.members.isEmpty else { return count }
         let shown = missing.members.prefix(NewsroomAPILimits.namedMembers).map {
             "\($0.editor) on \($0.device)"
         }

@@ -1,0 +1,262 @@
+"""The processor time of everyday work at a usual size, and at ten times that size."""
+
+import argparse
+import contextlib
+import functools
+import hashlib
+import importlib
+import json
+import os
+import random
+import resource
+import signal
+import sqlite3
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import journal
+from history import BOARD_QUERY, stop
+from integrations import Server
+from limits import BATCH, Client, stream
+from processor import processor_seconds
+
+# These modules have no type annotations.
+newsroom: Any = importlib.import_module("newsroom")
+contestants: Any = importlib.import_module("contestants")
+
+MEMBERS, LOCKS, TENURES, FILES, TABS, WORDS = 8, 50, 2_000, 2_000, 5, 2_000
+DIRECTORIES, PARAGRAPH_WORDS, SLEEPERS, KEYSTROKES = 10, 50, 150, 100
+SCALE, HIGHEST_RATIO = 10, 12
+# A multiple of the 2 s after which an idle watcher or language server looks again.
+WINDOW_S = 4
+LIMIT_S = 600
+COMMANDS = ("", "who", "locks", "why lock-1", "history", "prompt", "status")
+ROUTES = ("status", "presence", "locks", "locks/lock-1/why", f"history?limit={BOARD_QUERY['limit']}",
+          "notices", "folders", "documents")
+SKIP_HISTORY = """
+    INSERT OR REPLACE INTO main.compared
+    SELECT ?, number, (SELECT max(id) FROM filled.changes), 0 FROM filled.journal"""
+
+Rows = Iterator[tuple[str, float]]
+
+
+def server_seconds(pid: int) -> float:
+    """Includes the helpers that it has waited for, which the kernel reports only in ticks."""
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return processor_seconds(pid) + (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
+
+
+def cost(work: Callable[[], object], *servers: Any, runs: int = 9, after_s: float = 0.02) -> float:
+    """Median milliseconds of the servers and of the programs that `work` runs. It stops after a second."""
+    def spent() -> float:
+        children = resource.getrusage(resource.RUSAGE_CHILDREN)
+        return children.ru_utime + children.ru_stime + sum(server_seconds(one.pid) for one in servers)
+
+    times: list[float] = []
+    while len(times) < runs and sum(times) < 1:
+        before = spent()
+        work()
+        time.sleep(after_s)
+        times.append(spent() - before)
+    return 1000 * statistics.median(times)
+
+
+def at_rest(*servers: Any, seconds: float = WINDOW_S) -> float:
+    return cost(lambda: None, *servers, runs=1, after_s=seconds)
+
+
+def texts(count: int) -> list[str]:
+    """Returns a base and two edits of it. Each changes one word in every fourth paragraph."""
+    generator = random.Random(0)
+    vocabulary = ["".join(generator.choices("abcdefghiklmnoprstu", k=6)) for _ in range(5_000)]
+    paragraphs = [generator.choices(vocabulary, k=PARAGRAPH_WORDS) for _ in range(count // PARAGRAPH_WORDS)]
+    return ["\n".join(
+        " ".join(["The", "new" if number % 4 == edited else "old", *words[2:]]) + ".\n"
+        for number, words in enumerate(paragraphs)) for edited in (None, 0, 2)]
+
+
+class Trial:
+    """A newsroom of one size. Host 1 is measured, and `stack` ends the processes."""
+
+    def __init__(self, scale: int, scratch: Path, stack: contextlib.ExitStack) -> None:
+        self.scale, self.scratch, self.stack = scale, scratch, stack
+        self.root = scratch / "1" / "Articles"
+        self.files = [self.root / f"desk-{n % DIRECTORIES}" / f"story-{n}.md" for n in range(FILES * scale)]
+        self.held = self.files[1::DIRECTORIES][:LOCKS * scale // 10]
+        self.texts = texts(WORDS * scale)
+        self.daemons = newsroom.found(MEMBERS)
+        stack.callback(self.stop_daemons)
+        self.fill_journal()
+        self.daemon = self.daemons[0].process
+        self.environment = dict(one.split("=", 1) for one in newsroom.on(1, "env", "-0").split("\0") if one)
+
+    def keep(self, process: Any) -> Any:
+        self.stack.callback(process.wait)
+        self.stack.callback(process.terminate)
+        return process
+
+    def run(self, *command: str | Path) -> str:
+        """Runs a program with the network and variables of host 1. `lab exec` would add its own time."""
+        result = newsroom.inside(1, lambda: subprocess.run(
+            command, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True))
+        if result.returncode != 0:
+            sys.exit(f"bench: {command[:3]} exited with {result.returncode}: {result.stderr}{result.stdout}")
+        return str(result.stdout)
+
+    def byline(self, *arguments: str | Path) -> float:
+        return cost(lambda: self.run("byline", *arguments), self.daemon)
+
+    def stop_daemons(self) -> None:
+        for daemon in self.daemons:
+            stop(daemon)
+
+    def fill_journal(self) -> None:
+        """Gives host 1 a history. The others skip it, because they would refuse its signatures."""
+        status = self.daemons[0].ask("/v1/status")
+        members = [bytes.fromhex(one["member"]) for one in self.daemons[0].ask("/v1/presence")]
+        own, *others = (Path(daemon.socket).with_name("journal.sqlite") for daemon in self.daemons)
+        self.stop_daemons()
+        tenures = journal.plan(TENURES * self.scale, members, int(1000 * time.time()))
+        journal.fill(own.parent, bytes.fromhex(status["newsroom"]), tenures)
+        for other in others:
+            with contextlib.closing(sqlite3.connect(other)) as database, database:
+                database.execute("ATTACH ? AS filled", [str(own)])
+                database.execute(SKIP_HISTORY, [bytes.fromhex(status["self"]["member"])])
+        self.daemons = [newsroom.Daemon(daemon.number) for daemon in self.daemons]
+        newsroom.wait("all see each other", lambda: all(one.present() == MEMBERS for one in self.daemons))
+        newsroom.wait("the index is built", lambda: at_rest(self.daemons[0].process, seconds=2) < 40, LIMIT_S)
+
+    def save(self, number: int, text: str) -> Any:
+        """Replaces the base with a text in a host's own copy of the folder. Returns that host's watcher."""
+        file = self.scratch / str(number) / "Articles" / "report.md"
+        byline = functools.partial(newsroom.on, number, "byline")
+        (file.parent / ".stfolder").mkdir(parents=True)
+        file.write_text(self.texts[0])
+        # A file that is newer than the last save would count as made from that save.
+        os.utime(file, (1e9, 1e9))
+        byline("folder", "add", str(file.parent), "--copy", "--write-ignores")
+        watcher = self.keep(newsroom.begin(number, "byline", "folder", "watch"))
+        byline("claim", str(file))
+        newsroom.wait("the base is kept", lambda: json.loads(byline("versions", str(file), "--json")))
+        file.write_text(text)
+        revision = hashlib.sha256(text.encode()).hexdigest()[:16]
+        newsroom.wait("the save is known", lambda: revision in str(self.daemons[0].ask("/v1/locks")))
+        byline("release", str(file))
+        newsroom.wait("the lock ends", lambda: self.daemons[0].locks() == 0)
+        return watcher
+
+    def prepare(self) -> None:
+        for file in self.files:
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text("A story.\n")
+        self.save(2, self.texts[2]).terminate()
+        self.watcher = self.save(1, self.texts[1])
+        (self.root / ".download").write_text(self.texts[2])
+        (self.root / ".download").rename(self.root / "report.sync-conflict-20260101-120000-ABCDEFG.md")
+        others = [f"lock-{number}" for number in range(LOCKS * self.scale - len(self.held))]
+        for index, daemon in enumerate(self.daemons):
+            files = [str(file.relative_to(self.root.parent)) for file in self.held if index == 1]
+            articles = others[index::MEMBERS] + files
+            for start in range(0, len(articles), BATCH):
+                Client(daemon.socket).ask("/v1/batch/claim", {"articles": articles[start:start + BATCH]})
+        total = LOCKS * self.scale
+        newsroom.wait("all know the locks", lambda: all(one.locks() == total for one in self.daemons))
+        newsroom.wait("the markers are planted", lambda: all(
+            file.with_name(f".{file.name}.swp").exists() for file in self.held))
+
+    def commands(self) -> Rows:
+        # Serf's start takes 5 s, in which the daemons and the watcher come to rest.
+        agents = [self.keep(agent) for agent in contestants.Serf().start(MEMBERS)]
+        newsroom.wait("Serf is complete", lambda: self.run("serf", "members").count("alive") == MEMBERS)
+        serf = cost(lambda: self.run("serf", "members"), agents[0])
+        for agent in agents:
+            agent.kill()
+            agent.wait()
+        for command in COMMANDS:
+            yield f"byline {command}", self.byline(*command.split())
+            if command == "who":
+                yield "  serf members", serf
+        yield "byline claim, release", cost(
+            lambda: [self.run("byline", verb, "front-page") for verb in ("claim", "release")], self.daemon)
+        client = Client(self.daemons[0].socket)
+        for path in (*(f"/v1/{route}" for route in ROUTES), "/metrics"):
+            yield f"GET {path}", cost(functools.partial(client.ask, path), self.daemon)
+        yield "GET /v1/events, snapshot", cost(lambda: stream(self.daemons[0].socket).close(), self.daemon)
+
+    def documents(self) -> Rows:
+        base, own, other = (self.scratch / name for name in ("base.md", "own.md", "other.md"))
+        for file, text in zip((base, own, other), self.texts, strict=True):
+            file.write_text(text)
+        yield "byline diff", self.byline("diff", self.root / "report.md", other)
+        # With --json it changes nothing, and fails if the texts cannot be merged.
+        yield "byline merge", self.byline("merge", self.root / "report.md", "--json")
+        yield "  git merge-file", cost(lambda: self.run("git", "merge-file", "--stdout", own, base, other))
+        yield "byline folder id, all paths", self.byline("folder", "id", *self.files)
+
+    def watching(self) -> Rows:
+        for _ in range(SLEEPERS):
+            self.keep(subprocess.Popen(["sleep", str(LIMIT_S)]))
+        servers = self.watcher, self.daemon
+        yield f"watcher at rest, {WINDOW_S} s", at_rest(*servers)
+        yield f"watcher at work, {WINDOW_S} s", cost(
+            lambda: self.run("grep", "story", *self.held), *servers, runs=1, after_s=WINDOW_S)
+
+    def editing(self) -> Rows:
+        self.watcher.terminate()
+        self.watcher.wait()
+        # Only on a share does the language server look for others' markers.
+        self.run("byline", "folder", "add", self.root, "--share")
+        tabs = self.files[::DIRECTORIES][:TABS * self.scale]
+        # Only the edited document grows, or opening the tabs would be a hundred times the work.
+        tabs[0].write_text(self.texts[0])
+        server = Server([newsroom.LAB, "exec", "1", "byline", "lsp"])
+        servers = self.keep(server.process), self.daemon
+        document = {"textDocument": {"uri": tabs[0].as_uri()}}
+        server.request("initialize", {})
+
+        def open_tabs() -> None:
+            for file in tabs:
+                opened = {"uri": file.as_uri(), "text": file.read_text()}
+                server.send("textDocument/didOpen", {"textDocument": opened})
+            server.request("textDocument/codeAction", document)
+
+        def type_text() -> None:
+            for column in range(KEYSTROKES):
+                place = {"line": 0, "character": column}
+                change = {"range": {"start": place, "end": place}, "text": "y"}
+                server.send("textDocument/didChange", {**document, "contentChanges": [change]})
+            server.request("textDocument/codeAction", document)
+
+        yield "lsp opens the tabs", cost(open_tabs, *servers, runs=1, after_s=1)
+        yield f"lsp at rest, {WINDOW_S} s", at_rest(*servers)
+        yield f"lsp at work, {KEYSTROKES} keystrokes", cost(type_text, *servers, runs=1, after_s=1)
+        newsroom.wait("typing claims the file", lambda: self.daemons[0].locks() == LOCKS * self.scale + 1)
+
+
+def measure(scale: int) -> dict[str, float]:
+    signal.alarm(LIMIT_S)
+    with contextlib.ExitStack() as stack:
+        scratch = stack.enter_context(tempfile.TemporaryDirectory(prefix="byline-bench-", dir="/var/tmp"))
+        stack.callback(newsroom.lab, "down")
+        newsroom.lab("up", str(MEMBERS))
+        trial = Trial(scale, Path(scratch).resolve(), stack)
+        trial.prepare()
+        return dict([*trial.commands(), *trial.documents(), *trial.watching(), *trial.editing()])
+
+
+def bench(chosen: argparse.Namespace) -> None:
+    signal.signal(signal.SIGALRM, lambda *_: sys.exit(f"bench: one size took over {LIMIT_S} s"))
+    print(f"usual size: {MEMBERS} members, {LOCKS} locks, {TENURES:,} tenures, {FILES:,} files, {TABS} tabs, "
+          f"{WORDS:,} words", flush=True)
+    usual, large = measure(1), measure(SCALE)
+    print(f"{'processor time, ms':32}{'usual':>9}{f'{SCALE} times':>10}{'ratio':>7}")
+    for name, first in usual.items():
+        ratio = large[name] / first
+        flag = f"  ABOVE {HIGHEST_RATIO}" if ratio > HIGHEST_RATIO else ""
+        print(f"{name:32}{first:9.1f}{large[name]:10.1f}{ratio:7.1f}{flag}")

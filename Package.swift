@@ -143,7 +143,8 @@ let daemon: [Target] = [
         exclude: ["openapi.yaml"]),
     module("Daemon/Hooks", on: subprocess + ["BylineClient", "PrivateFiles", logging]),
     module(
-        "Daemon/Notifications", on: ["BylineClient", "CDBus", "Languages", "PrivateFiles", logging]),
+        "Daemon/Notifications",
+        on: ["BylineClient", "CDBus", "Languages", "PrivateFiles", logging]),
     module("Daemon/Logind", on: ["CDBus", logging]),
     module(
         "Daemon/Node",

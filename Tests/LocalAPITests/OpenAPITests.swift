@@ -52,10 +52,8 @@ import Testing
         let fields = Mirror(reflecting: value).children.filter {
             !["offers", "lostText"].contains($0.label)
         }
-        // `message` is computed from `text`.
-        let computed = value is LockAnswer || value is CheckAnswer ? 1 : 0
         #expect(
-            fields.count + computed == schema.properties.count, "\(schema.properties.sorted())")
+            fields.count == schema.properties.count, "\(schema.properties.sorted())")
         let json = try JSONSerialization.jsonObject(with: try APICoding.encode(value))
         let keys = Set(try #require(json as? [String: Any]).keys)
         #expect(keys.isSubset(of: schema.properties), "\(keys.sorted())")

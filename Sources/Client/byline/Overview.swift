@@ -41,7 +41,8 @@ struct Overview {
             let hasOtherWarnings = status.warnings.contains { $0 != status.caveat?.text }
             let warning = hasOtherWarnings ? ["There are warnings: see `byline status`."] : []
             let alerts = await client.openAlerts().map { Hints.text($0).asSentence }
-            let (all, present) = try await (locks, members)
+            let all = try await locks
+            let present = try await members
             let news = try await requests(all, status) + self.news(notices) + alerts
             let advice = missingFolders(present, in: location) + warning
             return ([newsroom(status, present)] + fitting(news) + advice, all)

@@ -44,8 +44,8 @@ package enum DocumentLimits {
     static let readBeforeDownload = Duration.seconds(2)
     /// A read this soon before a save may be part of that save, and not an opening.
     static let readBeforeSave = Duration.seconds(2)
-    /// Of a document's saves without a marker within this interval, one between the first and the last
-    /// is no longer kept once the next has its text.
+    /// Of a document's saves without a marker within this interval, one between the first and the
+    /// last is no longer kept once the next has its text.
     static let autosaves = Duration.seconds(60)
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)

@@ -110,7 +110,7 @@ import Testing
         let keys = ids.map { "byline why \($0.prefix(1))\t\u{1}printf '<%s>' \n" }.joined()
         let driver = """
             mkdir -p desk; byline --generate-completion-script bash > script
-            printf 'source ./script\\n%sexit\\n' "$1" | script --quiet --command 'bash --norc' /dev/null
+            printf 'source ./script\\n%sexit\\n' "$1" | script -q -c 'bash --norc' /dev/null
             """
         try await eventually("Bash inserts each id", within: .seconds(30)) {
             let output = try await run(["bash", "-c", driver, "bash", keys], ada)

@@ -40,7 +40,7 @@ import Testing
         for article in ["lead", "sports"] { try await office.ada.hold(article) }
         try await office.ada.byline("give lead jon", saying: "to Jon")
         try await office.ada.byline("give sports eve", exits: 64, saying: "more than one member")
-        try await office.ada.byline("give sports EVE", saying: "host-4")
+        try await office.ada.byline("give sports EVE", saying: "to EVE")
     }
 
     @Test func `accents count only if a name matches as it was typed`() async throws {

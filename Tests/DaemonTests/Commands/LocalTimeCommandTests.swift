@@ -19,7 +19,7 @@ import Testing
         #expect(rest.isEmpty != hasRemark)
         let script = #"TZ=ODD-5:17 exec "$0" claim mayor"#
         let claimed = try await Command([], home: ada.home.state, script: script).result()
-        let expected = (["on host-2 at 2025-11-23 17:17"] + rest).joined(separator: "; ")
+        let expected = (["by Grace at 2025-11-23 17:17"] + rest).joined(separator: "; ")
         #expect(claimed.status == 0 && claimed.output.contains(expected), "\(claimed)")
     }
 }

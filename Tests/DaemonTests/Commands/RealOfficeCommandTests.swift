@@ -85,7 +85,8 @@ import Testing
         await office.advance(by: .seconds(2))
         try await ada.byline("claim leader")
         try await ada.byline("give leader grace", saying: "Grace Hopper")
-        try await laptop.byline("give weather '\u{200E}Ada\u{A0} Lovelace'", saying: "on host-1")
+        try await laptop.byline(
+            "give weather '\u{200E}Ada\u{A0} Lovelace'", saying: "to Ada Lovelace")
     }
 
     @Test func `who and locks can be limited to an editor or a directory`() async throws {

@@ -155,6 +155,6 @@ import Vocabulary
         try await waiting.prints("will hand over")
         try await grace.release("mayor")
         let yes = try await waiting.result()
-        #expect(yes.status == 0 && yes.errors.contains("host-2 will hand over"), "\(yes)")
+        #expect(yes.status == 0 && yes.errors.contains("Grace will hand over"), "\(yes)")
     }
 }

@@ -79,7 +79,7 @@ import Testing
         let lock = try await ada.lock(of: "ferry")
         for name in [EventName.unverified, .verified] {
             let text = Event.change(name, of: "ferry", lock: lock).text
-            #expect(text.hasSuffix("Grace holds it"))
+            #expect(text.hasSuffix("Grace on host-2 holds it"))
         }
     }
 }

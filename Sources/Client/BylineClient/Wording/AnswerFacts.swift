@@ -5,7 +5,7 @@ package struct AnswerFacts {
 
     /// Why a refusal was given, where its word has several causes.
     package enum Refusal {
-        case awaitedHere, leftLine
+        case awaitedHere, leftLine, notWaiting
         /// The recipient of a gift is absent or, if nil, no member.
         case recipient(Holder?)
         case enoughGifts(to: Holder, limit: Int)

@@ -165,6 +165,8 @@ extension Wording {
                 + "or force the take-over"
         case (_, .heldBySelf?) where facts.request == .give:
             "you hold \(article) yourself; name someone else as the recipient"
+        case (.notWaiting, .heldBySelf?): "you are not in line for \(article); you hold it"
+        case (_, .heldBySelf?): "you hold \(article) yourself; there is no need to ask for it"
         case (_, .askedByMany?):
             "several colleagues are asking for \(article); specify which one to answer: \(askers)"
         case (_, .notAsked?) where askers.isEmpty: "nobody is asking you for \(article)"

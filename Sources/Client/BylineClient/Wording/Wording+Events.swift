@@ -19,9 +19,7 @@ extension Wording {
             guard let reason = event.reason, let loss = loss(reason, to: event.by) else {
                 return nil
             }
-            let lock = event.lock?.holder == event.by && reason != .continued ? event.lock : nil
-            let theirs = lock.flatMap { changes(under: $0, name: subject($0.holder)) }
-            return join([loss] + aftermath(of: event, facts) + [theirs])
+            return join([loss] + aftermath(of: event, facts))
         case .yield:
             let values = [
                 "name": name(event.to), "duration": length(seconds: event.seconds ?? 0),
@@ -212,11 +210,18 @@ extension Wording {
             case .possiblyUnsaved?: t("Any unsaved changes are only on this machine.")
             default: nil
             }
+        let theirs = event.lock.flatMap { lock in
+            lock.holder == event.by && !lock.holder.isSelf && event.reason != .continued
+                ? changes(under: lock, name: subject(lock.holder)) : nil
+        }
         guard let saver = event.savedBy else {
             let isUnsaved = event.changes?.isUnsaved == true
-            return [own, isUnsaved ? detail("no newer revision is recorded") : nil]
+            return [own, isUnsaved ? detail("no newer revision is recorded") : nil, theirs]
         }
         let revision = facts.laterRevision.map { "\(name(saver)) has saved revision \($0) since" }
-        return [own, detail(revision) ?? t("{name} has saved it since.", ["name": subject(saver)])]
+        return [
+            own, detail(revision) ?? t("{name} has saved it since.", ["name": subject(saver)]),
+            theirs,
+        ]
     }
 }

@@ -50,7 +50,8 @@ struct EmitCommand: AsyncParsableCommand {
             var step = "correct it"
             switch error {
             case .tooDeep:
-                (problem, step) = (.tooDeep(limit: VocabularyLimits.actionDepth), "flatten it")
+                problem = .tooDeep(limit: VocabularyLimits.actionDepth)
+                step = "flatten it"
             case .loneSurrogate: step = "remove it"
             case .notUTF8: step = "convert it, as with `iconv`"
             case _ where text != "-":

@@ -20,7 +20,8 @@ extension Views {
             if facts.absence != nil { answer.holderGone = true }
         }
         let article = id?.description ?? "the article"
-        let (terminal, editor) = (terminalWording(about: article), wording(about: article))
+        let terminal = terminalWording(about: article)
+        let editor = wording(about: article)
         var advice: [String] = []
         if let id, answer.outcome == .held || answer.outcome == .pending {
             let warnings = warnings(about: id, having: revision, in: terminal)
@@ -174,22 +175,33 @@ extension Views {
         case (.leftLine, .unwait), (.leftLine, .release): return LockAnswer(.left, "", lock: lock)
         case (.kept(let next), _):
             return LockAnswer(.refused, "", lock: lock, refusal: .keptForOther, next: holder(next))
-        case (.leftLine, _): (word, facts.refusal) = (.notInLine, .leftLine)
+        case (.leftLine, _):
+            word = .notInLine
+            facts.refusal = .leftLine
         case (.mine, _): word = .heldBySelf
         case (.superseded, _): word = .superseded
         case (.nothingToUndo, _): word = .nothingToUndo
-        case (.awaitedHere, _): (word, facts.refusal) = (.exclusive, .awaitedHere)
-        case (.absent(let who), _): (word, facts.refusal) = (.absent, .recipient(holder(who)))
-        case (.noMember, _): (word, facts.refusal) = (.absent, .recipient(nil))
+        case (.awaitedHere, _):
+            word = .exclusive
+            facts.refusal = .awaitedHere
+        case (.absent(let who), _):
+            word = .absent
+            facts.refusal = .recipient(holder(who))
+        case (.noMember, _):
+            word = .absent
+            facts.refusal = .recipient(nil)
         case (.enoughGifts(let who), _):
             word = .absent
             facts.refusal = .enoughGifts(to: holder(who), limit: NewsroomLimits.openGifts)
         case (.askedByMany(let all), _):
-            (word, facts.askers) = (.askedByMany, all.map { holder($0) })
+            word = .askedByMany
+            facts.askers = all.map { holder($0) }
         case (.notAsked(let claim), _):
             word = .notAsked
             facts.askers = state.locking.openAsks(about: claim.article).map { holder($0.member) }
-        default: word = lock?.holder.isSelf == true ? .heldBySelf : .notInLine
+        default:
+            word = lock?.holder.isSelf == true ? .heldBySelf : .notInLine
+            facts.refusal = .notWaiting
         }
         return LockAnswer(.refused, "", lock: lock, refusal: word)
     }

@@ -15,7 +15,8 @@ extension Views {
         case .released(let claim): return change(.released, claim)
         case .uncertified(let claim):
             let text =
-                "the claim of \(claim.article) by \(short(holder(of: claim))) needs a majority again"
+                "the claim of \(claim.article) by \(short(holder(of: claim))) needs a majority "
+                + "again"
             return event(.released, text + "; nobody holds it until then", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
@@ -113,7 +114,8 @@ extension Views {
             .map { $0.editor + ($0.isSelf ? " (you)" : "") }
         let words = terminalWording(about: "")
         let held = locks.map { lock in
-            "\(lock.article) (\(words.name(lock.holder))\(lock.state == .pending ? ", pending" : ""))"
+            let state = lock.state == .pending ? ", pending" : ""
+            return "\(lock.article) (\(words.name(lock.holder))\(state))"
         }
         let text =
             "here: \(Self.list(here, "members")); held: \(Self.list(held, "articles"))"

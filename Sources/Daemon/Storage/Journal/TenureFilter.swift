@@ -61,7 +61,8 @@ public struct TenurePage: Sendable {
 
 extension TenureIndex {
     func page(_ filter: TenureFilter, in db: Database) throws -> TenurePage {
-        var (page, filter) = (TenurePage(), filter)
+        var page = TenurePage()
+        var filter = filter
         // SQLite's NOCASE knows only ASCII, so look for each spelling that is in use.
         let all = "SELECT DISTINCT desk FROM past_tenures WHERE desk IS NOT NULL ORDER BY 1"
         let known = filter.desks.isEmpty ? nil : try String.fetchAll(db, sql: all)

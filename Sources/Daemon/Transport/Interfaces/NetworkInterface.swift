@@ -41,7 +41,8 @@ extension NetworkInterface {
         _ entry: InterfaceAddress, to found: inout [String: NetworkInterface],
         gateways: [String: String]
     ) {
-        let (name, flags) = (entry.name, entry.flags)
+        let name = entry.name
+        let flags = entry.flags
         // The index is zero if the interface has disappeared since it was listed.
         let index = if_nametoindex(name)
         guard index != 0 else { return }

@@ -41,7 +41,8 @@ struct SettingsFile {
         let size = try? FileManager.default.attributesOfItem(atPath: path)[.size] as? Int
         guard size ?? 0 <= bytesLimit else {
             throw Obstacle(
-                "\(path) has over \(bytesLimit >> 20) MiB, so it is no settings file; fix or remove it"
+                "\(path) has over \(bytesLimit >> 20) MiB, so it is no settings file; "
+                    + "fix or remove it"
             )
         }
         // An unreadable file is an error: the daemon must not silently run with other settings.

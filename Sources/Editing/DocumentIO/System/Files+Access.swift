@@ -7,8 +7,8 @@ extension Files {
     /// `XATTR_SIZE_MAX`.
     private static let attributeBytes = 65_536
 
-    /// Gives a new file the group, the ACL and the permissions of an original, so that no more users
-    /// can read it. Returns false, with `errno` set, if that fails.
+    /// Gives a new file the group, the ACL and the permissions of an original, so that no more
+    /// users can read it. Returns false, with `errno` set, if that fails.
     ///
     /// - Parameter adjust: changes the original's permissions.
     package static func copyAccess(

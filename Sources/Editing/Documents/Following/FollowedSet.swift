@@ -7,7 +7,7 @@ struct FollowedSet: Sendable {
 
     var paths: [String] { files.keys.sorted() }
 
-    var copies: [FileContent] { files.values.compactMap(\.copy) }
+    var copies: [FileContent] { files.values.compactMap(\.copy) }  // order-free: used as a set
 
     subscript(path: String) -> FollowedFile? {
         get { files[path] }

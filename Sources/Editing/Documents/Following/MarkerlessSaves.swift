@@ -43,7 +43,7 @@ package struct MarkerlessSaves: Sendable {
         case pass
         /// The answer to ``Effect/look(_:)``.
         case found(String, Status)
-        /// The answer to ``Effect/hash(_:copies:)``; nil if the file is too large or cannot be read.
+        /// The answer to ``Effect/hash(_:copies:)``; nil if the file is too large or unreadable.
         case hashed(String, Reading?)
         /// The answer to ``Effect/capture(_:prefix:needsWords:)``, with that prefix's revision.
         case captured(String, Reading?, prefix: String?)

@@ -4,8 +4,8 @@ internal import Documents
 internal import FoundationEssentials
 
 extension Event {
-    /// Returns the watchers' messages in this event that are no repetitions, and records them in the
-    /// conflict store.
+    /// Returns the watchers' messages in this event that are no repetitions, and records them in
+    /// the conflict store.
     ///
     /// A snapshot has those that came while the watcher was away. They still matter if they concern
     /// a lock that this editor or her guest held by then, and still holds.

@@ -107,7 +107,10 @@ extension ClaimLayer {
         var again = makeClaim(
             mine.article, ClaimDetails(of: mine), naming: named, since: mine.since)
         // A rival whose save this one has replaced may learn of that only from the new claim.
-        if mine.carriesOwnSave { again.revision = mine.revision }
+        // A file's watcher finds that out by itself, and also knows what she has undone since.
+        if mine.carriesOwnSave, mine.revision?.isFileHash == false {
+            again.revision = mine.revision
+        }
         again.changes = mine.changes
         again.yielded = mine.yielded
         again.handover = mine.handover

@@ -71,11 +71,15 @@ extension ClaimLayer {
     private func isOfFile(_ save: Save) -> Bool {
         let id = "\(save.article)".utf8
         guard id.contains(UInt8(ascii: "/")) else { return false }
-        let name = "\(save.revision.name)"
-        if name.utf8.count == NewsroomLimits.fileRevisionDigits, name.allSatisfy(\.isHexDigit) {
-            return true
-        }
+        if save.revision.isFileHash { return true }
         return [member, save.id.member].flatMap { log.replica.status(of: $0).folders ?? [] }
             .contains { id.starts(with: "\($0)/".utf8) }
+    }
+}
+
+extension Revision {
+    var isFileHash: Bool {
+        let name = "\(name)"
+        return name.utf8.count == NewsroomLimits.fileRevisionDigits && name.allSatisfy(\.isHexDigit)
     }
 }

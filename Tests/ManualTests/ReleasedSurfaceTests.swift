@@ -74,7 +74,7 @@ import Testing
             ]
         ),
         "behavior": (
-            "behavior.txt", "claim refused\texit:3 exit:9 message mood\n",
+            "behavior.txt", "claim refused\texit:3 exit:9 text mood\n",
             ["claim refused: exit:9", "claim refused: mood"]
         ),
         "javascript": (

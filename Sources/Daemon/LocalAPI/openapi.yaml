@@ -647,7 +647,7 @@ paths:
     post:
       tags: [Saves]
       summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see integrator/Fencing.md.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither. An empty `revision` is `staleCopy` once the article has a recorded save; null compares nothing. The fields `session`, `agent`, `form`, `sequence` and `signal` are ignored, and any other is refused unless it is null', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither. An empty `revision` is `staleCopy` once the article has a recorded save; null compares nothing. The fields `session`, `agent`, `form`, `sequence` and `signal` are ignored, and any other is refused unless it is null', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, token: { $ref: '#/components/schemas/LockRequest/properties/token' }, session: {}, agent: {}, form: {}, sequence: {}, signal: {} }, additionalProperties: { type: 'null' } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/CheckAnswer', description: '`current`' }

@@ -11,11 +11,13 @@ extension LabSuite {
             if: FileManager.default.fileExists(atPath: schemathesis),
             "needs PyPI's schemathesis, which scripts/test installs"))
     struct Contract {
-        /// For a token that the daemon has not seen, 503 is the documented response.
+        /// For a token that the daemon has not seen, 503 is the documented response. For one that
+        /// does not belong to the claim, which no schema can express, it is 400.
         private static let configuration = """
             [[operations]]
             include-path = "/v1/locks/{article}/check"
             checks.not_a_server_error.expected-statuses = ["2xx", "4xx", "503"]
+            checks.positive_data_acceptance.expected-statuses = ["200", "400", "409", "503"]
             """
 
         /// Forwards a loopback port to the daemon's socket, which Schemathesis cannot connect to.

@@ -11,8 +11,9 @@ extension LabSuite {
 
         private static func text(_ path: String, _ field: String, bytes: Int) -> Bound {
             let longest = String(repeating: "a", count: bytes)
-            let others = #""answer":"decline","member":"Nobody""#
-            return (path, #"{"\#(field)":"$",\#(others)}"#, [longest], [longest + "a"])
+            // A check refuses the fields of other requests.
+            let others = path.hasSuffix("check") ? "" : #","answer":"decline","member":"Nobody""#
+            return (path, #"{"\#(field)":"$"\#(others)}"#, [longest], [longest + "a"])
         }
 
         private static let key = String(repeating: "a", count: 64)

@@ -162,7 +162,8 @@ def indexed_cut(ada, grace):
     ada.receives_text_of(grace)
     steadily("nobody is disturbed", lambda: ada.is_undisturbed() and grace.is_undisturbed(), SETTLING_SECONDS)
     text = office_folders.run(ada.machine, "cat", ada.machine.story)
-    assert text.endswith("buses in May.") and len(grace.versions()) == 1, text
+    assert text.endswith("buses in May."), text
+    assert sorted(reason for _, reason in grace.versions()) == ["opened", "saved"], grace.versions()
 
 
 def overwrite(

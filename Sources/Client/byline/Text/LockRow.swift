@@ -4,6 +4,8 @@ internal import BylineClient
 struct LockRow {
     let lock: Lock
     let now: Timestamp
+    /// Whether the machine's name is worth a second line, if the row has no room for it.
+    var insistsOnMachine = true
 
     /// The article, the state, the holder and the start.
     var main: [Cell] {
@@ -39,7 +41,8 @@ struct LockRow {
         return Cell(text, fit: .name).shortened(
             to: [who.isSelf ? "you" : who.editor],
             remarks: [
-                who.isSelf ? nil : "on \(who.device)", agent, Phrases.remark(lock.away), idle,
+                who.isSelf || !insistsOnMachine ? nil : "on \(who.device)", agent,
+                Phrases.remark(lock.away), idle,
             ])
     }
 }

@@ -74,8 +74,12 @@ struct NewsroomView {
     static func table(of locks: [Lock], within size: (lines: Int, columns: Int), now: Timestamp)
         -> [String]
     {
+        let machines = Dictionary(grouping: locks.map(\.holder), by: \.editor)
+            .mapValues { Set($0.map(\.member)).count }
         func lines(_ shown: some Collection<Lock>) -> [String] {
-            let rows = shown.map { LockRow(lock: $0, now: now) }.map { $0.main + [$0.about] }
+            let rows = shown.map {
+                LockRow(lock: $0, now: now, insistsOnMachine: machines[$0.holder.editor] != 1)
+            }.map { $0.main + [$0.about] }
             let more = locks.count - rows.count
             let header = ["ARTICLE", "STATE", "HOLDER", "SINCE", "ABOUT"]
             return Table.lines(header, rows, within: size.columns)

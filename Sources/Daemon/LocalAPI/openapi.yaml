@@ -21,7 +21,8 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.21.0`.
+      version, as in `bylined/0.21.0`. Beyond 512 open connections, a further one waits for at most a second, and
+      then gets status 503 with the error `limit`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.

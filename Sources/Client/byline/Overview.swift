@@ -43,7 +43,7 @@ struct Overview {
             let alerts = await client.openAlerts().map { Hints.text($0).asSentence }
             let all = try await locks
             let present = try await members
-            let news = try await requests(all, status) + self.news(notices) + alerts
+            let news = try await requests(all, status, present) + self.news(notices) + alerts
             let advice = missingFolders(present, in: location) + warning
             return ([newsroom(status, present)] + fitting(news) + advice, all)
         }
@@ -132,7 +132,9 @@ struct Overview {
         }
     }
 
-    private func requests(_ locks: [Lock], _ status: Status) -> [String] {
+    private func requests(_ locks: [Lock], _ status: Status, _ members: [Presence]) -> [String] {
+        let words = Wording(
+            about: "", members: members.map { ($0.editor, $0.device) }, language: "en")
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         Output.keepWhole(mine.map(\.article))
         var lines: [String] = []
@@ -143,7 +145,8 @@ struct Overview {
             }
             for waiter in lock.line where waiter.asks {
                 let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")
-                lines.append("\(waiter.who.editor) would like \(request) (see `byline answer`).")
+                lines.append(
+                    "\(words.subject(waiter.who)) would like \(request) (see `byline answer`).")
             }
         }
         for lock in locks {

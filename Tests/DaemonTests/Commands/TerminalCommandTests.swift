@@ -82,12 +82,18 @@ import Testing
         try await ada.claim("budget")
         try await grace.perform(.ask, "budget")
         try await ada.lose("essay", to: grace)
+        try await ada.claim("ferry")
+        try await eventually("Grace knows of it") {
+            try await grace.client.lock(of: "ferry") != nil
+        }
+        try await grace.perform(.ask, "ferry") { $0.agent = "linter" }
         try await grace.claim("mayor")
         try await eventually("Ada knows of it") { try await ada.client.lock(of: "mayor") != nil }
         let text = try await ada.command().output
         #expect(text.contains("Example: Grace is here.\nGrace would like budget"), "\(text)")
         #expect(text.contains(/\d\d:\d\d: you lost essay: Grace.* took over/), "\(text)")
         #expect(text.contains(/mayor +held +Grace/) && text.contains(/budget +held +you/))
+        #expect(text.contains("The agent linter of Grace would like ferry"), "\(text)")
         #expect(try await ada.client.notices().count == 1)
     }
 

@@ -112,7 +112,9 @@ extension Views {
     }
 
     /// Formats a time as an age, because the reader may be in another time zone.
-    func ago(_ time: WallTime) -> String { terminalWording(about: "").ago(timestamp(time)) }
+    func ago(_ time: WallTime) -> String {
+        Wording(terminalAbout: "", now: timestamp(state.now.wall)).ago(timestamp(time))
+    }
 
     private func cause(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {

@@ -6,6 +6,7 @@ If `diff` or `compare` fails, it exits with 1, and its only output is {error, ed
 for a terminal, and whole sentences without a command. BYLINE_LANGUAGE names the editor's language.
 """
 
+import gc
 import importlib
 import signal
 import sys
@@ -22,6 +23,8 @@ def main(command: str = "", *arguments: str) -> None:
     # As an exception, a signal also removes temporary files and ends child processes.
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda received, _: sys.exit(128 + received))
+    # A long text has many small objects without cycles, which the collector would search again and again.
+    gc.set_threshold(100_000)
     try:
         module = importlib.import_module(f"byline_comparison.{PACKAGES[command]}.command")
     except Failure as failure:

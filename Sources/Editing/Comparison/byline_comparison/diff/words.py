@@ -1,11 +1,13 @@
 """Finds the words that were removed from a text, and those that were added."""
 
+import functools
 import itertools
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from byline_comparison.diff.alignment import differences, word_spans
+from byline_comparison.formats.sentences import CACHED_PARAGRAPHS
 from byline_comparison.formats.texts import PARTS, Document, printable
 
 
@@ -21,11 +23,15 @@ def texts(items: list[Numbered]) -> list[str]:
     return [item.text for item in items]
 
 
-def words(paragraphs: list[Numbered]) -> list[Numbered]:
-    return [
+@functools.lru_cache(CACHED_PARAGRAPHS)
+def words_of(number: int, text: str) -> tuple[Numbered, ...]:
+    return tuple(
         Numbered(number, text[start:end], start > 0 and text[start - 1] != " ")
-        for number, text, _ in paragraphs for start, end in word_spans(text)
-    ]
+        for start, end in word_spans(text))
+
+
+def words(paragraphs: list[Numbered]) -> list[Numbered]:
+    return [word for number, text, _ in paragraphs for word in words_of(number, text)]
 
 
 def by_paragraph(items: list[Numbered]) -> list[list[Numbered]]:

@@ -1,6 +1,9 @@
 """Recognizes the markup of plain text: Markdown, AsciiDoc, reStructuredText, HTML, LaTeX and wikis."""
 
+import functools
 import re
+
+from byline_comparison.formats.sentences import CACHED_PARAGRAPHS
 
 # A list's item.
 BULLET = re.compile(r"([-*+•]+|\d{1,3}[.)])\s")
@@ -32,5 +35,6 @@ def heading_level(line: str, following: str) -> int:
     return 0
 
 
+@functools.lru_cache(CACHED_PARAGRAPHS)
 def without_markup(text: str) -> str:
     return MARKUP.sub(" ", text)

@@ -1,9 +1,12 @@
 """Finds words and sentences. Where a sentence's end is uncertain, it has not ended."""
 
+import functools
 import itertools
 import re
 from collections.abc import Iterable, Iterator
 
+# Each rule of a merge reads the same paragraphs in four texts.
+CACHED_PARAGRAPHS = 4096
 # Stands for a note, a picture or another element in a paragraph's text.
 OBJECT = "\ufffc"
 UNSPACED = "\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff"
@@ -22,7 +25,9 @@ OPENER = re.compile(
     "Their|There|These|They|This|We|What|When|Das|Der|Die|Ein|Eine|Er|Es|Sie|Wir|Elle|Il|Un|Une")
 
 
+@functools.lru_cache(CACHED_PARAGRAPHS)
 def words(text: str) -> list[str]:
+    """The list is shared, so do not change it."""
     return WORD.findall(text)
 
 

@@ -41,7 +41,7 @@ class Heading(NamedTuple):
 def is_title(paragraph: Paragraph) -> bool:
     """Whether a paragraph is short, and neither a sentence nor a field such as "Photo: Ada"."""
     text = without_markup(paragraph.text).strip()
-    if not words(text) or len(text.split()) > TITLE_WORDS or EMBEDDING.match(text):
+    if len(text.split()) > TITLE_WORDS or not words(text) or EMBEDDING.match(text):
         return False
     if ITEM.match(paragraph.text) and not paragraph.depth:
         return False

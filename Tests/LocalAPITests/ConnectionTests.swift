@@ -143,6 +143,23 @@ import Testing
         }
     }
 
+    @Test func `a connection over the limit is refused with the limit if none closes`()
+        async throws
+    {
+        let client = """
+            held = [connect() for _ in range(\(Limits.connections))]
+            last = connect(); last.sendall(status)
+            print(last.makefile().read())
+            """
+        try await TestServer.run { server async throws in
+            let answer = try await Self.said(by: client, to: server)
+            let body = try #require(answer.split(whereSeparator: \.isNewline).last)
+            let error = try JSONDecoder().decode(APIError.self, from: Data(body.utf8))
+            #expect(Self.statuses(answer) == ["503"] && error.error == .limit)
+            #expect(error.message.contains("\(Limits.connections)"))
+        }
+    }
+
     @Test(arguments: ["", "GET /v1/sta", "POST /v1/invites HTTP/1.1\r\nContent-Length: 9\r\n\r\n{"])
     func `an idle client is disconnected`(request: String) async throws {
         var pace = StreamLimits()

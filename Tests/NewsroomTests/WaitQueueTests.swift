@@ -57,7 +57,9 @@ import Testing
         let asking = waitRequest(0, at: 1, asks: true)
         let late = start + NewsroomLimits.minimumAskTimeout
         queue.setEntry(asking, of: asking.member, for: article)
-        let told = [start, late].map { queue.recordAsks([asking], about: article, at: $0) }
+        let told = [start, late].map {
+            queue.recordAsks([asking], about: article, at: Time(monotonic: $0, wall: .unknown))
+        }
         #expect(told == [[asking], []])
         #expect(queue.timeLeft(for: asking, at: late) == .zero)
         #expect(queue.overdue(at: start).isEmpty)

@@ -145,8 +145,9 @@ struct Overview {
             }
             for waiter in lock.line where waiter.asks {
                 let request = lock.article + (waiter.message.map { ", \"\($0)\"" } ?? "")
-                lines.append(
-                    "\(words.subject(waiter.who)) would like \(request) (see `byline answer`).")
+                let time = waiter.askedAt.map { "\($0.minute(now: Clock.now())): " } ?? ""
+                let asker = words.subject(waiter.who)
+                lines.append("\(time)\(asker) would like \(request) (see `byline answer`).")
             }
         }
         for lock in locks {

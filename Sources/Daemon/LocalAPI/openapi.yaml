@@ -1445,6 +1445,7 @@ components:
         note: { type: [string, 'null'] }
         asks: { type: boolean, description: Whether the member has asked the holder and has no answer yet }
         message: { type: string, description: 'The message of that request, for the holder and the asker' }
+        askedAt: { $ref: '#/components/schemas/Time', description: 'When that request arrived, for the holder' }
     LockRequest:
       description: A request about one article. A field applies to the operations that its description lists, or to all if it lists none. Null is the same as absent.
       type: object

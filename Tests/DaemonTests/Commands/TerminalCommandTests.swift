@@ -90,11 +90,24 @@ import Testing
         try await grace.claim("mayor")
         try await eventually("Ada knows of it") { try await ada.client.lock(of: "mayor") != nil }
         let text = try await ada.command().output
-        #expect(text.contains("Example: Grace is here.\nGrace would like budget"), "\(text)")
+        #expect(text.contains(/Grace is here.\n\d\d:\d\d: Grace would like budget/), "\(text)")
         #expect(text.contains(/\d\d:\d\d: you lost essay: Grace.* took over/), "\(text)")
         #expect(text.contains(/mayor +held +Grace/) && text.contains(/budget +held +you/))
         #expect(text.contains("The agent linter of Grace would like ferry"), "\(text)")
         #expect(try await ada.client.notices().count == 1)
+    }
+
+    @Test func `byline without a command fits 24 lines, with her own locks first`() async throws {
+        let (ada, grace) = try await TestOffice.pair()
+        for number in 1...8 { try await ada.lose("essay-\(number)", to: grace) }
+        for number in 1...30 { try await grace.claim("article-\(number)") }
+        try await ada.claim("zoo")
+        try await eventually("Ada knows them all") { try await ada.client.locks().count == 40 }
+        let text = try await ada.command().output
+        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        #expect(lines.reduce(0) { $0 + max(1, ($1.count + 79) / 80) } <= 24, "\(text)")
+        #expect(text.contains(/ARTICLE.*\nzoo +held +you/), "\(text)")
+        #expect(text.contains(/and \d\d more: see `byline locks`/), "\(text)")
     }
 
     @Test func `a version mismatch warning names both versions`() async throws {

@@ -8,6 +8,8 @@ public struct Waiter: Codable, Hashable, Sendable {
     public let asks: Bool
     /// The message of its request. Only the holder and the asker are shown it.
     public var message: String?
+    /// When its request reached the holder. Only the holder is shown it.
+    public var askedAt: Timestamp?
 
     /// Creates a waiter.
     public init(who: Holder, note: String? = nil, asks: Bool = false) {
@@ -23,5 +25,6 @@ public struct Waiter: Codable, Hashable, Sendable {
         try container.encode(note, forKey: .note)
         try container.encode(asks, forKey: .asks)
         try container.encodeIfPresent(message, forKey: .message)
+        try container.encodeIfPresent(askedAt, forKey: .askedAt)
     }
 }

@@ -69,6 +69,7 @@ struct Views {
                 note: waitRequest.note?.description, asks: waitRequest.ask != nil)
             if [waitRequest.member, state.heldClaim(of: article)?.member].contains(state.member) {
                 waiter.message = waitRequest.ask?.message?.description
+                waiter.askedAt = state.locking.arrival(of: waitRequest).map(timestamp)
             }
             return waiter
         }

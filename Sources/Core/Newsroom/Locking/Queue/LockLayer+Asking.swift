@@ -164,6 +164,11 @@ extension LockLayer {
         waitQueue.timeLeft(for: waitRequest, at: moment)
     }
 
+    /// Returns when an open ask reached this member; nil unless she holds the article.
+    public func arrival(of waitRequest: WaitEntry) -> WallTime? {
+        waitQueue.asked[waitRequest.article]?[waitRequest.member]?.at
+    }
+
     /// Returns whether an article is a file in a folder that one of these members watches.
     public func isFile(_ article: ArticleID, watchedBy members: MemberID...) -> Bool {
         members.flatMap(folders).contains { "\(article)".utf8.starts(with: "\($0)/".utf8) }
@@ -180,7 +185,7 @@ extension LockLayer {
         let waitRequests = isMine ? openAsks(about: article) : []
         let absent = isMine ? peers.detector.lapsed : []
         for waitRequest in waitQueue.recordAsks(
-            waitRequests, about: article, absent: absent, at: moment)
+            waitRequests, about: article, absent: absent, at: now)
         {
             out.add(.notify(.asked(waitRequest)))
         }
@@ -202,7 +207,7 @@ extension LockLayer {
             else { continue }
             if moment - question.since > question.ask.lifetime {
                 // The asker should have withdrawn by now. It is still asking, so restart the timer.
-                waitQueue.restart(question.ask, of: waitRequest, at: moment)
+                waitQueue.restartAsk(of: waitRequest, at: moment)
                 out.add(.notify(.asked(waitRequest)))
             } else if isAgentRequest(waitRequest) && !isAgentClaim(lock)
                 || isFileClaimedByHand(lock, askedBy: waitRequest.member)

@@ -156,7 +156,7 @@ public struct WaitQueue: Hashable, Sendable {
     /// returns.
     mutating func recordAsks(
         _ waitRequests: [WaitEntry], about article: ArticleID, absent: Set<MemberID> = [],
-        at moment: Moment
+        at now: Time
     ) -> [WaitEntry] {
         let before = asked[article] ?? [:]
         var after = before.filter { asker, known in
@@ -168,7 +168,8 @@ public struct WaitQueue: Hashable, Sendable {
             if let known = before[waitRequest.member], known.ask == ask {
                 after[waitRequest.member] = known
             } else {
-                after[waitRequest.member] = ReceivedAsk(ask: ask, since: moment)
+                after[waitRequest.member] = ReceivedAsk(
+                    ask: ask, at: now.wall, since: now.monotonic)
                 news.append(waitRequest)
             }
         }
@@ -177,8 +178,8 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Restarts the holder's time to answer an ask.
-    mutating func restart(_ ask: Ask, of waitRequest: WaitEntry, at moment: Moment) {
-        asked[waitRequest.article]?[waitRequest.member] = ReceivedAsk(ask: ask, since: moment)
+    mutating func restartAsk(of waitRequest: WaitEntry, at moment: Moment) {
+        asked[waitRequest.article]?[waitRequest.member]?.since = moment
     }
 
     /// Returns the wait requests whose asks have been open for some time, in no particular order.
@@ -217,6 +218,8 @@ public struct WaitQueue: Hashable, Sendable {
 /// An ask as recorded by the holder's daemon.
 struct ReceivedAsk: Hashable, Sendable {
     let ask: Ask
-    /// When this node received the ask. The time to answer is measured on this clock alone.
-    let since: Moment
+    /// When this node received the ask, for display.
+    let at: WallTime
+    /// When the time to answer began. It is measured on this clock alone.
+    var since: Moment
 }

@@ -65,8 +65,7 @@ extension LabSuite {
                 try lab[1].succeed(
                     "answer", Self.article, "--in", "20m", "--message", "after the print run")
                 let answer =
-                    "Ada will hand over front-page in 20 min, \"after the print run\". You stay in "
-                    + "line."
+                    "Ada will hand over front-page in 20 min, \"after the print run\"."
                 try await shown(grace, [answer])
                 try await eventually("the answered request is withdrawn") { ada.open.isEmpty }
                 try lab[1].succeed("release", Self.article)

@@ -120,7 +120,8 @@ extension Wording {
 
     private func answer(_ event: Event, _ facts: EventFacts) -> String? {
         let values = values(of: event)
-        let line = facts.isInLine ? t("You stay in line.") : nil
+        // A card outlasts her place in the line.
+        let line = detail(facts.isInLine ? "you stay in line" : nil)
         let note = event.message.map {
             detail("they said \"\($0)\"") ?? t("Note: \"{note}\"", ["note": $0])
         }

@@ -21,6 +21,12 @@ test("own articles come first, then colleagues' by name, then free ones with the
     rows.map(({ group, name }) => `${group} ${name}`), ["yours zoo", "used école", "used Ferry", "free b.md", "free a.md"]);
 });
 
+test("no article is listed as free while the machine is cut off, or its daemon is away", () => {
+  for (const outage of [{ daemon: { cutOff: true } }, { connection: { status: "away" } }]) {
+    assert.equal(row({ documents: [lead], ...outage }).group, "unknown");
+  }
+});
+
 test("the limit never hides an own article or one that the reader waits for", () => {
   const locks = [...[..."abcde"].map((id) => lock(id, grace)), lock("f", grace, { line: [{ who: ada }] }), lock("g", ada)];
   const fields = { limit: 1, locks, documents: ["x", "y"] };

@@ -62,7 +62,7 @@ export const { selectors } = createByline();
 export function board(fields) {
   const whole = {
     daemon: {}, self: ada, members: [ada, grace], locks: [], notices: [], folders: [], documents: [],
-    past: new Map(), query: "", limit: 30, unopenable: [], ...fields,
+    connection: { status: "live" }, past: new Map(), query: "", limit: 30, unopenable: [], ...fields,
   };
   const locks = whole.locks.filter(({ state }) => state !== "pending");
   const line = locks.map(({ article, line: waiters }) => ({ article, waiters }));

@@ -19,13 +19,15 @@ import { articleName } from "./words.js";
 /** @typedef {{heading: string} | Row} Item */
 
 /** @type {Record<string, string>} */
-const headings = { yours: t("Yours"), used: t("In use"), free: t("Free") };
+const headings = { yours: t("Yours"), used: t("In use"), free: t("Free"), unknown: t("May be in use") };
 
 /**
  * Under another heading, the row itself must say whose it is.
  * @type {Record<string, string>}
  */
-const groupNotes = { yours: tc("an article's state", "yours"), free: tc("an article's state", "free") };
+const groupNotes = {
+  yours: tc("an article's state", "yours"), free: tc("an article's state", "free"), unknown: t("not confirmed"),
+};
 
 /** @type {(item: Item) => string} */
 const keyOf = (item) => ("heading" in item ? `\n${item.heading}` : item.article);

@@ -212,6 +212,7 @@ function describe(facts, board) {
   const title = words.isolated((lock ?? past)?.title ?? "");
   const hasNoFile = !isFile && board.documents !== null && looksLikeFile(article, board);
   const mayBeHers = isSeat && !lock && outside?.since && now() - Date.parse(outside.since) < newMarker;
+  const isKnownFree = !lock && board.connection.status === "live" && board.statusOf(article).code === "free";
   const state = [
     conflict && conflictState(conflict),
     lock ? lockState(lock, board) : !conflict && freeState(facts, board),
@@ -223,7 +224,7 @@ function describe(facts, board) {
       .filter(Boolean)
       .join(" · "),
     desk: words.clean((lock ?? past)?.desk ?? ""),
-    group: isOwn ? "yours" : lock || outside ? "used" : "free",
+    group: isOwn ? "yours" : lock || outside ? "used" : isKnownFree ? "free" : "unknown",
     state: state.filter(Boolean).join("; "),
     person: lock && !isOwn ? lock.holder : null,
     isWarning: Boolean(conflict) || lock?.state === "unverified",

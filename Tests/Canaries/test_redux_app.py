@@ -90,6 +90,8 @@ class ListAndForm(Canary):
 
         windows["Ada"].run("() => { document.documentElement.lang = 'de'; }")
         windows["Grace"].click("#budget button", "Edit")
+        # Ada has saved nothing, so this load has the revision of the form that lost the article.
+        windows["Grace"].sees("textarea:not([readonly])", "It was close.")
         windows["Ada"].sees("#budget", "Grace bearbeitet ihn")
         machines[1].stop_daemon()
         windows["Grace"].sees("[role=alert]", "does not answer")

@@ -90,6 +90,8 @@ export interface Waiter {
   note?: string | null;
   /** The message of her request. Only the holder and the asker get it. */
   message?: string;
+  /** When her request arrived. Only the holder gets it. */
+  askedAt?: string;
 }
 /** What happens to an article if its holder does not answer a request for it. */
 export type AskOutlook = "kept" | "keptWhileUnsaved" | "passesIfIdle" | "passes" | string;
@@ -152,7 +154,7 @@ export interface Editing {
   claim: string | null;
   /** The revision that this tab's text was made from. */
   revision: string | null;
-  /** For `stale` and `lost`: what happened, and what the editor should do. For `refused`: who has the article now. */
+  /** For `stale`: what happened, and what the editor should do. For `refused` and `lost`: who has the article now. */
   text: string | null;
 }
 export interface NewsroomState {

@@ -113,8 +113,9 @@ class Member {
 
   /** Declines that request; gives whether there was one. */
   decline(article, { to, message } = {}) {
-    const asker = this.#request(article, to)?.member;
-    asker?.#setPlace(article, null);
+    const { member: asker, session } = this.#request(article, to) ?? {};
+    // A tab stays in line.
+    asker?.#setPlace(article, session ? { asks: false } : null);
     asker?.#tell("answered", `${this.editor} keeps ${article}`,
       { article, by: asker.#holder(this), answer: "decline", message });
     return Boolean(asker);

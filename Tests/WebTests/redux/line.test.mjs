@@ -15,11 +15,12 @@ async function open(options) {
   const newsroom = createTestNewsroom();
   const grace = newsroom.join("Grace");
   grace.claim("budget");
-  const tab = await openStore(newsroom.join("Ada"), {}, options);
+  const ada = newsroom.join("Ada");
+  const tab = await openStore(ada, {}, options);
   const select = (name) => tab.byline.selectors[name](tab.getState(), "budget");
   const becomes = (code) => eventually(`the status is ${code}`, () => select("statusOf").code === code);
   await becomes("editing");
-  return { grace, tab, select, becomes };
+  return { ada, grace, tab, select, becomes };
 }
 
 for (const [name, isRefusedFirst, revision] of [
@@ -97,6 +98,7 @@ test("a request that gets no answer fails with a text, and does not throw", asyn
   const { isDone, outcome, text } = await tab.dispatch(waitForArticle("budget"));
   assert.deepEqual([isDone, outcome], [false, "failed"]);
   assert.match(text, /does not answer/);
+  await eventually("she is in no line", () => tab.getState().byline.awaited.length === 0);
 });
 
 test("the text of a refusal follows the lock", async () => {
@@ -105,6 +107,29 @@ test("the text of a refusal follows the lock", async () => {
   assert.equal(select("editingOf").text, "Grace is editing.");
   grace.release("budget");
   await eventually("the text has changed", () => select("editingOf").text === "Nobody is editing it now.");
+});
+
+test("the text of a loss follows the lock", async () => {
+  const { grace, tab, select } = await open();
+  grace.release("budget");
+  await tab.dispatch(startEditingArticle("budget"));
+  const says = (text) => eventually(text, () => select("editingOf").text === `You no longer have this article. ${text}`);
+  grace.take("budget");
+  await says("Grace is editing.");
+  grace.release("budget");
+  await says("Nobody is editing it now.");
+});
+
+test("once her place has ended, an article that she gets in another window is not this tab's turn", async () => {
+  const { ada, grace, tab, select, becomes } = await open();
+  await tab.dispatch(askForArticle("budget"));
+  assert.ok(grace.decline("budget"));
+  await eventually("she is still in line", () => select("statusOf").detail === "You are next.");
+  assert.ok(ada.stopWaiting("budget"));
+  await eventually("she has left the line", () => tab.getState().byline.awaited.length === 0);
+  ada.take("budget");
+  await becomes("mine");
+  assert.equal(select("statusOf").label, "You are editing");
 });
 
 test("a colleague who shuts down keeps only an article with unsaved changes", async () => {

@@ -11,7 +11,7 @@ import { Demand } from "./demand.js";
 import { warnDeveloper } from "./details.js";
 import { Refused, causeOf, codeOf, isPermanent, notDone } from "./errors.js";
 import { FormBase, revisionName } from "./form-base.js";
-import { asSentence, t } from "./language.js";
+import { asSentence, joinSentences, t } from "./language.js";
 import { Permits } from "./permits.js";
 import { compareRevision, recordSave, reportChanges } from "./reports.js";
 import { articleStatus } from "./status.js";
@@ -124,7 +124,7 @@ export class Article {
     const { id: article, claim, base } = this;
     const state = { article, claim, revision: base.revision ?? null, text: null };
     if (this.isFinished) return { ...state, status: "closed" };
-    if (this.loss && !this.isOpen) return { ...state, status: "lost", text: this.loss };
+    if (this.loss && !this.isOpen) return { ...state, status: "lost", text: this.#lossText };
     if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal ?? this.#lockText };
     if (!this.isWanted) return { ...state, status: "closing" };
     if (this.lock?.state === "pending") return { ...state, status: "pending" };
@@ -137,6 +137,11 @@ export class Article {
     const { code, label } = articleStatus(this.#context.store.state, this.id);
     if (code === "free") return t("Nobody is editing it now.");
     return code === "needsText" ? t("The article is yours now.") : asSentence(label);
+  }
+
+  get #lossText() {
+    if (this.#context.lockOf(this.id)?.holder.self) return t("You have this article again.");
+    return joinSentences(t("You no longer have this article."), this.#lockText);
   }
 
   /** This tab's lock: from the store, or from the grant until the store has it. */

@@ -3,7 +3,7 @@
 import { signals } from "./actions.js";
 import { Waiters, randomID, retryPause, sleep } from "./async.js";
 import { causeOf, codeOf, notDone, timeoutError } from "./errors.js";
-import { findEntity } from "./reducer.js";
+import { findEntity, memberKey } from "./reducer.js";
 import { openRequest } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
@@ -19,6 +19,9 @@ const askingTime = 10;
 /** Milliseconds within which the daemon releases the article of a session that no stream keeps open. */
 const releaseTimeout = 15_000;
 
+/** @type {(error: unknown) => Answer} */
+const failure = (error) => notDone("failed", causeOf(error));
+
 export class LinePlaces {
   /**
    * By article.
@@ -30,6 +33,11 @@ export class LinePlaces {
    * @type {Set<string>}
    */
   #unlimited = new Set();
+  /**
+   * The articles in whose line the store has shown her.
+   * @type {Set<string>}
+   */
+  #placed = new Set();
   /** @type {Waiters<boolean>} */
   #changed = new Waiters();
   #parts;
@@ -40,7 +48,17 @@ export class LinePlaces {
   get sessions() { return [...this.#sessions.values()]; }
 
   /** Call this when the stream's sessions or the locks may have changed. */
-  reconcile() { this.#changed.resolve(true); }
+  reconcile() {
+    this.#changed.resolve(true);
+    const { locks, line, pending, self } = this.#parts.store.state;
+    for (const article of this.#sessions.keys()) {
+      const isClaiming = self && findEntity(pending, memberKey(article, self));
+      const isColleagues = findEntity(locks, article)?.holder.self === false && !isClaiming;
+      if (findEntity(line, article)?.waiters.some(({ who }) => who.self)) this.#placed.add(article);
+      // Her request has expired, or she has left the line in another window.
+      else if (isColleagues && this.#placed.has(article)) this.leave(article);
+    }
+  }
 
   /**
    * The lock that this tab's place has led to, until a start has joined it.
@@ -68,7 +86,7 @@ export class LinePlaces {
       const to = openRequest(this.#parts.store.state, article)?.by?.member;
       return await this.#post(article, "answer", { answer: verb, to, message });
     } catch (error) {
-      return notDone("failed", causeOf(error));
+      return failure(error);
     }
   }
 
@@ -86,7 +104,8 @@ export class LinePlaces {
     if (verb === "wait") this.#unlimited.add(article);
     // A question alone would lead to a lock that outlives the session.
     const seconds = this.#unlimited.has(article) ? undefined : askingTime;
-    const place = await this.#request(article, "wait", { session, seconds });
+    const place = await this.#request(article, "wait", { session, seconds }).catch(failure);
+    if (!place.isDone && !this.#placed.has(article) && this.#sessions.get(article) === session) this.leave(article);
     return verb === "ask" && place.outcome === "waiting" ? this.#request(article, verb, { session, message }) : place;
   }
 
@@ -129,6 +148,7 @@ export class LinePlaces {
     if (!session) return;
     this.#sessions.delete(article);
     this.#unlimited.delete(article);
+    this.#placed.delete(article);
     // The daemon ends a session that no stream keeps open anyway.
     const ending = http.request("DELETE", `/v1/sessions/${session}`).catch(() => ({ released: [article] }));
     onChange();

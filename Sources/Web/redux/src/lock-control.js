@@ -338,7 +338,7 @@ export class LockControl {
     const isWarningOutdated = !isUnverified || this.#isHers;
     if (this.#step === "takeAnyway" && isWarningOutdated) this.#step = null;
     if (this.#isHers) this.#answer = "";
-    if (this.#isInLine && this.#isHers) this.#acquire({});
+    if (this.#isInLine && this.#parts.editor.line.turnOf(this.article)) this.#acquire({});
     else if (this.#isLoadDue && isGranted && this.#step === "load") this.#load(null);
     else this.#go(this.#step === "take" && isGranted ? null : this.#step);
   }

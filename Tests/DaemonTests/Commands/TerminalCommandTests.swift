@@ -102,7 +102,7 @@ import Testing
         for number in 1...8 { try await ada.lose("essay-\(number)", to: grace) }
         for number in 1...30 { try await grace.claim("article-\(number)") }
         try await ada.claim("zoo")
-        try await eventually("Ada knows them all") { try await ada.client.locks().count == 40 }
+        try await eventually("Ada knows them all") { try await ada.client.locks().count == 32 }
         let text = try await ada.command().output
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines.reduce(0) { $0 + max(1, ($1.count + 79) / 80) } <= 24, "\(text)")

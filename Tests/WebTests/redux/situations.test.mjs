@@ -135,3 +135,10 @@ test("a removed machine offers no button for the editor's own article", () => {
   assert.deepEqual(barOf(slice, "held", { hasOwnText: true, mayWaiveLock: true }),
     [`${removal} Your text is still below: copy what you want to keep.`]);
 });
+
+test("a pending claim of an article without a holder says what it waits for", () => {
+  const { lock, ...claim } = pendingClaim("minority");
+  const byline = sliceIn("minority", { ...claim, article: "new", lock: { ...lock, article: "new" } });
+  const { code, detail, offers } = statusOf({ byline }, "new");
+  assert.deepEqual([code, detail, offers], ["unknown", "Your claim waits for a majority of the newsroom.", ["withdraw"]]);
+});

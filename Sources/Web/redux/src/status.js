@@ -64,9 +64,9 @@ export function articleStatus(state, article) {
   const isClaiming = state.self && findEntity(state.pending, memberKey(article, state.self));
   if (outage !== "cutOff" || !isClaiming) return status;
   // Opening a colleague's article can also leave a claim pending. The lock does not say which kind it is.
-  const detail = status.holder ? t(
-    "Your claim waits for a majority of the newsroom. A take-over then gives {name} no time to save.",
-    named(status.holder)) : "";
+  const detail = joinSentences(
+    t("Your claim waits for a majority of the newsroom."),
+    status.holder?.self === false && t("A take-over then gives {name} no time to save.", named(status.holder)));
   return { ...status, detail, offers: ["withdraw"] };
 }
 

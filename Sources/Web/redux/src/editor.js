@@ -187,6 +187,7 @@ export class Editor {
     const article = event.article === undefined ? undefined : this.#articles.get(event.article);
     article?.hear(event);
     if (article && event.event === "yield" && event.sessions.includes(article.session)) this.#yield(article, event);
+    if (event.event === "line" || event.event === "snapshot") this.line.followLines();
     this.reconcile();
   }
 

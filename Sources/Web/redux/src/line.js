@@ -48,8 +48,10 @@ export class LinePlaces {
   get sessions() { return [...this.#sessions.values()]; }
 
   /** Call this when the stream's sessions or the locks may have changed. */
-  reconcile() {
-    this.#changed.resolve(true);
+  reconcile() { this.#changed.resolve(true); }
+
+  /** Call this when the store has got a whole line: other events may have a lock without it. */
+  followLines() {
     const { locks, line, pending, self } = this.#parts.store.state;
     for (const article of this.#sessions.keys()) {
       const isClaiming = self && findEntity(pending, memberKey(article, self));

@@ -154,7 +154,7 @@ export interface Editing {
   claim: string | null;
   /** The revision that this tab's text was made from. */
   revision: string | null;
-  /** For `stale`: what happened, and what the editor should do. For `refused` and `lost`: who has the article now. */
+  /** For `stale` and `lost`: what happened, and what the editor should do. For `refused`: who has the article now. */
   text: string | null;
 }
 export interface NewsroomState {

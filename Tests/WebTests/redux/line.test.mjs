@@ -113,7 +113,8 @@ test("the text of a loss follows the lock", async () => {
   const { grace, tab, select } = await open();
   grace.release("budget");
   await tab.dispatch(startEditingArticle("budget"));
-  const says = (text) => eventually(text, () => select("editingOf").text === `You no longer have this article. ${text}`);
+  const says = (text) => eventually(text, () => select("editingOf").text
+    === `You no longer have this article. ${text} Keep a copy of your text, and reload the article.`);
   grace.take("budget");
   await says("Grace is editing.");
   grace.release("budget");

@@ -140,8 +140,9 @@ export class Article {
   }
 
   get #lossText() {
-    if (this.#context.lockOf(this.id)?.holder.self) return t("You have this article again.");
-    return joinSentences(t("You no longer have this article."), this.#lockText);
+    const news = this.#context.lockOf(this.id)?.holder.self
+      ? [t("You have this article again.")] : [t("You no longer have this article."), this.#lockText];
+    return joinSentences(...news, t("Keep a copy of your text, and reload the article."));
   }
 
   /** This tab's lock: from the store, or from the grant until the store has it. */

@@ -9,9 +9,10 @@ import { notDone } from "./errors.js";
 import { revisionName } from "./form-base.js";
 import { listenWithFrames } from "./frames.js";
 import { LinePlaces } from "./line.js";
-import { findEntity, memberKey } from "./reducer.js";
+import { findEntity } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
+import { ownPendingClaim } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @import { NewsroomEvent, Options, Permit, SaveCallback } from "../byline-redux.js" */
@@ -91,10 +92,7 @@ export class Editor {
       http, link, memory, store, serverChecksBase,
       isStarted: () => connector.isStarted, onChange: (changed) => this.#publish(changed),
       onRefusal: (answer, lostClaim) => this.onRefusal(id, answer, lostClaim),
-      lockOf: () => {
-        const { self, pending, locks } = store.state;
-        return (self && findEntity(pending, memberKey(id, self))) ?? findEntity(locks, id);
-      },
+      lockOf: () => ownPendingClaim(store.state, id) ?? findEntity(store.state.locks, id),
     }, this.#keptBases.get(id));
     this.#articles.set(id, article);
     return article;

@@ -3,8 +3,8 @@
 import { signals } from "./actions.js";
 import { Waiters, randomID, retryPause, sleep } from "./async.js";
 import { causeOf, codeOf, notDone, timeoutError } from "./errors.js";
-import { findEntity, memberKey } from "./reducer.js";
-import { openRequest } from "./status.js";
+import { findEntity } from "./reducer.js";
+import { openRequest, ownPendingClaim } from "./status.js";
 
 /** @import { ExplainedAnswer as Answer } from "../byline-redux.js" */
 /** @import { HTTPClient } from "./http.js" */
@@ -52,11 +52,10 @@ export class LinePlaces {
 
   /** Call this when the store has got a whole line: other events may have a lock without it. */
   followLines() {
-    const { locks, line, pending, self } = this.#parts.store.state;
+    const { state } = this.#parts.store;
     for (const article of this.#sessions.keys()) {
-      const isClaiming = self && findEntity(pending, memberKey(article, self));
-      const isColleagues = findEntity(locks, article)?.holder.self === false && !isClaiming;
-      if (findEntity(line, article)?.waiters.some(({ who }) => who.self)) this.#placed.add(article);
+      const isColleagues = findEntity(state.locks, article)?.holder.self === false && !ownPendingClaim(state, article);
+      if (findEntity(state.line, article)?.waiters.some(({ who }) => who.self)) this.#placed.add(article);
       // Her request has expired, or she has left the line in another window.
       else if (isColleagues && this.#placed.has(article)) this.leave(article);
     }

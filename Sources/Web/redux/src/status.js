@@ -27,6 +27,10 @@ export const named = ({ editor, agent }) =>
 export const openRequest = ({ questions }, article) =>
   Object.values(questions.entities).find((question) => question.article === article);
 
+/** @type {(state: NewsroomState, article: string) => Lock | undefined} */
+export const ownPendingClaim = ({ self, pending }, article) =>
+  (self ? findEntity(pending, memberKey(article, self)) : undefined);
+
 /**
  * Whether this tab has a place in the article's line, or the lock that its place has led to.
  * @type {(state: NewsroomState, article: string) => boolean}
@@ -61,8 +65,7 @@ export function articleStatus(state, article) {
   if (state.connection.status !== "live") return { ...unknownStatus(lock), offers: [] };
   const status = liveStatus(state, article, outage === undefined);
   if (outage === "removed") return { ...status, detail: "", offers: [] };
-  const isClaiming = state.self && findEntity(state.pending, memberKey(article, state.self));
-  if (outage !== "cutOff" || !isClaiming) return status;
+  if (outage !== "cutOff" || !ownPendingClaim(state, article)) return status;
   // Opening a colleague's article can also leave a claim pending. The lock does not say which kind it is.
   const detail = joinSentences(
     t("Your claim waits for a majority of the newsroom."),

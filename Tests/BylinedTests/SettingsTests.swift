@@ -22,8 +22,13 @@ import Testing
         let file = URL.temporaryDirectory.appending(path: UUID().uuidString)
         try Data(repeating: 0x0a, count: 1_048_577).write(to: file)
         defer { try? FileManager.default.removeItem(at: file) }
-        let error = #expect(throws: Obstacle.self) { try SettingsFile.text(at: file.path) }
-        #expect(error?.description.contains("over 1 MiB") == true)
+        let link = file.appendingPathExtension("link")
+        try FileManager.default.createSymbolicLink(at: link, withDestinationURL: file)
+        defer { try? FileManager.default.removeItem(at: link) }
+        for path in [file.path, link.path] {
+            let error = #expect(throws: Obstacle.self) { try SettingsFile.text(at: path) }
+            #expect(error?.description.contains("over 1 MiB") == true)
+        }
     }
 
     @Test func `the command line overrides the environment, the file and the default`() throws {

@@ -38,7 +38,8 @@ struct SettingsFile {
     /// Reads the file at `path`. A missing file is empty.
     static func text(at path: String) throws(Obstacle) -> String {
         guard FileManager.default.fileExists(atPath: path) else { return "" }
-        let size = try? FileManager.default.attributesOfItem(atPath: path)[.size] as? Int
+        let target = URL(filePath: path).resolvingSymlinksInPath().path
+        let size = try? FileManager.default.attributesOfItem(atPath: target)[.size] as? Int
         guard size ?? 0 <= bytesLimit else {
             throw Obstacle(
                 "\(path) has over \(bytesLimit >> 20) MiB, so it is no settings file; "

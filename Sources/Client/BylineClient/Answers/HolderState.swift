@@ -1,7 +1,7 @@
 /// What this machine knows about a colleague who has an article.
 ///
-/// Notifications, bars and diagnostics take their words and buttons from this state. Pages have the
-/// same table in status.js, and GNOME Files in badges.py.
+/// This state determines the texts and buttons of notifications, bars and diagnostics. status.js
+/// has the same table for web pages, and badges.py for GNOME Files.
 package enum HolderState: Hashable, Sendable {
     case editing
     /// She has left or crashed, and her grace period is running.

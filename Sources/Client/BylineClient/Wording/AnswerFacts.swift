@@ -3,7 +3,7 @@ package struct AnswerFacts {
     /// A request that needs the caller to hold the article, or that found it free.
     package enum Request { case release, save, report, answer, give }
 
-    /// Why a refusal was given, where its word has several causes.
+    /// The cause of a refusal whose code is shared by several causes.
     package enum Refusal {
         case awaitedHere, leftLine, notWaiting
         /// The recipient of a gift is absent or, if nil, no member.

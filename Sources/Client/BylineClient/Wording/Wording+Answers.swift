@@ -142,7 +142,7 @@ extension Wording {
         }
     }
 
-    /// A terminal's refusal, where it knows more than the refusal's word says.
+    /// A terminal's text for a refusal, if the facts say more than the refusal's code.
     private func cause(of answer: LockAnswer, _ facts: AnswerFacts) -> String? {
         let askers = facts.askers.map(name).joined(separator: ", ")
         return switch (facts.refusal, answer.refusal) {

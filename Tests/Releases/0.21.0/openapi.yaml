@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.20.0
+  version: 0.21.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -14,14 +14,15 @@ info:
     members in it cannot control a terminal.
 
     Every GET route also supports HEAD. The daemon honours `Expect: 100-continue`. It answers a request with
-    `Upgrade` in HTTP/1.1, and then closes the connection. Since 0.11.0, every response to a browser has a
+    `Upgrade` in HTTP/1.1, and then closes the connection. Every response to a browser has a
     `Date` header, which CORS exposes. Compare the API's times with it, and not with the browser's clock.
 servers:
   - url: http://localhost
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.20.0`.
+      version, as in `bylined/0.21.0`. Beyond 512 open connections, a further one waits for at most a second, and
+      then gets status 503 with the error `limit`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.
@@ -37,7 +38,7 @@ servers:
       other than locks, presence, events, sessions and actions. It returns 415 (`notJSON`) for a POST whose
       content type is not `application/json`, even without a body. It returns 401 (`unauthorized`) for a /v1
       request without a valid token, except for POST /v1/board/token. Another site may only navigate to the
-      board's page, and only under the host name of this run's links. Since 0.12.0, a tab that opens /?connect
+      board's page, and only under the host name of this run's links. A tab that opens /?connect
       is redirected there, and the board asks the editor whether the site may have a code.
 security: [{}, { token: [] }]
 tags:
@@ -132,13 +133,13 @@ paths:
   /v1/board/origins:
     get:
       tags: [The daemon and the board]
-      summary: Lists the origins whose pages may use the API. Since 0.12.0.
+      summary: Lists the origins whose pages may use the API.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The origins, content: { application/json: { schema: { $ref: '#/components/schemas/AllowedOrigins' } } } }
     post:
       tags: [The daemon and the board]
-      summary: Allows an origin or removes it, at once and across restarts. It does not affect seats. Since 0.12.0.
+      summary: Allows an origin or removes it, at once and across restarts. It does not affect seats.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [origin, allowed], properties: { origin: { type: string, description: 'As a browser writes it, such as https://cms.example' }, allowed: { type: boolean } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -148,7 +149,7 @@ paths:
   /v1/board/codes:
     post:
       tags: [The daemon and the board]
-      summary: Creates a single-use code for a page of an allowed origin, valid for five minutes. Since 0.12.0.
+      summary: Creates a single-use code for a page of an allowed origin, valid for five minutes.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [origin], properties: { origin: { type: string } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -222,7 +223,7 @@ paths:
       summary: Lists all members, including this one. With `desk`, lists only the members who edit articles of that desk, and those articles.
       parameters:
         - { $ref: '#/components/parameters/desk' }
-        - { name: editor, in: query, description: 'Only the members with this name, word of a name, device or key, and their linked machines. Since 0.15.0', schema: { type: string, minLength: 1 } }
+        - { name: editor, in: query, description: 'Only the members with this name, word of a name, device or key, and their linked machines', schema: { type: string, minLength: 1 } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Presence' } } } } }
@@ -230,7 +231,9 @@ paths:
     get:
       tags: [Locks]
       summary: Lists every article that is held or has a pending claim (state `pending`).
-      parameters: [{ $ref: '#/components/parameters/desk' }]
+      parameters:
+        - { $ref: '#/components/parameters/desk' }
+        - { name: mine, in: query, schema: { type: boolean, default: false }, description: Only this member's locks and pending claims }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The locks, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Lock' } } } } }
@@ -312,7 +315,7 @@ paths:
       summary: Returns the recorded revisions of a held or free article.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: 'The last save, if there is one, and the names of the recent saves and their bases, oldest first', content: { application/json: { schema: { type: object, required: [known], properties: { last: { $ref: '#/components/schemas/Revision' }, known: { type: array, items: { type: string } }, guestSave: { $ref: '#/components/schemas/GuestSave' }, saves: { type: array, description: 'The recent saves, oldest first. Since 0.8.0.', items: { $ref: '#/components/schemas/Revision' } } } } } } }
+        '200': { description: 'The last save, if there is one, and the names of the recent saves and their bases, oldest first', content: { application/json: { schema: { type: object, required: [known], properties: { last: { $ref: '#/components/schemas/Revision' }, known: { type: array, items: { type: string } }, guestSave: { $ref: '#/components/schemas/GuestSave' }, saves: { type: array, description: 'The recent saves, oldest first', items: { $ref: '#/components/schemas/Revision' } } } } } } }
   /v1/folders:
     get:
       tags: [Folders]
@@ -332,7 +335,7 @@ paths:
     post:
       tags: [Folders]
       summary: Records whether this editor does without a folder of her colleagues.
-      description: The last 256 declined names are kept. Since 0.11.0.
+      description: The last 256 declined names are kept.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name, declined], properties: { name: { type: string, minLength: 1, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]+$', description: 'At most 64 bytes' }, declined: { type: boolean } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -354,14 +357,14 @@ paths:
       description: The routes under /v1/documents and /v1/machine serve only the board's own origin and the Unix socket. The daemon runs a helper process for each request.
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The articles, content: { application/json: { schema: { type: object, required: [articles, isCut], properties: { articles: { type: array, items: { type: string } }, fullNames: { type: object, additionalProperties: { type: string }, description: 'For each id that is shortened or has replaced characters, the name of the folder and the real path. Since 0.13.0' }, isCut: { type: boolean, description: 'Whether a folder has 50,000 documents or more, or does not answer' } } } } } }
+        '200': { description: The articles, content: { application/json: { schema: { type: object, required: [articles, isCut], properties: { articles: { type: array, items: { type: string } }, fullNames: { type: object, additionalProperties: { type: string }, description: 'For each id that is shortened or has replaced characters, the name of the folder and the real path' }, isCut: { type: boolean, description: 'Whether a folder has 50,000 documents or more, or does not answer' } } } } } }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/open:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       tags: [Documents and this machine]
       summary: Opens a document in the desktop's program for it. Only a fixed list of file kinds is opened, and no script, program or launcher.
-      description: Since 0.11.0, the event `fileUnreported` follows if the article was free or orphaned, and no program reports the document within 15 s.
+      description: The event `fileUnreported` follows if the article was free or orphaned, and no program reports the document within 15 s.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -427,7 +430,7 @@ paths:
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
-        '200': { description: The window is open, content: { application/json: { schema: { type: object, properties: { text: { type: string, description: 'Identifies the other text of the conflict; absent for a kept version. Since 0.11.0' } } } } } }
+        '200': { description: The window is open, content: { application/json: { schema: { type: object, properties: { text: { type: string, description: 'Identifies the other text of the conflict; absent for a kept version' } } } } } }
         '403': { $ref: '#/components/responses/Outside' }
         '409': { $ref: '#/components/responses/Failed' }
   /v1/documents/{article}/resolve:
@@ -469,8 +472,8 @@ paths:
   /v1/machine/folders/add:
     post:
       tags: [Documents and this machine]
-      summary: Adds a folder, like `byline folder add`, and starts the folder watcher. Since 0.11.0, it refuses the home directory and those above it.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file }, replace: { type: [boolean, 'null'], default: false, description: 'Accepts the `replaces` and `leftover` of the directory''s report. Without it, such a directory is refused with status 400 and the cause `replacesFolder`. Since 0.11.0' } } } } } }
+      summary: Adds a folder, like `byline folder add`, and starts the folder watcher. It refuses the home directory and those above it.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file }, replace: { type: [boolean, 'null'], default: false, description: 'Accepts the `replaces` and `leftover` of the directory''s report. Without it, such a directory is refused with status 400 and the cause `replacesFolder`' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/Done' }
@@ -514,7 +517,6 @@ paths:
     post:
       tags: [Documents and this machine]
       summary: Lists the members of the former newsroom who were not in this one when this machine moved. It does so once.
-      description: Since 0.16.0.
       requestBody: { $ref: '#/components/requestBodies/Nothing' }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -646,11 +648,11 @@ paths:
     post:
       tags: [Saves]
       summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see integrator/Fencing.md.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither. An empty `revision` is `staleCopy` once the article has a recorded save; null compares nothing. The fields `session`, `agent`, `form`, `sequence` and `signal` are ignored, and any other is refused unless it is null', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, token: { $ref: '#/components/schemas/LockRequest/properties/token' }, session: {}, agent: {}, form: {}, sequence: {}, signal: {} }, additionalProperties: { type: 'null' } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/CheckAnswer', description: '`current`' }
-        '400': { $ref: '#/components/responses/Error', description: 'The token does not belong to `claim`, or it was sent alone and the daemon knows two claims with that token (`badRequest`).' }
+        '400': { $ref: '#/components/responses/Error', description: 'The request has a query or an unknown field, the token does not belong to `claim`, or it was sent alone and the daemon knows two claims with that token (`badRequest`).' }
         '409': { $ref: '#/components/responses/CheckAnswer', description: '`stale`, `staleCopy`, `orphaned`, `free` or `pending`' }
         '503': { $ref: '#/components/responses/CheckAnswer', description: '`unverified`: this machine cannot verify the lock at the moment' }
   /v1/history:
@@ -663,10 +665,10 @@ paths:
         - { name: desk, in: query, schema: { type: string, minLength: 1 }, description: Only this desk }
         - { name: at, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that were in progress at this time }
         - { name: since, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that were in progress at this time or later }
-        - { name: until, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that began before this time. Since 0.13.0 }
-        - { name: limit, in: query, schema: { type: integer, format: int64, minimum: 1, default: 1000 }, description: 'Without `page`: how many of the newest tenures to return; more than 1,000 count as 1,000. Since 0.13.0' }
+        - { name: until, in: query, schema: { $ref: '#/components/schemas/Time' }, description: Only tenures that began before this time }
+        - { name: limit, in: query, schema: { type: integer, format: int64, minimum: 1, default: 1000 }, description: 'Without `page`: how many of the newest tenures to return; more than 1,000 count as 1,000' }
         - { name: evidence, in: query, schema: { type: boolean, default: false }, description: Whether to include the signed changes of each tenure }
-        - { name: page, in: query, schema: { type: string, pattern: '^(first|after:.*|after-([0-9a-f]{2})*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`. Since 0.12.0' }
+        - { name: page, in: query, schema: { type: string, pattern: '^(first|after-([0-9a-f]{2})*)$' }, description: 'Asks for all tenures, in pages of whole articles: `first`, and then each response''s `next`' }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The tenures, content: { application/json: { schema: { $ref: '#/components/schemas/History' } } } }
@@ -683,7 +685,6 @@ paths:
     get:
       tags: [Members and invites]
       summary: Lists the members that were removed or have left, the latest last.
-      description: Since 0.13.0.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The former members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/FormerMember' } } } } }
@@ -799,7 +800,7 @@ paths:
       description: |
         Until then, new streams repeat them. An allowed origin may not send this, so that it cannot hide a loss
         from the editor. Its page remembers the `notice` ids that it has shown, and she dismisses them on her board.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`. Since 0.16.0' }, alerts: { type: [array, 'null'], items: { type: integer, format: int64 }, description: 'Also marks the alerts with these `alert` numbers as seen, and no others. Since 0.18.0' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [notices], properties: { notices: { type: array, items: { type: string, pattern: '^[0-9]{1,16}-[0-9a-f]{64}$' } }, alertsThrough: { type: [integer, 'null'], format: int64, description: 'Also marks the alerts about files as seen, up to this `lastAlert` of `GET /v1/folders`' }, alerts: { type: [array, 'null'], items: { type: integer, format: int64 }, description: 'Also marks the alerts with these `alert` numbers as seen, and no others' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The notices that had not been marked as seen before, content: { application/json: { schema: { type: object, required: [seen], properties: { seen: { type: array, items: { type: string } } } } } } }
@@ -841,7 +842,7 @@ paths:
   /v1/door:
     post:
       tags: [Members and invites]
-      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It closes any earlier door. Admins only. Since 0.13.
+      summary: Lets one editor on this network join by six digits, for five minutes or until the caller disconnects. It closes any earlier door. Admins only.
       requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -851,7 +852,7 @@ paths:
   /v1/door/digits:
     post:
       tags: [Members and invites]
-      summary: Compares the six digits on the newcomer's screen. Wrong digits end her try. Since 0.13.
+      summary: Compares the six digits on the newcomer's screen. Wrong digits end her try.
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [digits], properties: { digits: { type: string, pattern: '^[0-9]{3} ?[0-9]{3}$' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -905,7 +906,7 @@ paths:
     post:
       tags: [Seats]
       summary: Gives a guest a message about a file, which is kept until she has seen it. Unix socket only.
-      description: It replaces an earlier alert with the same text. A guest has at most 50. Since 0.11.0.
+      description: It replaces an earlier alert with the same text. A guest has at most 50.
       security: []
       requestBody: { required: true, content: { application/json: { schema: { type: object, required: [member, alert], properties: { member: { type: string, description: The id of the seat }, alert: { $ref: '#/components/schemas/FileAlert' } } } } } }
       responses:
@@ -986,7 +987,6 @@ paths:
     get:
       tags: [The daemon and the board]
       summary: Returns the daemon's metrics in the Prometheus text format. On loopback it needs a token.
-      description: Unlike the metrics port, it adds the series `clock.advance.MEMBER` to `byline_count`, which identify members.
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The metrics, content: { text/plain: { schema: { type: string } } } }
@@ -1008,7 +1008,7 @@ paths:
         - `base`: the revision that the new text was made from, if that is known.
         - `replaced`: after a save from a stale window, the revision that it has overwritten.
 
-        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns her, once. It is repeated for 30 days, and exists since 0.17.0. Its payload has:
+        `byline-folder/replaced` says that the sender's editor has saved a free article over a colleague's text, without its changes. A watcher that had kept that text as its editor's save warns her, once. It is repeated for 30 days. Its payload has:
 
         - `article`: the article's id.
         - `revision`: the replaced text's revision.
@@ -1036,7 +1036,7 @@ components:
     SeatName:
       summary: /v1/seat/name, at a gateway
       post:
-        summary: Returns the guest whom a link would sign in, without using the link up. Since 0.11.0.
+        summary: Returns the guest whom a link would sign in, without using the link up.
         security: []
         requestBody: { required: true, content: { application/json: { schema: { type: object, required: [code], properties: { code: { type: string } } } } } }
         responses:
@@ -1046,7 +1046,7 @@ components:
     SeatSignOut:
       summary: /v1/seat/sign-out, at a gateway
       post:
-        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the seat's streams. Its other tokens stay valid. Since 0.11.0.
+        summary: Ends the request's token and those of the CMS pages that it has signed in, and closes the seat's streams. Its other tokens stay valid.
         security: [{ token: [] }]
         requestBody: { $ref: '#/components/requestBodies/Nothing' }
         responses:
@@ -1054,7 +1054,7 @@ components:
     SeatAlertSeen:
       summary: /v1/seat/alerts/seen, at a gateway
       post:
-        summary: Removes the guest's alerts about an article from `openAlerts`. Since 0.11.0.
+        summary: Removes the guest's alerts about an article from `openAlerts`.
         security: [{ token: [] }]
         requestBody: { required: true, content: { application/json: { schema: { type: object, required: [article], properties: { article: { type: string } } } } } }
         responses:
@@ -1168,7 +1168,7 @@ components:
         clockLead: { type: integer, description: 'How many milliseconds the member''s clock is ahead of this machine''s, if it is known' }
         cloned: { type: boolean, description: 'Whether two machines use the member''s key' }
         unsynced: { type: boolean, description: 'Whether this daemon hears the member, but has been unable to sync with it for a while' }
-        hears: { type: array, items: { $ref: '#/components/schemas/MemberPath' }, description: 'How the member hears each other member. Absent if the member is not heard, runs a version before 0.5.0, or is a colleague in a newsroom of more than 64 members' }
+        hears: { type: array, items: { $ref: '#/components/schemas/MemberPath' }, description: 'How the member hears each other member. Absent if the member is not heard, does not report it, or is a colleague in a newsroom of more than 64 members' }
     LinkReport:
       type: object
       required: [rows, findings]
@@ -1205,14 +1205,14 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, colleaguesMoved, moveAnnounced, folderUnnamed, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, description: '`outdatedMember`: a member''s daemon shares no locks with this one. `unsupportedMember`: a present member runs a release that is no longer supported; both have the same claims, so protection is not affected', examples: [outdatedMember, unsupportedMember, cutOff, unknownNetwork, colleaguesMoved, moveAnnounced, folderUnnamed, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, removalLapsed, withdrawalLapsed, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, undiscoverable, diskStalled, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
         cause: { type: string, description: 'cutOff, unknownNetwork: the cause alone' }
         editorText: { $ref: '#/components/schemas/EditorText' }
     Protection:
-      description: Whether colleagues will know if this editor opens an article now. Since 0.11.0
+      description: Whether colleagues will know if this editor opens an article now
       type: object
       required: [state, text, editorText]
       properties:
@@ -1259,7 +1259,7 @@ components:
         via: { type: string, examples: [multicast, link, relay, unheard], description: 'The best path. link: over TCP, while multicast does not arrive; relay: only through other members' }
         linked: { type: boolean, description: 'Whether the two have a TCP link. In a healthy newsroom, not every pair has one' }
         dialFails: { type: boolean, description: 'Whether the last attempts to connect to that member by TCP failed. A daemon connects only when it needs a link' }
-        multicastLoss: { type: integer, minimum: 0, maximum: 100, description: 'The percentage of that member''s multicast beacons that were lost in about the last minute. Absent before the first few beacons, and for a sender before 0.5.0. Colleagues report it in steps of 7' }
+        multicastLoss: { type: integer, minimum: 0, maximum: 100, description: 'The percentage of that member''s multicast beacons that were lost in about the last minute. Absent before the first few beacons. Colleagues report it in steps of 7' }
     Device:
       type: object
       required: [holder, state]
@@ -1267,9 +1267,9 @@ components:
         holder: { $ref: '#/components/schemas/Holder' }
         state: { type: string, examples: [own, waiting, offered], description: 'own: both machines have declared it; waiting: only this machine has; offered: only the other machine has' }
     Kind: { type: string, examples: [person, agent], description: 'agent: an autonomous program' }
-    EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message. Since 0.11.0' }
-    AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent. Since 0.11.0' }
-    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody, unless the editor has read it. Since 0.16.0' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own. Since 0.17.0' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it. Since 0.17.0' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it. Since 0.18.0' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current. Since 0.20.0' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical. Since 0.20.0' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`. Since 0.18.0' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence. Since 0.11.0' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
+    EditorText: { type: string, description: 'The message for an editor, as whole sentences without a command. If it is absent, show the ordinary message' }
+    AskOutlook: { type: string, examples: [kept, keptWhileUnsaved, passesIfIdle, passes], description: 'asked: what happens if the holder does not answer. The holder keeps the article, always or while it may be unsaved; or it passes to the asker, if the holder stays idle or is an agent' }
+    FileAlert: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported] }, conflict: { type: [boolean, 'null'] }, writer: { type: [string, 'null'], description: 'Who has overwritten the file: a member''s id, `here`, or `elsewhere` if that is unknown. Her next overwrite within two minutes updates this alert, and notifies nobody, unless the editor has read it' }, holdersWrite: { anyOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'With `writer`: when the holder''s text was last written to the file. An overwrite after another such write gets an alert of its own' }, endsWhenRead: { type: [boolean, 'null'], description: 'The warning ends when it is marked as seen, because no later event ends it' }, recurs: { type: [boolean, 'null'], description: 'A restarted watcher raises the alert again. It is not stored, and a repetition replaces it' }, describesHolder: { type: [boolean, 'null'], description: 'For `fileHeld`: while a colleague''s lock keeps the editor out, the daemon replaces the texts with what it knows about that colleague, and keeps them current' }, lostText: { type: [boolean, 'null'], description: 'A text was overwritten, displaced or deleted, so the desktop notification has the urgency critical' }, keptVersion: { type: [boolean, 'null'], description: 'The event''s `keptVersion`' }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, editorText: { $ref: '#/components/schemas/Text', maxLength: 2048, description: 'The event''s `editorText`, at most 2,048 bytes; by default, `text` as a sentence' }, translations: { type: [object, 'null'], additionalProperties: { type: string }, description: 'For a guest: `editorText` by language' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } }
     LanguageSetting: { type: object, required: [language, chosen], properties: { language: { type: string, description: 'The code of the language in use, such as de' }, chosen: { type: [string, 'null'], description: Null while the locale decides } } }
     FolderList:
       type: object
@@ -1277,11 +1277,11 @@ components:
       properties:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
-        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest, since 0.11.0: her own alerts, until she has seen them' }
-        unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Up to 100 of the type `fileChanged` outlast later alerts and restarts. Since 0.16.0' }
-        lastAlert: { type: integer, format: int64, description: 'The number of the newest alert, for `POST /v1/notices/seen`. Since 0.16.0' }
-        declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest. Since 0.11.0' }
-        openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest. Since 0.11.0' }
+        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended. For a guest: her own alerts, until she has seen them' }
+        unseenAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The open alerts that have not been marked as seen. One that only reports what happened then leaves `openAlerts` too. Up to 100 of the type `fileChanged` outlast later alerts and restarts' }
+        lastAlert: { type: integer, format: int64, description: 'The number of the newest alert, for `POST /v1/notices/seen`' }
+        declined: { type: array, items: { type: string }, description: 'The colleagues'' folders that this editor does not use; absent for a guest' }
+        openedKinds: { type: array, items: { type: string }, description: 'The lower-case extensions that POST /v1/documents/{article}/open accepts; it may still refuse a file by its content. Absent for a guest' }
         protection: { $ref: '#/components/schemas/Protection', description: 'Only for a guest: that of her host. She is protected if both this and `protection` in her seat''s DaemonSummary say so' }
     FolderReport:
       type: object
@@ -1290,16 +1290,16 @@ components:
         name: { type: string, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]*$', description: 'The prefix of the folder''s article ids, at most 64 bytes; empty if it has not been read yet' }
         path: { type: string }
         mode: { type: string, examples: [share, copy] }
-        state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues. Since 0.11.0' }
-        unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` is missing or has no valid name. Since 0.16.0' }
-        limitation: { type: [string, 'null'], description: 'A sentence on why saves without a marker are not kept here, or their overwrites not reported; absent if both work. It is no warning. Since 0.18.0' }
-        editorLimitation: { type: [string, 'null'], description: 'The `limitation` in the editor''s language. Since 0.18.0' }
+        state: { type: [string, 'null'], examples: [watched, partial, unavailable], description: 'How much of it is protected. An unavailable folder is not announced to colleagues' }
+        unnamed: { type: [boolean, 'null'], description: 'True if it is unavailable because its `.byline` is missing or has no valid name' }
+        limitation: { type: [string, 'null'], description: 'A sentence on why saves without a marker are not kept here, or their overwrites not reported; absent if both work. It is no warning' }
+        editorLimitation: { type: [string, 'null'], description: 'The `limitation` in the editor''s language' }
         fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
-        files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters. Since 0.13.0' }, modified: { $ref: '#/components/schemas/Time' } } } }
-        openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written. Since 0.11.0' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names. Since 0.11.0' } } } }
+        files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, fullName: { type: string, description: 'The name of the folder and the real path, if the id is shortened or has replaced characters' }, modified: { $ref: '#/components/schemas/Time' } } } }
+        openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] }, since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When the marker was written' }, alternatives: { type: [array, 'null'], items: { type: string }, description: 'Other articles that the marker may belong to, because Word shortens names' } } } }
         warnings: { type: array, items: { type: string } }
-        conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, own: { type: [boolean, 'null'], description: Whether one text is this editor's }, others: { type: [array, 'null'], items: { type: string }, description: The authors other than this editor }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
-    Directory: { type: [string, 'null'], pattern: '^[^\x00]+$', description: 'An absolute path. Since 0.11.0, browse and add also take it as people type it: with ~ or $HOME, relative to the home directory, as a file:// URL, or with quotes or blanks around it. Browsing begins in the home directory' }
+        conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, own: { type: [boolean, 'null'], description: Whether one text is this editor's }, others: { type: [array, 'null'], items: { type: string }, description: The authors other than this editor }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
+    Directory: { type: [string, 'null'], pattern: '^[^\x00]+$', description: 'An absolute path. Browse and add also take it as people type it: with ~ or $HOME, relative to the home directory, as a file:// URL, or with quotes or blanks around it. Browsing begins in the home directory' }
     DirectoryReport:
       type: object
       required: [path, rulesFiles, articles, hasMore]
@@ -1308,10 +1308,10 @@ components:
         name: { type: string, description: 'The name in its `.byline`, or else the name that the folder had before' }
         mode: { type: string, examples: [share, copy], description: Absent if it cannot be recognized }
         tool: { type: string, description: The sync tool that carries it }
-        articles: { type: integer, description: 'The number of its documents. Since 0.11.0' }
-        hasMore: { type: boolean, description: 'Whether that count was cut short. Since 0.11.0' }
-        replaces: { type: string, description: 'The directory that would no longer be watched: the folder''s old place, or a parent that was chosen by mistake. Since 0.11.0' }
-        leftover: { type: string, description: 'The path of this editor''s unused `.byline` above it, which would be deleted. Since 0.11.0' }
+        articles: { type: integer, description: 'The number of its documents' }
+        hasMore: { type: boolean, description: 'Whether that count was cut short' }
+        replaces: { type: string, description: 'The directory that would no longer be watched: the folder''s old place, or a parent that was chosen by mistake' }
+        leftover: { type: string, description: 'The path of this editor''s unused `.byline` above it, which would be deleted' }
         rulesFiles: { type: array, items: { type: string }, description: The files to which `writeIgnores` adds rules }
         problem: { type: string, description: Why it cannot be added }
         editorText: { type: string, description: The problem in the editor's language }
@@ -1325,9 +1325,9 @@ components:
         at: { $ref: '#/components/schemas/Time' }
         reason: { type: string, description: Why it was kept }
         bytes: { type: integer }
-        author: { type: string, description: 'The author of a conflict''s text or of a merge, if known. Since 0.11.0' }
+        author: { type: string, description: 'The author of a conflict''s text or of a merge, if known' }
         own: { type: boolean, description: True if that author is this editor; otherwise absent }
-        merged: { type: boolean, description: 'True for the result of a merge; otherwise absent. Since 0.11.0' }
+        merged: { type: boolean, description: 'True for the result of a merge; otherwise absent' }
     MergedParagraph:
       type: object
       required: [part, runs, excerpt, close]
@@ -1359,10 +1359,10 @@ components:
         summary: { type: string, description: The changes or the overlaps in a few words }
         changes: { description: Each author's changes }
         overlaps: { type: array, items: { type: string } }
-        result: { type: array, items: { $ref: '#/components/schemas/MergedParagraph' }, description: 'The merged text in reading order, if `mergeable`. Since 0.11.0' }
+        result: { type: array, items: { $ref: '#/components/schemas/MergedParagraph' }, description: 'The merged text in reading order, if `mergeable`' }
         authors:
           type: array
-          description: 'The author of the file''s text, and then that of the other text. Since 0.11.0'
+          description: 'The author of the file''s text, and then that of the other text'
           items:
             type: object
             required: [own]
@@ -1380,12 +1380,12 @@ components:
         base: { type: string, description: 'The revision that its text was made from, if that is known' }
         by: { $ref: '#/components/schemas/Holder' }
         at: { $ref: '#/components/schemas/Time' }
-        stamp: { type: integer, description: 'The Lamport stamp of the save. Since 0.11.0.' }
-        baseStamp: { type: integer, description: 'The stamp of the save of `base`, if the saver knew it. Since 0.11.0.' }
-        run: { type: string, description: 'The same for consecutive saves of one member, each made from the one before. Since 0.11.0.' }
-        origin: { type: object, description: 'The save from which the run began. Since 0.11.0.', required: [revision], properties: { revision: { type: string }, stamp: { type: integer }, run: { type: string } } }
+        stamp: { type: integer, description: 'The Lamport stamp of the save' }
+        baseStamp: { type: integer, description: 'The stamp of the save of `base`, if the saver knew it' }
+        run: { type: string, description: 'The same for consecutive saves of one member, each made from the one before' }
+        origin: { type: object, description: 'The save from which the run began', required: [revision], properties: { revision: { type: string }, stamp: { type: integer }, run: { type: string } } }
     GuestSave:
-      description: A save that a guest has reported after the last recorded revision. Its own revision is unknown. Since 0.11.0
+      description: A save that a guest has reported after the last recorded revision. Its own revision is unknown
       type: object
       required: [by, since, at]
       properties:
@@ -1444,7 +1444,8 @@ components:
         who: { $ref: '#/components/schemas/Holder' }
         note: { type: [string, 'null'] }
         asks: { type: boolean, description: Whether the member has asked the holder and has no answer yet }
-        message: { type: string, description: 'The message of that request, for the holder and the asker. Since 0.15.0' }
+        message: { type: string, description: 'The message of that request, for the holder and the asker' }
+        askedAt: { $ref: '#/components/schemas/Time', description: 'When that request arrived, for the holder' }
     LockRequest:
       description: A request about one article. A field applies to the operations that its description lists, or to all if it lists none. Null is the same as absent.
       type: object
@@ -1480,7 +1481,7 @@ components:
         sequence: { type: [integer, 'null'], minimum: 0, maximum: 18446744073709551615, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
         now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
         undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
-        untilPageCloses: { type: [boolean, 'null'], default: false, description: 'take, ask, wait, outside a session: the first session of a browser that claims the resulting lock becomes its owner, so the lock ends with that page. That does not apply to a folder''s file, or while a script reports unsaved changes. A later claim outside a session makes the lock last, and so does a restart of the daemon before a page has claimed it. Since 0.18.0' }
+        untilPageCloses: { type: [boolean, 'null'], default: false, description: 'take, ask, wait, outside a session: the first session of a browser that claims the resulting lock becomes its owner, so the lock ends with that page. That does not apply to a folder''s file, or while a script reports unsaved changes. A later claim outside a session makes the lock last, and so does a restart of the daemon before a page has claimed it' }
     ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }
     BatchAnswer:
       type: object
@@ -1542,7 +1543,6 @@ components:
         textTime: { $ref: '#/components/schemas/TextTime' }
         text: { type: string, description: 'The result and, after a refusal, the available options' }
         editorText: { $ref: '#/components/schemas/EditorText' }
-        message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock' }
         place: { type: integer, minimum: 1, description: 'waiting: the place in line' }
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: the next holder; answered: the member who asked; refused: the member for whom the article is reserved' }
@@ -1551,8 +1551,8 @@ components:
           examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, exclusive, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
           description: 'refused: the reason'
         warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id. For a guest, also that the file may be open outside Byline' }
-        similarLocks: { type: array, items: { type: string }, description: 'The similar ids that `warning` names. Since 0.17.0' }
-        holderGone: { type: boolean, description: 'refused, asked, waiting: true if the holder is gone, and so cannot answer a request; otherwise absent. Since 0.19.0' }
+        similarLocks: { type: array, items: { type: string }, description: 'The similar ids that `warning` names' }
+        holderGone: { type: boolean, description: 'refused, asked, waiting: true if the holder is gone, and so cannot answer a request; otherwise absent' }
         question: { type: string, description: 'asked: the id of the request; the notice of its answer has the same id' }
         seconds: { type: integer, minimum: 30, description: 'asked: how long the holder has to answer; a shorter time is raised to 30' }
         ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
@@ -1563,7 +1563,6 @@ components:
       properties:
         outcome: { type: string, examples: [current, stale, staleCopy, orphaned, free, pending, unverified] }
         text: { type: string, description: 'What the outcome means, and what to do before saving' }
-        message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock, or the pending claim' }
         connectivity: { $ref: '#/components/schemas/Connectivity' }
         lastContact: { $ref: '#/components/schemas/Time', description: 'The time of the last contact with a colleague; absent while connected, or if there has never been contact' }
@@ -1591,7 +1590,7 @@ components:
         changes: { type: object, additionalProperties: { $ref: '#/components/schemas/ChangeStatus' }, description: 'The reported state of the articles in `editing`' }
         folders: { type: array, items: { type: string }, description: 'The names of the folders that the member watches' }
         host: { $ref: '#/components/schemas/Member/properties/host' }
-        person: { type: string, description: 'An id that the linked machines of one editor share: the lowest of their member ids. Equal names alone do not make one person. Since 0.15.0' }
+        person: { type: string, description: 'An id that the linked machines of one editor share: the lowest of their member ids. Equal names alone do not make one person' }
     Member:
       type: object
       required: [member, editor, device, role, self, kind, provisional]
@@ -1607,9 +1606,9 @@ components:
         votes: { type: boolean, description: 'Whether the member''s acknowledgements count; only under the policy quorum' }
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
-        host: { type: string, description: 'For a seat: the id of the member that hosts it. Since 0.10.0' }
-        rank: { type: integer, description: 'For an admin: her place among the admins, from 1. She can remove only those with a higher number. Since 0.15.0' }
-        lastHeard: { $ref: '#/components/schemas/Time', description: 'When this daemon last heard the member; absent if it never has, and for itself. Since 0.13.0' }
+        host: { type: string, description: 'For a seat: the id of the member that hosts it' }
+        rank: { type: integer, description: 'For an admin: her place among the admins, from 1. She can remove only those with a higher number' }
+        lastHeard: { $ref: '#/components/schemas/Time', description: 'When this daemon last heard the member; absent if it never has, and for itself' }
     FormerMember:
       type: object
       required: [member, by]
@@ -1627,7 +1626,7 @@ components:
         fingerprint: { $ref: '#/components/schemas/Fingerprint' }
         pid: { type: integer, description: 'The gateway''s process' }
         problem: { type: string, description: Why the gateway does not run }
-        warnings: { type: array, items: { type: string }, description: 'Why guests may not get in, or may not see all articles. Since 0.11.0' }
+        warnings: { type: array, items: { type: string }, description: 'Why guests may not get in, or may not see all articles' }
         seats:
           type: array
           items:
@@ -1692,7 +1691,7 @@ components:
         text: { type: string, description: 'The result, or the consequences that need confirmation' }
         member: { $ref: '#/components/schemas/Holder', description: 'The affected member. To confirm, send its key' }
         invitation: { $ref: '#/components/schemas/Invitation', description: 'rekey, once completed: the invite code for the editor' }
-        sideEffects: { type: array, items: { type: string }, description: 'needsConfirmation: the clauses of `text` about the majority, and about other members and invites. Since 0.14.0' }
+        sideEffects: { type: array, items: { type: string }, description: 'needsConfirmation: the clauses of `text` about the majority, and about other members and invites' }
     Status:
       type: object
       required: [newsroom, name, policy, self, peers, members, cutOff, discovery, stateDigest, pending, lamport, version, instance, pid, port, board, warnings, counters]
@@ -1708,7 +1707,7 @@ components:
         undoable: { type: array, items: { type: string }, description: 'The articles that this editor may take back, the latest loss first' }
         warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: The warnings with their codes }
         protection: { $ref: '#/components/schemas/Protection' }
-        language: { type: string, description: 'The language of every `editorText`, such as de; absent up to 0.12.0' }
+        language: { type: string, description: 'The language of every `editorText`, such as de' }
         cutOffReason:
           type: string
           examples: [listening, sleeping, unheard, syncing, behind, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody]
@@ -1760,7 +1759,7 @@ components:
         tenures: { type: array, items: { $ref: '#/components/schemas/PastTenure' }, description: 'Ordered by start time; without `page`, at most the newest 1,000' }
         cut: { type: boolean, description: Whether older tenures were omitted }
         begins: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: When the oldest change in the journal was received }
-        next: { type: string, description: 'With `page`: the following page; absent after the last. Since 0.12.0' }
+        next: { type: string, description: 'With `page`: an opaque cursor for the following page; absent after the last' }
     PastTenure:
       type: object
       required: [text, article, holder, claim, token, since, learned, desk, title, note, end]
@@ -1806,9 +1805,9 @@ components:
         event:
           type: string
           examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, fileUnreported, fileReported, unprotected, protected, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, overlapped, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
-          description: 'Since 0.11.0: `fileUnreported` if no program reports a document that the board has opened, and `fileReported` once one does or the editor claims it; `unprotected` when a folder has been unprotected for a minute, and `protected` when that ends'
+          description: '`fileUnreported` if no program reports a document that the board has opened, and `fileReported` once one does or the editor claims it; `unprotected` when a folder has been unprotected for a minute, and `protected` when that ends'
         text: { type: string, description: 'A description of the event for this daemon''s editor' }
-        editorText: { type: string, description: 'For an event that concerns this editor personally: whole sentences, as in a desktop notification. They name no command, and a machine only if its editor has several. Since 0.10.0' }
+        editorText: { type: string, description: 'For an event that concerns this editor personally: whole sentences, as in a desktop notification. They name no command, and a machine only if its editor has several' }
         article: { type: string, description: 'The affected article; absent if the event concerns members, several articles or the stream''s client' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock, unless it is free; pending: the claim' }
@@ -1816,7 +1815,7 @@ components:
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }
-        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed, ended], description: 'lost: how the lock was lost. With `ended` (since 0.14.0), it had lost to a member who has since left or been removed, and `by` signed that removal. Since 0.11.0 also given: `unanswered` if the holder did not answer, and since 0.13.0 `takenOver` if this member ended its wait with a take-over' }
+        reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed, ended], description: 'lost: how the lock was lost. With `ended`, it had lost to a member who has since left or been removed, and `by` signed that removal. given: `unanswered` if the holder did not answer, and `takenOver` if this member ended its wait with a take-over' }
         why: { type: [string, 'null'], description: 'lost, removed, rekeyed: the reason given by the member who took the article over or removed the member; unverified: the cause and what to do' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the new holder got the article' }
         answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: the holder''s answer, or `expired` if the request timed out. In that case `by` is the current holder, or this member if there is none' }
@@ -1837,11 +1836,11 @@ components:
         action: { $ref: '#/components/schemas/EmittedAction', description: 'action: the emitted action' }
         actions: { type: array, items: { $ref: '#/components/schemas/EmittedAction' }, description: 'snapshot: the actions in the members'' windows, as returned by GET /v1/actions' }
         undoUntil: { $ref: '#/components/schemas/Time', description: 'lost: the deadline for taking the article back' }
-        changes: { type: string, examples: [unchanged, saved, possiblyUnsaved, unsaved], description: 'lost: the state of this editor''s text, if a program had reported it. Since 0.11.0' }
-        savedBy: { $ref: '#/components/schemas/Holder', description: 'lost: the colleague who has saved the article meanwhile. Since 0.11.0' }
-        takenBack: { type: boolean, description: 'lost: true if the previous holder took the article back; otherwise absent. Since 0.11.0' }
-        alert: { type: integer, format: int64, description: 'In the lists of `GET /v1/folders`: the alert''s number, for `POST /v1/notices/seen`. Numbers rise, also across restarts, but not by one. Since 0.18.0' }
-        keptVersion: { type: boolean, description: 'fileChanged: true if this editor''s overwritten text is among her kept versions; otherwise absent. Since 0.18.0' }
+        changes: { type: string, examples: [unchanged, saved, possiblyUnsaved, unsaved], description: 'lost: the state of this editor''s text, if a program had reported it' }
+        savedBy: { $ref: '#/components/schemas/Holder', description: 'lost: the colleague who has saved the article meanwhile' }
+        takenBack: { type: boolean, description: 'lost: true if the previous holder took the article back; otherwise absent' }
+        alert: { type: integer, format: int64, description: 'In the lists of `GET /v1/folders`: the alert''s number, for `POST /v1/notices/seen`. Numbers rise, also across restarts, but not by one' }
+        keptVersion: { type: boolean, description: 'fileChanged: true if the overwritten text is among this editor''s kept versions; otherwise absent' }
         ifUnanswered: { $ref: '#/components/schemas/AskOutlook' }
         textTime: { $ref: '#/components/schemas/TextTime' }
         saves: { type: array, items: { $ref: '#/components/schemas/Revision' }, description: 'revisionForked: this editor''s save, and then the colleague''s' }
@@ -1859,9 +1858,9 @@ components:
         version: { type: string }
         instance: { type: string, description: Identifies this run of the daemon }
         warnings: { type: array, items: { type: string } }
-        warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: 'The warnings with their codes. Since 0.10.0' }
+        warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: 'The warnings with their codes' }
         protection: { $ref: '#/components/schemas/Protection' }
-        language: { type: string, description: 'The language of every `editorText`, such as de; absent up to 0.12.0' }
+        language: { type: string, description: 'The language of every `editorText`, such as de' }
         foldersVersion: { type: integer, description: 'Changes whenever GET /v1/folders does; absent while no folder watcher runs' }
     ActionRequest:
       description: A Flux Standard Action
@@ -1897,13 +1896,12 @@ components:
     Error:
       description: A problem document (RFC 9457)
       type: object
-      required: [error, status, detail, message]
+      required: [error, status, detail]
       properties:
         error: { type: string, examples: [badRequest, badArticle, unauthorized, forbidden, free, noSession, noEditor, noDesk, noInvite, noRoute, wrongMethod, failed, tooLarge, notJSON, misdirected, limit, internal, unavailable] }
         status: { type: integer, description: The HTTP status }
         detail: { type: string, description: 'The subject of the error, its cause or the exceeded limit, and what to do next' }
-        message: { type: string, deprecated: true, description: 'The same as `detail`' }
         field: { type: string, description: 'The invalid field of the request body, if the error concerns one' }
-        cause: { type: string, examples: [notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare, outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen, noVersion, severalVersions, nothingToCompare, noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged, modeNeeded, nameNeeded, hasOtherName, replacesFolder, noPython, otherVersion, notHeld, pending, invalid, failed], description: 'Under /v1/documents and /v1/machine: a more specific code. Since 0.11.0' }
-        subject: { type: string, description: 'The article or path that `cause` is about. Since 0.11.0' }
+        cause: { type: string, examples: [notInFolder, notWatched, folderUnavailable, fileMissing, inUseOnShare, outsideFolders, conflictOutsideFolder, notOpenable, cannotOpen, noVersion, severalVersions, nothingToCompare, noConflict, noSuchText, textElsewhere, unsavedWindow, fileChanged, modeNeeded, nameNeeded, hasOtherName, replacesFolder, noPython, otherVersion, notHeld, pending, invalid, failed], description: 'Under /v1/documents and /v1/machine: a more specific code' }
+        subject: { type: string, description: 'The article or path that `cause` is about' }
         editorText: { $ref: '#/components/schemas/EditorText' }

@@ -180,9 +180,8 @@ class PlainTextTests(MergeTestCase):
         self.assertEqual(self.merged("a\nb\n", "A\nb\n", "a\r\nB".encode("utf-16")), b"A\nB\n")
         self.assertEqual(self.merged("a\nb\nc\n", "A\r\nb\nc\r\n", "a\nb\nc\nd\n"), b"A\r\nb\nc\r\nd\r\n")
 
-    def test_other_encodings_are_refused(self):
+    def test_utf_16_without_a_mark_is_refused(self):
         base, other = "a\nb\n", "A\nb\n"
-        self.assert_refused(base, "a\né\n".encode("cp1252"), other, "line 2 of .* text is not UTF-8")
         self.assert_refused(base, base.encode("utf-16-le"), other, "UTF-16 without a byte order mark")
 
     def test_random_edits_merge_rightly_or_not_at_all(self):

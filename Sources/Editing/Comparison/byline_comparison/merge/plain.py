@@ -3,14 +3,13 @@
 import functools
 from collections.abc import Sequence
 
-from byline_comparison.failure import Failure
 from byline_comparison.formats.delimited import Tables, split_row
 from byline_comparison.formats.plain import plain_outline, split_blocks, split_lines
 from byline_comparison.formats.sentences import words
 from byline_comparison.formats.texts import Text, decode
-from byline_comparison.languages import t
 from byline_comparison.merge.diff3 import Overlap, combine
 from byline_comparison.merge.edits import applied, edits_in_place, find_edits
+from byline_comparison.merge.escapes import check_escapes, legible, unescaped
 from byline_comparison.merge.form import in_form_of
 from byline_comparison.merge.rules.checks import check_rules
 from byline_comparison.merge.sentences import merge_sentences
@@ -45,18 +44,19 @@ def with_shared_edits(base: str, file: str, other: str) -> str:
 
 def merge_plain(texts: Sequence[Text]) -> bytes:
     """Merges and verifies the base, the file and the other text."""
-    for text in texts:
-        if text.escaped_line:
-            raise Failure(t(
-                "line {line} of {label} is not UTF-8, so that text must first be saved as UTF-8",
-                {"line": text.escaped_line, "label": text.label}))
+    check_escapes(texts)
     original, *sides = with_shared_wrapping(*(normalized(decode(text.data)) for text in texts))
     versions = [with_shared_edits(original, *sides), *sides]
     base, *side_lines = map(split_lines, versions)
     file, other = (list(find_edits(base, lines, words)) for lines in side_lines)
     tables = [Tables(split_blocks(lines)) for lines in (base, *side_lines)]
     data = in_form_of(texts[1].data, combine(base, file, other, str, functools.partial(merge_line, tables)))
+    if any(text.escaped_line for text in texts[1:]):
+        data = unescaped(data)
     merged = decode(data)
     verify(*map(TOKEN.findall, (original, *sides, normalized(merged))))
-    check_rules(plain_outline(original), [plain_outline(version) for version in (*versions, merged)])
+    checked = [original, *versions, merged]
+    if any(text.escaped_line for text in texts):
+        checked = list(map(legible, checked))
+    check_rules(plain_outline(checked[0]), list(map(plain_outline, checked[1:])))
     return data

@@ -1,0 +1,48 @@
+"""Merges texts as spreadsheets and Windows save them."""
+
+from test_merge import MergeTestCase
+
+TABLE = "Bezirk;Stimmen;Notiz\r\nSüd;900;„Fähre“\r\nNord;800;spät\r\nOst;700;5 €\r\nWest;600;offen\r\n"
+FIRST, LAST = ("900", "950"), ("600", "650")
+
+
+def edited(base, *edits):
+    for old, new in edits:
+        base = base.replace(old, new)
+    return base
+
+
+def windows(*texts):
+    return [text.encode("cp1252") for text in texts]
+
+
+class EncodingTests(MergeTestCase):
+    def test_windows_1252_merges_byte_for_byte(self):
+        edit = ("offen", "geöffnet")
+        *texts, expected = windows(*(edited(TABLE, *edits) for edits in ([], [FIRST], [edit], [FIRST, edit])))
+        self.assertEqual(self.merged(*texts), expected)
+
+    def test_the_first_such_byte_may_come_from_either_side(self):
+        for sides in ((b"a\n\xe9\n", b"A\nb\n"), (b"A\nb\n", b"a\n\xe9\n")):
+            self.assertEqual(self.merged(b"a\nb\n", *sides), b"A\n\xe9\n")
+
+    def test_the_base_may_have_another_encoding(self):
+        for old, new in (("utf-8", "cp1252"), ("utf-16", "cp1252"), ("cp1252", "utf-8")):
+            *sides, expected = (edited(TABLE, *each).encode(new) for each in ([FIRST], [LAST], [FIRST, LAST]))
+            self.assertEqual(self.merged(TABLE.encode(old), *sides), expected)
+
+    def test_two_encodings_are_not_mixed(self):
+        for other in ("Ä\nb\n", "\ufeffA\nb\n", "A\nb\n".encode("utf-16")):
+            self.assert_refused("a\nb\n", b"a\n\xe9\n", other, "line 2 of .* mix two encodings")
+
+    def test_a_typed_escape_never_becomes_a_byte(self):
+        self.assert_refused("a\nb\n", b"a\n\xe9\n", "\\xe4\nb\n", "xe4” in .* could be mistaken")
+        self.assertEqual(self.merged(b"a\nb\n\xe9\n", "a\nb\n", "\\xe4\nb\n"), b"\\xe4\nb\n")
+        self.assertEqual(self.merged("a\nb\n", b"a\n\xe9\n", "\\x41\nb\n"), b"\\x41\n\xe9\n")
+
+    def test_the_rules_see_quotation_marks_and_numbers(self):
+        base = "Berg sagte: „Das ist nicht geschehen. Wir haben alles bezahlt.“"
+        self.assert_refused(*windows(base, base.replace("nicht ", ""), base.replace("alles", "nichts")))
+        base = "Es sind vier Schulen geschlossen.\n\n- Nord\n- Ost\n- West\n"
+        sides = (edited(base, ("vier", "fünf"), (old, f"{old}\n- {old}tor")) for old in ("Nord", "West"))
+        self.assert_refused(*windows(base, *sides), "this number may count")

@@ -20,6 +20,11 @@ class PlainTextTests(unittest.TestCase):
     def test_a_new_line_gets_the_usual_end(self):
         self.assertEqual(like_original(b"new\na\nb\nc\n\n", b"a\r\nb\nc\r\n"), b"new\r\na\r\nb\nc\r\n")
 
+    def test_writer_gets_a_line_break_in_a_cell_like_any_other(self):
+        original = b'a;"b\r\nc"\r\n'
+        self.assertEqual(as_utf8(original).decode("utf-8-sig"), 'a;"b\nc"\n\n')
+        self.assertEqual(like_original(as_utf8(original), original), original)
+
     def test_a_pasted_windows_line_leaves_the_other_umlauts_alone(self):
         copy = as_utf8("Fähre\n".encode() + "Köln\n".encode("cp1252"))
         self.assertEqual(copy.decode("utf-8-sig"), "Fähre\nK\\xf6ln\n\n")

@@ -46,3 +46,30 @@ class EncodingTests(MergeTestCase):
         base = "Es sind vier Schulen geschlossen.\n\n- Nord\n- Ost\n- West\n"
         sides = (edited(base, ("vier", "fünf"), (old, f"{old}\n- {old}tor")) for old in ("Nord", "West"))
         self.assert_refused(*windows(base, *sides), "this number may count")
+
+
+class LineBreakTests(MergeTestCase):
+    def assert_merges(self, base, ours, theirs):
+        for first, second in ((ours, theirs), (theirs, ours)):
+            merged = self.merged(base, edited(base, first), edited(base, second))
+            self.assertEqual(merged.decode(), edited(base, first, second))
+
+    def test_other_rows_and_cells_merge(self):
+        for cell in ('"erst\nspät"', '"erst ""so"";\n\nspät"', '"erst\r\nspät"'):
+            for delimiter in ";,\t":
+                base = edited(TABLE, ("spät", cell), (";", delimiter))
+                self.assert_merges(base, FIRST, LAST)
+            self.assert_merges(base, ("800", "850"), ("erst", "sehr"))
+        self.assert_merges(edited(TABLE, ("Bezirk", '"Name des\nBezirks"')), FIRST, LAST)
+
+    def test_a_new_break_is_not_taken_for_the_end_of_a_row(self):
+        self.assert_merges(TABLE, FIRST, ("offen", '"noch\noffen"'))
+
+    def test_a_sentence_in_a_cell_has_one_editor(self):
+        base = edited(TABLE, ("spät", '"Das Gericht fand, dass\nBerg gelogen hat."'))
+        self.assert_refused(base, base.replace("fand", "fand nicht"), base.replace("gelogen", "nie gelogen"))
+
+    def test_a_quotation_in_prose_is_no_cell(self):
+        base = '"It is late,\r\nand cold", he said, "so\r\nwe left."\r\n\r\nThe end.\r\n'
+        merged = self.merged(base, base.replace("end", "rest"), edited(base, ("\r", ""), ("late", "dark")))
+        self.assertEqual(merged.decode(), edited(base, ("end", "rest"), ("late", "dark")))

@@ -15,15 +15,19 @@ from byline_comparison.formats.markup import (
 )
 from byline_comparison.formats.outline import WRAPPED_LENGTHS, Outline, Paragraph
 from byline_comparison.formats.sentences import ENDING, FINAL_STOP, looks_abbreviated, word_before
-from byline_comparison.formats.texts import LINE_END
 
 # A wrapped line and the next word fill at least this share of the width.
 FULL_LINE = 0.9
+# A quoted cell of CSV has a delimiter on at least one side. A quotation in prose has spaces there.
+IN_QUOTES = '"[^"]*(?:""[^"]*)*"'
+QUOTED_CELL = rf"(?<=[,;\t]){IN_QUOTES}(?![^,;\t\r\n])|(?<![^\r\n]){IN_QUOTES}(?=[,;\t][^ ])"
+# Each captures a line and its end. In ROW, a line break inside a quoted cell does not end the line.
+LINE = re.compile(r"(?!\Z)([^\r\n]*)(\r\n?|\n|\Z)")
+ROW = re.compile(rf'(?!\Z)((?:[^"\r\n]+|{QUOTED_CELL}|")*)(\r\n?|\n|\Z)')
 
 
-def split_lines(text: str) -> list[str]:
-    lines = LINE_END.split(text)
-    return lines if lines[-1] else lines[:-1]
+def split_lines(text: str, pattern: re.Pattern[str] = ROW) -> list[str]:
+    return [line for line, _ in pattern.findall(text)]
 
 
 def split_blocks(lines: list[str]) -> list[list[str]]:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from byline_comparison.failure import Failure
-from byline_comparison.formats.plain import split_lines
+from byline_comparison.formats.plain import LINE, split_lines
 from byline_comparison.formats.texts import DAMAGED, ENCRYPTED, MIB, decode, reading
 from byline_comparison.languages import t
 from byline_comparison.merge.form import in_form_of
@@ -99,14 +99,14 @@ def as_utf8(data: bytes) -> bytes:
     """Returns plain text with a BOM and LF. Every line ends, so that Writer can mark the last one whole."""
     if data.startswith(b"%PDF-"):
         raise Failure(*UNSUPPORTED)
-    text = "".join(f"{line}\n" for line in split_lines(decode(data)))
+    text = "".join(f"{line}\n" for line in split_lines(decode(data), LINE))
     # Writer makes no paragraph of the last line end.
     return f"{text}\n".encode("utf-8-sig")
 
 
 def like_original(exported: bytes, original: bytes) -> bytes:
     """Reverses `as_utf8` for the plain text that Writer has exported."""
-    return in_form_of(original, split_lines(decode(exported).removesuffix("\n")))
+    return in_form_of(original, split_lines(decode(exported).removesuffix("\n"), LINE), LINE)
 
 
 def make_copy(source: Path, label: str, target: Path) -> Copy:

@@ -23,6 +23,16 @@ test("folding removes accents, capitals and ligatures", () => {
   assert.equal(words.folded("Łódź’s Straße ØL ﬁn"), "lodz's strasse ol fin");
 });
 
+test("with seconds, two moments of one minute differ on every day", () => {
+  for (const [day, date] of [
+    ["2025-07-16", ""], ["2025-07-15", "yesterday "], ["2025-07-14", "14 Jul "], ["2024-12-31", "31 Dec 2024 "],
+  ]) {
+    for (const name of [words.time, words.timeLabel]) {
+      assert.equal(name(local("09:05:41", day), { withSeconds: true }), `${date}09:05:41`);
+    }
+  }
+});
+
 test("a time names its day unless it is today, and its year unless it is this year", () => {
   for (const [moment, time, at] of [
     [local("00:00"), "00:00", "at 00:00"],

@@ -16,6 +16,9 @@ import * as words from "./words.js";
 /** Unchanged words that are shown on each side of a change. */
 const context = 15;
 
+/** She may save twice in a minute. */
+const precision = { withSeconds: true };
+
 /** @param {Run} run */
 function runView({ change, text }) {
   if (change !== "same") return make(change === "added" ? "ins" : "del", { text });
@@ -59,7 +62,7 @@ export function openVersions(
         [
           paragraph(
             t("Changes since {time}: new words are underlined, and removed ones struck out.", {
-              time: words.time(version.at),
+              time: words.time(version.at, precision),
             }),
           ),
           make("section", { class: "changes" }, ...changesView(changes, t("The words are the same."))),
@@ -79,7 +82,7 @@ export function openVersions(
         ({ revision }, index) => index === versions.findIndex((one) => one.revision === revision),
       );
       const items = texts.toReversed().map((version) => {
-        const [time, label] = [words.time(version.at), words.timeLabel(version.at)];
+        const [time, label] = [words.time(version.at, precision), words.timeLabel(version.at, precision)];
         return make(
           "li",
           { "data-revision": version.revision },

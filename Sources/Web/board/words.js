@@ -111,18 +111,22 @@ const pad = (number) => String(number).padStart(2, "0");
 /** @type {(date: Date) => string} */
 export const day = (date) => [date.getFullYear(), pad(date.getMonth() + 1), pad(date.getDate())].join("-");
 
+/** @typedef {{withSeconds?: boolean}} Precision with seconds, a moment of another year has its time too */
+
 /**
  * The parts that name a moment. Today and yesterday need no date, and another year needs no time.
  * @param {string} moment
+ * @param {Precision} [precision]
  * @returns {{date?: string, time?: string, isYesterday?: boolean}}
  */
-function partsOf(moment) {
+function partsOf(moment, { withSeconds = false } = {}) {
   const [date, today, yesterday] = [new Date(moment), new Date(now()), new Date(now())];
   yesterday.setDate(today.getDate() - 1);
-  if (day(date) === day(today)) return { time: minute(date) };
-  if (day(date) === day(yesterday)) return { time: minute(date), isYesterday: true };
-  if (date.getFullYear() !== today.getFullYear()) return { date: fullDay(date) };
-  return { date: shortDay(date), time: minute(date) };
+  const time = withSeconds ? clock(date) : minute(date);
+  if (day(date) === day(today)) return { time };
+  if (day(date) === day(yesterday)) return { time, isYesterday: true };
+  if (date.getFullYear() === today.getFullYear()) return { date: shortDay(date), time };
+  return withSeconds ? { date: fullDay(date), time } : { date: fullDay(date) };
 }
 
 /**
@@ -134,18 +138,20 @@ const hourOf = (time = "") => Number(folded(time).match(/\d+/)?.[0] ?? 0);
 /**
  * "14:03", "yesterday 14:03", "23 Nov 14:03" or "23 Nov 2024", to stand by itself.
  * @param {string} moment
+ * @param {Precision} [precision]
  */
-export function timeLabel(moment) {
-  const { date, time: minute, isYesterday } = partsOf(moment);
-  return isYesterday ? time(moment) : [date, minute].filter(Boolean).join(" ");
+export function timeLabel(moment, precision) {
+  const { date, time: minute, isYesterday } = partsOf(moment, precision);
+  return isYesterday ? time(moment, precision) : [date, minute].filter(Boolean).join(" ");
 }
 
 /**
  * The same, to follow "since" or "until". Some languages need an article there.
  * @param {string} moment
+ * @param {Precision} [precision]
  */
-export function time(moment) {
-  const { date, time, isYesterday } = partsOf(moment);
+export function time(moment, precision) {
+  const { date, time, isYesterday } = partsOf(moment, precision);
   // Translators: A day of another year. It is the {time} after "since", "from" or "until" in the board's messages.
   if (!time) return tc("after a preposition", "{date}", { date });
   // Translators: The {time} after "since", "from" or "until" in the board's messages. The hour chooses the form.

@@ -4,25 +4,12 @@ import { request } from "./api.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
 import { make } from "./dom.js";
 import { t } from "./language.js";
+import { originOf } from "./site-address.js";
 import { attempt } from "./toast.js";
 
 /** @import { Byline } from "../redux/byline-redux.js" */
 /** @import { Dispatch } from "./state.js" */
 /** @typedef {{origin: string, fixed: boolean}} Site */
-
-/**
- * The origin of an address as people type or paste it: "cms.example/articles" gives "https://cms.example".
- * @param {string} address
- */
-export function originOf(address) {
-  try {
-    const { protocol, origin } = new URL(address.includes("://") ? address : `https://${address}`);
-    if (/^https?:$/.test(protocol)) return origin;
-  } catch {
-    // The error below says more.
-  }
-  throw new Error(t("This is not a site's address; type one such as https://cms.example."));
-}
 
 /** @type {(origin: string, allowed: boolean, dispatch: Dispatch) => Promise<void>} */
 const setAllowed = async (origin, allowed, dispatch) =>
